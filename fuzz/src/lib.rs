@@ -2,20 +2,26 @@
 //! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations, on any
 //! toolchain.
 
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::script::Script;
-use tsunagu_lessons::volumes::{LESSON, UserAction, Settings};
+use tsunagu_lessons::volumes::{LESSON, Settings, UserAction};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
-use tsunagu_i18n::Lang;
 
 /// Checks the input both as a complete permalink and as the body of a permalink with a valid
 /// checksum.
 pub fn permalink(bytes: &[u8]) {
-    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let Ok(text) = std::str::from_utf8(bytes) else {
+        return;
+    };
     if let Ok((lesson, body)) = permalink::decode(text) {
-        assert_eq!(permalink::encode(lesson, body), text, "a link has only one encoding");
+        assert_eq!(
+            permalink::encode(lesson, body),
+            text,
+            "a link has only one encoding"
+        );
         chapter(body);
         script(body);
         quorum(body);
@@ -33,18 +39,32 @@ pub fn permalink(bytes: &[u8]) {
 /// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
 /// violating an invariant and round-trip through its link.
 fn chapter(body: &str) {
-    let Ok((settings, actions)) = Settings::parse_permalink(body) else { return };
+    let Ok((settings, actions)) = Settings::parse_permalink(body) else {
+        return;
+    };
     let link = settings.permalink(actions.iter().copied());
     if let Ok((_, decoded)) = permalink::decode(&link) {
-        assert_eq!(Settings::parse_permalink(decoded), Ok((settings, actions.clone())), "{link}");
+        assert_eq!(
+            Settings::parse_permalink(decoded),
+            Ok((settings, actions.clone())),
+            "{link}"
+        );
         assert_eq!(decoded, body, "each state has one link");
     }
-    assert_eq!(UserAction::replay(settings, actions).now().violated_invariant(), None, "{link}");
+    assert_eq!(
+        UserAction::replay(settings, actions)
+            .now()
+            .violated_invariant(),
+        None,
+        "{link}"
+    );
 }
 
 /// Treats `body` as a story.
 fn script(body: &str) {
-    let Ok(script) = Script::read(body) else { return };
+    let Ok(script) = Script::read(body) else {
+        return;
+    };
     assert_round_trip(&script);
     let mut timeline = Timeline::from_start(script.initial_state);
     for command in script.steps {
@@ -55,8 +75,14 @@ fn script(body: &str) {
 
 /// Replays a body that decodes as a `quorum` link.
 fn quorum(body: &str) {
-    let Ok((plan, commands)) = Plan::read(body) else { return };
-    assert_eq!(plan.replay(commands).now().violated_invariant(), None, "{body}");
+    let Ok((plan, commands)) = Plan::read(body) else {
+        return;
+    };
+    assert_eq!(
+        plan.replay(commands).now().violated_invariant(),
+        None,
+        "{body}"
+    );
 }
 
 fn assert_round_trip(script: &Script) {
@@ -72,7 +98,10 @@ fn assert_round_trip(script: &Script) {
 /// Treats the input as a story file. It must either be rejected with a position inside the file, or
 /// run with the same results in both languages.
 pub fn story(bytes: &[u8]) {
-    let line_count = 1 + bytes.iter().filter(|byte| matches!(byte, b'\n' | b'\r')).count();
+    let line_count = 1 + bytes
+        .iter()
+        .filter(|byte| matches!(byte, b'\n' | b'\r'))
+        .count();
     let story = match Story::read("-", bytes) {
         Ok(story) => story,
         Err(error) => {
@@ -85,7 +114,10 @@ pub fn story(bytes: &[u8]) {
     };
     match (story.run(Lang::En), story.run(Lang::Ja)) {
         (Ok(en), Ok(ja)) => {
-            assert!(en.checks().eq(ja.checks()), "the results depend on the language");
+            assert!(
+                en.checks().eq(ja.checks()),
+                "the results depend on the language"
+            );
             assert_eq!(en.failures().count() == 0, en.passed());
             if let Some(script) = volume::script(&story) {
                 assert_round_trip(&script.expect("a story that runs can be encoded"));

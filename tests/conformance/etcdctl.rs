@@ -22,7 +22,8 @@ fn groups() -> BTreeMap<(String, String), Group> {
     let override_dir = std::env::var("TSUNAGU_ETCDCTL").ok();
     let root = override_dir.as_deref().unwrap_or(BUILT_IN);
     let list = |path: &Path| {
-        let entries = std::fs::read_dir(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let entries =
+            std::fs::read_dir(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
         paths.sort();
         paths
@@ -31,12 +32,18 @@ fn groups() -> BTreeMap<(String, String), Group> {
     for version in list(Path::new(root)).iter().filter(|path| path.is_dir()) {
         for path in list(version) {
             let name = path.file_stem().unwrap().to_str().unwrap();
-            let format = FORMATS.iter().find(|format| name.ends_with(&format!("-{format}")));
+            let format = FORMATS
+                .iter()
+                .find(|format| name.ends_with(&format!("-{format}")));
             let format = format.unwrap_or_else(|| panic!("{name}: unknown output format"));
             let group = name.strip_suffix(&format!("-{format}")).unwrap().to_owned();
             let version = version.file_name().unwrap().to_str().unwrap().to_owned();
             let text = std::fs::read_to_string(&path).unwrap();
-            let entry = groups.entry((version, group)).or_default().entry((*format).to_owned()).or_default();
+            let entry = groups
+                .entry((version, group))
+                .or_default()
+                .entry((*format).to_owned())
+                .or_default();
             match path.extension().and_then(|extension| extension.to_str()) {
                 Some("out") => entry.0 = Some(text),
                 Some("err") => entry.1 = text,
@@ -59,7 +66,12 @@ fn parse(text: &str) -> Result<Output, ParseError> {
 }
 
 fn texts(value: &Value) -> Vec<String> {
-    value.as_array().into_iter().flatten().map(|text| text.as_str().unwrap().to_owned()).collect()
+    value
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(|text| text.as_str().unwrap().to_owned())
+        .collect()
 }
 
 fn members(json: &Value) -> Vec<MemberRow> {
@@ -71,7 +83,12 @@ fn members(json: &Value) -> Vec<MemberRow> {
         is_learner: Some(entry["isLearner"] == true),
         line: 0,
     };
-    json["members"].as_array().unwrap().iter().map(member).collect()
+    json["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(member)
+        .collect()
 }
 
 fn statuses(json: &Value) -> Vec<StatusRow> {
@@ -93,8 +110,12 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
 
 /// Returns the endpoints that standard error reports as unreachable.
 fn unreachable_endpoints(err: &str) -> Vec<String> {
-    let failures = err.lines().filter(|line| line.starts_with("Failed to get the status"));
-    failures.map(|line| line.split_whitespace().nth(7).unwrap().to_owned()).collect()
+    let failures = err
+        .lines()
+        .filter(|line| line.starts_with("Failed to get the status"));
+    failures
+        .map(|line| line.split_whitespace().nth(7).unwrap().to_owned())
+        .collect()
 }
 
 #[test]
@@ -108,16 +129,29 @@ fn every_output_parses_or_is_rejected_with_the_right_error() {
             if !err.is_empty() {
                 let error = err.lines().find_map(|line| line.strip_prefix("Error: "));
                 let other = error.filter(|error| !error.contains("deadline exceeded"));
-                let expected_error = other.map_or(ParseError::TimedOut, |error| ParseError::CommandFailed(error.into()));
-                assert_eq!(parse(err), Err(expected_error), "{case}: standard error alone");
+                let expected_error = other.map_or(ParseError::TimedOut, |error| {
+                    ParseError::CommandFailed(error.into())
+                });
+                assert_eq!(
+                    parse(err),
+                    Err(expected_error),
+                    "{case}: standard error alone"
+                );
                 rejected += 1;
             }
             let Some(out) = out else { continue };
-            let json = json.as_ref().unwrap_or_else(|| panic!("{case}: no JSON to compare with"));
+            let json = json
+                .as_ref()
+                .unwrap_or_else(|| panic!("{case}: no JSON to compare with"));
             // Also try it with standard error before and after it, and with CRLF line endings.
-            for text in [out.clone(), format!("{err}{out}"), format!("{out}{err}"), out.replace('\n', "\r\n")]
-            {
-                let parsed = parse(&text).unwrap_or_else(|expected_error| panic!("{case}: {expected_error:?}"));
+            for text in [
+                out.clone(),
+                format!("{err}{out}"),
+                format!("{out}{err}"),
+                out.replace('\n', "\r\n"),
+            ] {
+                let parsed = parse(&text)
+                    .unwrap_or_else(|expected_error| panic!("{case}: {expected_error:?}"));
                 match parsed {
                     Output::Members(parsed) => {
                         let mut expected = members(json);
@@ -131,8 +165,17 @@ fn every_output_parses_or_is_rejected_with_the_right_error() {
                     Output::Status { rows, unreachable } => {
                         assert_eq!(rows, statuses(json), "{case}");
                         let includes_stderr = text.len() > out.len() && text.contains(err.as_str());
-                        let endpoints = Vec::from_iter(unreachable.into_iter().map(|row| row.endpoint));
-                        assert_eq!(endpoints, if includes_stderr { unreachable_endpoints(err) } else { Vec::new() }, "{case}");
+                        let endpoints =
+                            Vec::from_iter(unreachable.into_iter().map(|row| row.endpoint));
+                        assert_eq!(
+                            endpoints,
+                            if includes_stderr {
+                                unreachable_endpoints(err)
+                            } else {
+                                Vec::new()
+                            },
+                            "{case}"
+                        );
                     }
                     other => panic!("{case}: {other:?}"),
                 }
@@ -142,7 +185,11 @@ fn every_output_parses_or_is_rejected_with_the_right_error() {
     }
     println!("{read} outputs parsed, {rejected} rejected");
     match std::env::var("TSUNAGU_ETCDCTL") {
-        Err(_) => assert_eq!((read, rejected), (113, 23), "the built-in directory is incomplete"),
+        Err(_) => assert_eq!(
+            (read, rejected),
+            (113, 23),
+            "the built-in directory is incomplete"
+        ),
         Ok(path) => assert!(read > 0, "{path} contains no outputs"),
     }
 }
@@ -152,7 +199,9 @@ fn truncated_output_never_yields_extra_rows() {
     for ((version, name), group) in groups() {
         for (format, (out, _)) in group {
             let Some(out) = out else { continue };
-            let Ok(full) = parse(&out) else { panic!("{version}/{name}-{format}") };
+            let Ok(full) = parse(&out) else {
+                panic!("{version}/{name}-{format}")
+            };
             for end_index in (0..out.len()).filter(|&end_index| out.is_char_boundary(end_index)) {
                 let count = |pasted: &Output| match pasted {
                     Output::Members(members) => members.len(),
@@ -160,7 +209,10 @@ fn truncated_output_never_yields_extra_rows() {
                     other => panic!("{other:?}"),
                 };
                 if let Ok(part) = parse(&out[..end_index]) {
-                    assert!(count(&part) <= count(&full), "{version}/{name}-{format}, truncated at {end_index}");
+                    assert!(
+                        count(&part) <= count(&full),
+                        "{version}/{name}-{format}, truncated at {end_index}"
+                    );
                 }
             }
         }
@@ -174,29 +226,51 @@ fn invalid_input_is_rejected_with_the_right_error() {
         ("  \n\n", ParseError::Empty),
         ("hello", ParseError::UnknownFormat),
         ("$ kubectl get pods", ParseError::Empty),
-        ("{\"kind\":\"Deployment\",\"metadata\":{}}", ParseError::UnknownFormat),
+        (
+            "{\"kind\":\"Deployment\",\"metadata\":{}}",
+            ParseError::UnknownFormat,
+        ),
         ("Error: context deadline exceeded", ParseError::TimedOut),
         (
             "Error: etcdserver: permission denied",
             ParseError::CommandFailed("etcdserver: permission denied".into()),
         ),
-        ("{\"header\":{},\n\"members\":[{]}", ParseError::Malformed { line: 2 }),
+        (
+            "{\"header\":{},\n\"members\":[{]}",
+            ParseError::Malformed { line: 2 },
+        ),
         ("{\"header\":{},\"members\":[]}", ParseError::NoRows),
         ("NAME   READY   IP   NODE\n", ParseError::UnknownFormat),
         (
             "ab12, started, m1, http://a:2380, http://a:2379, false\nab13, started, m2",
             ParseError::Malformed { line: 2 },
         ),
-        ("zz, started, m1, http://a:2380, http://a:2379, false", ParseError::Malformed { line: 1 }),
-        ("11112222333344445, started, m1, http://a, http://a, false", ParseError::Malformed { line: 1 }),
-        ("ab, started, , http://a, , false", ParseError::Malformed { line: 1 }),
+        (
+            "zz, started, m1, http://a:2380, http://a:2379, false",
+            ParseError::Malformed { line: 1 },
+        ),
+        (
+            "11112222333344445, started, m1, http://a, http://a, false",
+            ParseError::Malformed { line: 1 },
+        ),
+        (
+            "ab, started, , http://a, , false",
+            ParseError::Malformed { line: 1 },
+        ),
     ];
     for (text, expected_error) in cases {
         assert_eq!(parse(text), Err(expected_error), "{text:?}");
     }
-    assert_eq!(parse(&"x".repeat(output::MAX_BYTES + 1)), Err(ParseError::TooLong));
+    assert_eq!(
+        parse(&"x".repeat(output::MAX_BYTES + 1)),
+        Err(ParseError::TooLong)
+    );
     let deep = "[".repeat(1000);
-    assert_eq!(parse(&deep), Err(ParseError::Malformed { line: 1 }), "deep nesting must not overflow the stack");
+    assert_eq!(
+        parse(&deep),
+        Err(ParseError::Malformed { line: 1 }),
+        "deep nesting must not overflow the stack"
+    );
 }
 
 #[test]
@@ -207,8 +281,13 @@ $ etcdctl member list
 ab12, started, m10, http://a:2380, http://a:2379, false
 ab13, started, m1, http://b:2380, http://b:2379, false
 ";
-    let Ok(Output::Members(members)) = output::parse(text) else { panic!("not a member list") };
-    assert_eq!(Vec::from_iter(members.iter().map(|member| member.line)), [3, 4]);
+    let Ok(Output::Members(members)) = output::parse(text) else {
+        panic!("not a member list")
+    };
+    assert_eq!(
+        Vec::from_iter(members.iter().map(|member| member.line)),
+        [3, 4]
+    );
 }
 
 proptest! {
@@ -262,6 +341,13 @@ https://10.0.0.2:2379, 2, 3.6.5, 3.6.0, 20 kB, 16 kB, 20%, 0 B, false, false, 2,
 ";
     for text in [table, simple] {
         let rows = vec![status(1, true), status(2, false)];
-        assert_eq!(parse(text), Ok(Output::Status { rows, unreachable: Vec::new() }), "{text}");
+        assert_eq!(
+            parse(text),
+            Ok(Output::Status {
+                rows,
+                unreachable: Vec::new()
+            }),
+            "{text}"
+        );
     }
 }

@@ -29,25 +29,55 @@ fn every_case_matches() {
         let failed = named(&placement, &row["fail"]);
         let reach = placement.reachability(failed);
         let possible = reach.possible_leaders();
-        assert_eq!(placement.voters().len() as u64, row["voters"].as_u64().unwrap(), "{id}");
-        assert_eq!(quorum(placement.voters().len()) as u64, row["quorum"].as_u64().unwrap(), "{id}");
+        assert_eq!(
+            placement.voters().len() as u64,
+            row["voters"].as_u64().unwrap(),
+            "{id}"
+        );
+        assert_eq!(
+            quorum(placement.voters().len()) as u64,
+            row["quorum"].as_u64().unwrap(),
+            "{id}"
+        );
         let up = reach.up.intersection(placement.voters()).len() as u64;
         assert_eq!(up, expect["voters_up"].as_u64().unwrap(), "{id}: voters up");
-        assert_eq!(set(possible), numbers(&expect["possible_leaders"]), "{id}: leaders");
-        assert_eq!(!possible.is_empty(), expect["writes_commit"].as_bool().unwrap(), "{id}: writes");
+        assert_eq!(
+            set(possible),
+            numbers(&expect["possible_leaders"]),
+            "{id}: leaders"
+        );
+        assert_eq!(
+            !possible.is_empty(),
+            expect["writes_commit"].as_bool().unwrap(),
+            "{id}: writes"
+        );
         let served = expect["endpoints_served_by_leader"].as_object().unwrap();
         assert_eq!(served.len(), possible.len(), "{id}");
         for (leader, endpoints) in served {
             let leader = member(leader.parse().unwrap());
-            assert_eq!(set(reach.reachable_from(leader).intersection(placement.voters())), numbers(endpoints), "{id}: served");
+            assert_eq!(
+                set(reach
+                    .reachable_from(leader)
+                    .intersection(placement.voters())),
+                numbers(endpoints),
+                "{id}: served"
+            );
         }
         let cuts = |cuts: &Value| {
             let sets = cuts.as_array().unwrap().iter();
-            sets.map(|cut| named(&placement, cut)).collect::<BTreeSet<Domains>>()
+            sets.map(|cut| named(&placement, cut))
+                .collect::<BTreeSet<Domains>>()
         };
         let actual = placement.minimal_cuts(Domains::EMPTY, 2);
-        assert!(actual.is_sorted_by_key(|cut| cut.len()), "{id}: single points of failure come first");
-        assert_eq!(actual.into_iter().collect::<BTreeSet<_>>(), cuts(&expect["min_cut_sets"]), "{id}: cuts");
+        assert!(
+            actual.is_sorted_by_key(|cut| cut.len()),
+            "{id}: single points of failure come first"
+        );
+        assert_eq!(
+            actual.into_iter().collect::<BTreeSet<_>>(),
+            cuts(&expect["min_cut_sets"]),
+            "{id}: cuts"
+        );
     }
     match built_in {
         true => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
@@ -76,20 +106,49 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
             } else {
                 possible.first().copied()
             };
-            assert_eq!(leader, expected, "{id}: the leader stays if it can, otherwise the first eligible member leads");
+            assert_eq!(
+                leader, expected,
+                "{id}: the leader stays if it can, otherwise the first eligible member leads"
+            );
             for member_id in placement.current_members().iter() {
                 let endpoint = now.endpoint(member_id);
                 let number = member_id.index() as u64 + 1;
                 let served = leader.is_some_and(|leader| {
-                    numbers(&expect["endpoints_served_by_leader"][leader.to_string()]).contains(&number)
+                    numbers(&expect["endpoints_served_by_leader"][leader.to_string()])
+                        .contains(&number)
                 });
-                assert_eq!((endpoint.writes, endpoint.linearizable), (served, served), "{id}: endpoint {number}");
-                assert_eq!(endpoint.serializable, now.reachability().up.contains(member_id), "{id}: endpoint {number}");
-                assert_eq!(now.decide(&Command::Write { via: member_id, replicate_to: None }).is_ok(), served, "{id}");
+                assert_eq!(
+                    (endpoint.writes, endpoint.linearizable),
+                    (served, served),
+                    "{id}: endpoint {number}"
+                );
+                assert_eq!(
+                    endpoint.serializable,
+                    now.reachability().up.contains(member_id),
+                    "{id}: endpoint {number}"
+                );
+                assert_eq!(
+                    now.decide(&Command::Write {
+                        via: member_id,
+                        replicate_to: None
+                    })
+                    .is_ok(),
+                    served,
+                    "{id}"
+                );
             }
             timeline.apply(Command::Repair(failed));
-            assert!(timeline.now().leader().is_some(), "{id}: has a leader after the repair");
-            assert!(placement.voters().iter().all(|member_id| timeline.now().endpoint(member_id).writes), "{id}");
+            assert!(
+                timeline.now().leader().is_some(),
+                "{id}: has a leader after the repair"
+            );
+            assert!(
+                placement
+                    .voters()
+                    .iter()
+                    .all(|member_id| timeline.now().endpoint(member_id).writes),
+                "{id}"
+            );
         }
     }
 }

@@ -3,7 +3,8 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Numbered, Placement,
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
+    Numbered, Placement,
 };
 use tsunagu_model::time::Millis;
 
@@ -12,17 +13,30 @@ pub fn case(case: &Value) -> Placement {
     let mut domains = Vec::new();
     let mut id = |name: &Value| {
         let name = name.as_str().unwrap();
-        let index = domains.iter().position(|domain: &Domain| &*domain.name == name).unwrap_or_else(|| {
-            domains.push(Domain { name: name.into(), kind: DomainKind::Site });
-            domains.len() - 1
-        });
+        let index = domains
+            .iter()
+            .position(|domain: &Domain| &*domain.name == name)
+            .unwrap_or_else(|| {
+                domains.push(Domain {
+                    name: name.into(),
+                    kind: DomainKind::Site,
+                });
+                domains.len() - 1
+            });
         domain(index)
     };
     let needs = case["needs"].as_object().unwrap();
     let learners: BTreeSet<u64> = numbers(&case["learners"]);
     let mut members: Vec<(u64, Dependencies)> = Vec::new();
     for (number, groups) in needs {
-        let mut group = |group: &Value| group.as_array().unwrap().iter().map(&mut id).collect::<Domains>();
+        let mut group = |group: &Value| {
+            group
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(&mut id)
+                .collect::<Domains>()
+        };
         let needs = Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
         members.push((number.parse().unwrap(), needs));
     }
@@ -38,7 +52,11 @@ pub fn case(case: &Value) -> Placement {
     let links = links.collect();
     let members = members.into_iter().map(|(number, needs)| {
         let name = format!("m{number}");
-        if learners.contains(&number) { Member::learner(&name, needs) } else { Member::voter(&name, needs) }
+        if learners.contains(&number) {
+            Member::learner(&name, needs)
+        } else {
+            Member::voter(&name, needs)
+        }
     });
     let members = members.collect();
     Placement::new(domains, members, links).unwrap()
@@ -48,20 +66,38 @@ pub fn case(case: &Value) -> Placement {
 /// its own failure domain.
 pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
     let count = voters + learners.len();
-    let mut domains: Vec<Domain> =
-        (1..=count).map(|n| Domain { name: format!("m{n}").into(), kind: DomainKind::Host }).collect();
+    let mut domains: Vec<Domain> = (1..=count)
+        .map(|n| Domain {
+            name: format!("m{n}").into(),
+            kind: DomainKind::Host,
+        })
+        .collect();
     let members = (0..count).map(|index| {
-        let (name, needs) = (format!("m{}", index + 1), Dependencies::all([domain(index)]));
-        if index < voters { Member::voter(&name, needs) } else { Member::learner(&name, needs) }
+        let (name, needs) = (
+            format!("m{}", index + 1),
+            Dependencies::all([domain(index)]),
+        );
+        if index < voters {
+            Member::voter(&name, needs)
+        } else {
+            Member::learner(&name, needs)
+        }
     });
     let members = members.collect();
     let mut links = Vec::new();
     for a in 1..=count {
         for b in a + 1..=count {
             let needs = Dependencies::all([domain(domains.len())]);
-            domains.push(Domain { name: format!("{a}-{b}").into(), kind: DomainKind::Link });
+            domains.push(Domain {
+                name: format!("{a}-{b}").into(),
+                kind: DomainKind::Link,
+            });
             let ends = LinkEnds::Members(member(a), member(b));
-            links.push(Link { ends, dependencies: needs, round_trip: Millis(round_trip) });
+            links.push(Link {
+                ends,
+                dependencies: needs,
+                round_trip: Millis(round_trip),
+            });
         }
     }
     Placement::new(domains, members, links).unwrap()
@@ -70,14 +106,22 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
 /// Returns the failed domains of a mesh, given the row's `down` members and `cut` links.
 pub fn lost(placement: &Placement, row: &Value) -> Domains {
     let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
-    let cut = row["cut"].as_array().unwrap().iter().map(|pair| format!("{}-{}", pair[0], pair[1]));
-    down.chain(cut).map(|name| placement.domain_named(&name).unwrap()).collect()
+    let cut = row["cut"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|pair| format!("{}-{}", pair[0], pair[1]));
+    down.chain(cut)
+        .map(|name| placement.domain_named(&name).unwrap())
+        .collect()
 }
 
 /// Returns the failure domains in a JSON array of names.
 pub fn named(placement: &Placement, names: &Value) -> Domains {
     let names = names.as_array().unwrap().iter();
-    names.map(|name| placement.domain_named(name.as_str().unwrap()).unwrap()).collect()
+    names
+        .map(|name| placement.domain_named(name.as_str().unwrap()).unwrap())
+        .collect()
 }
 
 /// Returns the failure domain with this zero-based index.
@@ -92,7 +136,11 @@ pub fn member(number: usize) -> MemberId {
 
 /// Reads a JSON array of numbers. Any other value gives an empty set.
 pub fn numbers(list: &Value) -> BTreeSet<u64> {
-    list.as_array().into_iter().flatten().map(|number| number.as_u64().unwrap()).collect()
+    list.as_array()
+        .into_iter()
+        .flatten()
+        .map(|number| number.as_u64().unwrap())
+        .collect()
 }
 
 /// Converts members to 1-based numbers.

@@ -6,7 +6,8 @@
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, Event, Node, ReclaimPolicy, Rejection, Volume, World,
+    AccessMode, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rejection, StorageClass,
+    Volume, VolumeBindingMode, World,
 };
 
 /// A volume model that tests drive with one-line commands.
@@ -18,17 +19,41 @@ pub struct Fixture {
 impl Fixture {
     /// Creates two nodes and four StorageClasses. With `zones`, each node is in its own zone.
     pub fn new(zones: bool) -> Fixture {
-        let class = |text, binding, reclaim| StorageClass { name: name(text), binding_mode: binding, reclaim_policy: reclaim };
+        let class = |text, binding, reclaim| StorageClass {
+            name: name(text),
+            binding_mode: binding,
+            reclaim_policy: reclaim,
+        };
         let zone = |text| zones.then(|| Zone::new(text).unwrap());
-        let node = |text, zone| Node { name: name(text), zone };
+        let node = |text, zone| Node {
+            name: name(text),
+            zone,
+        };
         let classes = [
             class("now", VolumeBindingMode::Immediate, ReclaimPolicy::Delete),
-            class("now-kept", VolumeBindingMode::Immediate, ReclaimPolicy::Retain),
-            class("late", VolumeBindingMode::WaitForFirstConsumer, ReclaimPolicy::Delete),
-            class("late-kept", VolumeBindingMode::WaitForFirstConsumer, ReclaimPolicy::Retain),
+            class(
+                "now-kept",
+                VolumeBindingMode::Immediate,
+                ReclaimPolicy::Retain,
+            ),
+            class(
+                "late",
+                VolumeBindingMode::WaitForFirstConsumer,
+                ReclaimPolicy::Delete,
+            ),
+            class(
+                "late-kept",
+                VolumeBindingMode::WaitForFirstConsumer,
+                ReclaimPolicy::Retain,
+            ),
         ];
-        let nodes = [node("node-a", zone("zone-a")), node("node-b", zone("zone-b"))];
-        Fixture { world: World::new(classes, nodes).unwrap() }
+        let nodes = [
+            node("node-a", zone("zone-a")),
+            node("node-b", zone("zone-b")),
+        ];
+        Fixture {
+            world: World::new(classes, nodes).unwrap(),
+        }
     }
 
     /// Creates a fixture and applies these commands, all of which must be accepted.
@@ -43,7 +68,8 @@ impl Fixture {
     /// Applies a command that must be accepted.
     #[track_caller]
     pub fn ok(&mut self, line: &str) -> Vec<Event> {
-        self.apply(line).unwrap_or_else(|rejection| panic!("{line}: {}", rejection.rule().as_str()))
+        self.apply(line)
+            .unwrap_or_else(|rejection| panic!("{line}: {}", rejection.rule().as_str()))
     }
 
     /// Applies a command that must be rejected, and returns the slug of the rule.
@@ -70,26 +96,50 @@ impl Fixture {
                 name: name(words[1]),
                 class: name(words[2]),
                 size_gib: word(4).map_or(20, |size| size.parse().unwrap()),
-                mode: *AccessMode::ALL.iter().find(|candidate| candidate.as_str() == mode).unwrap(),
+                mode: *AccessMode::ALL
+                    .iter()
+                    .find(|candidate| candidate.as_str() == mode)
+                    .unwrap(),
                 zone: word(5).map(|zone| Zone::new(zone).unwrap()),
             }));
         }
         if words[0] == "clear-claim-ref" {
             let mut ids = self.world.volume_ids();
-            let volume = ids.find(|&id| self.world.volume(id).unwrap().name.as_str() == words[1]).unwrap();
+            let volume = ids
+                .find(|&id| self.world.volume(id).unwrap().name.as_str() == words[1])
+                .unwrap();
             return Ok(Command::ClearClaimRef { volume });
         }
         let claim = self.world.claim_named(&name(words[1]))?;
-        let maybe_node = word(2).map(|node| self.world.node_named(&name(node))).transpose()?;
+        let maybe_node = word(2)
+            .map(|node| self.world.node_named(&name(node)))
+            .transpose()?;
         let node = || maybe_node.unwrap();
         let pod = || name(words[3]);
         Ok(match words[0] {
-            "attach" => Command::Attach { claim, node: node() },
-            "mount" => Command::Mount { claim, node: node(), pod: pod() },
-            "unmount" => Command::Unmount { claim, node: node(), pod: pod() },
+            "attach" => Command::Attach {
+                claim,
+                node: node(),
+            },
+            "mount" => Command::Mount {
+                claim,
+                node: node(),
+                pod: pod(),
+            },
+            "unmount" => Command::Unmount {
+                claim,
+                node: node(),
+                pod: pod(),
+            },
             "unmount-all" => Command::UnmountAll { claim },
-            "detach" => Command::Detach { claim, node: maybe_node },
-            "force-detach" => Command::ForceDetach { claim, node: maybe_node },
+            "detach" => Command::Detach {
+                claim,
+                node: maybe_node,
+            },
+            "force-detach" => Command::ForceDetach {
+                claim,
+                node: maybe_node,
+            },
             "delete-claim" => Command::DeleteClaim { claim },
             other => panic!("unknown command: {other}"),
         })
@@ -113,18 +163,25 @@ impl Fixture {
     /// Returns the names of the nodes that the PVC's volume is attached to.
     pub fn nodes_of(&self, claim: &str) -> Vec<&str> {
         let attached = self.volume_of(claim).attachments.iter();
-        attached.map(|attachment| self.world.node(attachment.node).unwrap().name.as_str()).collect()
+        attached
+            .map(|attachment| self.world.node(attachment.node).unwrap().name.as_str())
+            .collect()
     }
 
     /// Returns the pods on `node` that mount the PVC's volume.
     pub fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
         let attachment = self.volume_of(claim).attachment_on(self.node(node));
-        attachment.map_or(Vec::new(), |attachment| attachment.pods.iter().map(Name::as_str).collect())
+        attachment.map_or(Vec::new(), |attachment| {
+            attachment.pods.iter().map(Name::as_str).collect()
+        })
     }
 
     /// Returns the names of the existing volumes, in model order.
     pub fn volumes(&self) -> Vec<&str> {
-        self.world.volumes().map(|volume| volume.name.as_str()).collect()
+        self.world
+            .volumes()
+            .map(|volume| volume.name.as_str())
+            .collect()
     }
 }
 

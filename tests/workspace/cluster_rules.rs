@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
+use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::examples::{self, Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{self, Failure, Fix, Outage, Workload};
 use tsunagu_model::cluster::{
-    Actor, Command, Event, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
-    Scheduling, SpreadConstraint, EventKind, World,
+    Actor, Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
+    ResourceQuota, Rule, Scheduling, SpreadConstraint, World,
 };
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
-use tsunagu_i18n::{Lang, cluster as messages};
 
 /// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
 /// are not expectations and are skipped.
@@ -22,16 +22,28 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
     for entry in fs::read_dir(dir).unwrap() {
         let text = fs::read_to_string(entry.unwrap().path()).unwrap();
-        let lines = text.lines().filter(|line| !line.trim_start().starts_with(['#', 'b']));
-        let words = lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
+        let lines = text
+            .lines()
+            .filter(|line| !line.trim_start().starts_with(['#', 'b']));
+        let words =
+            lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
         let words: BTreeSet<&str> = words.collect();
-        found.extend(Rule::ALL.iter().map(|rule| rule.as_str()).filter(|slug| words.contains(slug)));
+        found.extend(
+            Rule::ALL
+                .iter()
+                .map(|rule| rule.as_str())
+                .filter(|slug| words.contains(slug)),
+        );
     }
     found
 }
 
 /// Advances the world by `length`, calling `observe` every 100 ms.
-fn advance_and_observe(world: &mut World, length: Millis, observe: &mut impl FnMut(&World, &[Event])) {
+fn advance_and_observe(
+    world: &mut World,
+    length: Millis,
+    observe: &mut impl FnMut(&World, &[Event]),
+) {
     for _ in 0..length.0 / 100 {
         let events = world.apply(&Command::Advance(Millis(100))).unwrap();
         observe(world, &events);
@@ -41,7 +53,10 @@ fn advance_and_observe(world: &mut World, length: Millis, observe: &mut impl FnM
 /// Worlds in which replicas are held back by something that stories cannot express.
 fn constrained_worlds() -> Vec<World> {
     let (pods, topology_key) = (PodSelector::default(), Arc::<str>::from("rack"));
-    let affinity = PodAffinityTerm { pods: pods.clone(), topology_key: topology_key.clone() };
+    let affinity = PodAffinityTerm {
+        pods: pods.clone(),
+        topology_key: topology_key.clone(),
+    };
     let spread = SpreadConstraint {
         pods,
         topology_key,
@@ -50,18 +65,34 @@ fn constrained_worlds() -> Vec<World> {
         honor_node_affinity: true,
         honor_taints: false,
     };
-    let port = HostPort { port: 80, protocol: "TCP".into(), ip: None };
+    let port = HostPort {
+        port: 80,
+        protocol: "TCP".into(),
+        ip: None,
+    };
     let constraints = [
-        Scheduling { pod_affinity: vec![affinity], ..Scheduling::default() },
-        Scheduling { spread: vec![spread], ..Scheduling::default() },
-        Scheduling { host_ports: vec![port], ..Scheduling::default() },
+        Scheduling {
+            pod_affinity: vec![affinity],
+            ..Scheduling::default()
+        },
+        Scheduling {
+            spread: vec![spread],
+            ..Scheduling::default()
+        },
+        Scheduling {
+            host_ports: vec![port],
+            ..Scheduling::default()
+        },
     ];
     let build = |scheduling: Scheduling| {
-        let mut state = examples::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
+        let mut state =
+            examples::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
         let spec = &mut state.workloads[0].spec;
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
-        Arc::make_mut(&mut spec.template.quota_usage).amounts.set("pods", 1);
+        Arc::make_mut(&mut spec.template.quota_usage)
+            .amounts
+            .set("pods", 1);
         state.quotas.push(ResourceQuota {
             namespace: spec.template.namespace.clone(),
             name: spec.template.name.clone(),
@@ -97,7 +128,11 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
     let mut world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
     let mut stalled = world.clone();
     let mount = Operation::Mount(PodId::from_index(0));
-    for command in [Command::Stall(mount), Command::Advance(Millis::minutes(1)), Command::Repair(mount)] {
+    for command in [
+        Command::Stall(mount),
+        Command::Advance(Millis::minutes(1)),
+        Command::Repair(mount),
+    ] {
         let events = stalled.apply(&command).unwrap();
         observe(&stalled, &events);
     }
@@ -117,15 +152,29 @@ fn every_rule_is_triggered() {
     let stories = covered.len();
     visit_scenarios(|world, _| {
         covered.extend(
-            world.workloads().flat_map(|(id, _)| world.workload_blockers(id)).map(|blocker| blocker.rule.as_str()),
+            world
+                .workloads()
+                .flat_map(|(id, _)| world.workload_blockers(id))
+                .map(|blocker| blocker.rule.as_str()),
         );
         for (id, _) in world.pods() {
-            covered.extend(world.pod_blockers(id).iter().map(|blocker| blocker.rule.as_str()));
+            covered.extend(
+                world
+                    .pod_blockers(id)
+                    .iter()
+                    .map(|blocker| blocker.rule.as_str()),
+            );
         }
     });
-    println!("{stories} of {} rules are expected by stories", Rule::ALL.len());
-    let missing: Vec<_> =
-        Rule::ALL.iter().map(|rule| rule.as_str()).filter(|slug| !covered.contains(slug)).collect();
+    println!(
+        "{stories} of {} rules are expected by stories",
+        Rule::ALL.len()
+    );
+    let missing: Vec<_> = Rule::ALL
+        .iter()
+        .map(|rule| rule.as_str())
+        .filter(|slug| !covered.contains(slug))
+        .collect();
     assert!(missing.is_empty(), "rules not covered: {missing:?}");
 }
 
@@ -135,16 +184,26 @@ fn rules_have_unique_slugs_and_sources() {
     assert_eq!(slugs.len(), Rule::ALL.len());
     for rule in Rule::ALL {
         let source = rule.source();
-        assert!(!source.document.is_empty() && !source.location.is_empty(), "{rule:?} has no source");
+        assert!(
+            !source.document.is_empty() && !source.location.is_empty(),
+            "{rule:?} has no source"
+        );
     }
-    assert!(Rule::ALL.is_sorted(), "the list must be in order of precedence");
+    assert!(
+        Rule::ALL.is_sorted(),
+        "the list must be in order of precedence"
+    );
 }
 
 fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
-    assert_eq!(text.chars().any(japanese), lang == Lang::Ja, "wrong language: {text}");
+    assert_eq!(
+        text.chars().any(japanese),
+        lang == Lang::Ja,
+        "wrong language: {text}"
+    );
 }
 
 #[test]
@@ -153,17 +212,29 @@ fn events_and_blockers_render_with_names() {
     visit_scenarios(|world, events| {
         kinds.extend(events.iter().map(|event| event.kind));
         for lang in Lang::ALL {
-            events.iter().for_each(|event| assert_well_formed(&messages::event(world, event, lang), lang));
+            events
+                .iter()
+                .for_each(|event| assert_well_formed(&messages::event(world, event, lang), lang));
             for (id, _) in world.pods() {
-                world.pod_blockers(id).iter().for_each(|blocker| assert_well_formed(&messages::blocker(world, blocker, lang), lang));
+                world.pod_blockers(id).iter().for_each(|blocker| {
+                    assert_well_formed(&messages::blocker(world, blocker, lang), lang)
+                });
             }
         }
     });
-    println!("{} of {} event kinds rendered", kinds.len(), EventKind::ALL.len());
+    println!(
+        "{} of {} event kinds rendered",
+        kinds.len(),
+        EventKind::ALL.len()
+    );
     assert!(kinds.len() > 35);
     for lang in Lang::ALL {
-        Rule::ALL.iter().for_each(|&rule| assert_well_formed(messages::rule(rule, lang), lang));
-        Actor::ALL.iter().for_each(|&actor| assert!(!messages::actor(actor, lang).is_empty()));
+        Rule::ALL
+            .iter()
+            .for_each(|&rule| assert_well_formed(messages::rule(rule, lang), lang));
+        Actor::ALL
+            .iter()
+            .for_each(|&actor| assert!(!messages::actor(actor, lang).is_empty()));
     }
 }
 
@@ -171,13 +242,26 @@ fn events_and_blockers_render_with_names() {
 /// rejections.
 #[test]
 fn stories_render_with_names() {
-    let files = tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster")).unwrap();
-    for (file, lang) in files.iter().flat_map(|file| Lang::ALL.map(|lang| (file, lang))) {
+    let files =
+        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster"))
+            .unwrap();
+    for (file, lang) in files
+        .iter()
+        .flat_map(|file| Lang::ALL.map(|lang| (file, lang)))
+    {
         let text = fs::read_to_string(file).unwrap();
-        let report = Story::read("story.yaml", text.as_bytes()).unwrap().run(lang).unwrap();
+        let report = Story::read("story.yaml", text.as_bytes())
+            .unwrap()
+            .run(lang)
+            .unwrap();
         for step in report.setup.iter().chain(&report.steps) {
-            step.events.iter().chain(&step.state).for_each(|text| assert_well_formed(text, lang));
-            step.rejection.iter().for_each(|rejection| assert_well_formed(&rejection.message, lang));
+            step.events
+                .iter()
+                .chain(&step.state)
+                .for_each(|text| assert_well_formed(text, lang));
+            step.rejection
+                .iter()
+                .for_each(|rejection| assert_well_formed(&rejection.message, lang));
         }
     }
 }

@@ -4,15 +4,28 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .parent()
+        .unwrap()
+        .to_owned()
 }
 
 /// Collects the project's Markdown files, skipping built, installed and copied ones.
 fn documents(dir: &Path, found: &mut Vec<PathBuf>) {
-    const SKIPPED_DIRS: [&str; 6] = [".git", "dist", "node_modules", "public", "target", "tsunagu"];
+    const SKIPPED_DIRS: [&str; 6] = [
+        ".git",
+        "dist",
+        "node_modules",
+        "public",
+        "target",
+        "tsunagu",
+    ];
     for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
-        let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+        let name = path
+            .file_name()
+            .and_then(|name| name.to_str())
+            .unwrap_or_default();
         if path.is_dir() && !SKIPPED_DIRS.contains(&name) {
             documents(&path, found);
         } else if name.ends_with(".md") {
@@ -25,7 +38,10 @@ fn documents(dir: &Path, found: &mut Vec<PathBuf>) {
 fn links(text: &str) -> Vec<&str> {
     let prose = text.split("```").step_by(2);
     let pieces = prose.flat_map(|piece| piece.split('`').step_by(2));
-    pieces.flat_map(|piece| piece.split("](").skip(1)).filter_map(|rest| rest.split(')').next()).collect()
+    pieces
+        .flat_map(|piece| piece.split("](").skip(1))
+        .filter_map(|rest| rest.split(')').next())
+        .collect()
 }
 
 #[test]
@@ -41,8 +57,14 @@ fn relative_links_and_images_resolve() {
     let (mut checked, mut broken) = (0, Vec::new());
     for document in &paths {
         let text = fs::read_to_string(document).unwrap();
-        for link in links(&text).into_iter().filter(|link| !link.contains("://") && !link.starts_with('#')) {
-            let path = document.parent().unwrap().join(link.split('#').next().unwrap());
+        for link in links(&text)
+            .into_iter()
+            .filter(|link| !link.contains("://") && !link.starts_with('#'))
+        {
+            let path = document
+                .parent()
+                .unwrap()
+                .join(link.split('#').next().unwrap());
             // VitePress omits the file extension.
             if !path.exists() && !path.with_extension("md").exists() {
                 broken.push(format!("{}: {link}", document.display()));
@@ -50,7 +72,11 @@ fn relative_links_and_images_resolve() {
             checked += 1;
         }
     }
-    assert!(paths.len() > 5 && checked > 5, "{checked} links in {} documents", paths.len());
+    assert!(
+        paths.len() > 5 && checked > 5,
+        "{checked} links in {} documents",
+        paths.len()
+    );
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 

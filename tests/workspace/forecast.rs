@@ -1,7 +1,7 @@
 //! Checks that the fixes the model finds are the ones that worked on a real control plane
 //! (Kubernetes 1.34), where each of them was tried.
 
-use tsunagu_model::cluster::{Command, Forecast, Eta, World};
+use tsunagu_model::cluster::{Command, Eta, Forecast, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
@@ -15,29 +15,56 @@ const DATA: &str = "
 /// Runs a story and returns the forecast from its final state.
 fn forecast_after(given: &str, steps: &str) -> Forecast {
     let text = format!("title: asked\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
-    let story = Story::read("asked", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let story =
+        Story::read("asked", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
-    assert!(timeline.past().iter().all(|step| step.rejection().is_none()), "{text}");
+    assert!(
+        timeline
+            .past()
+            .iter()
+            .all(|step| step.rejection().is_none()),
+        "{text}"
+    );
     Forecast::from(timeline.now())
 }
 
 /// Formats the fixes for a pod, each with the time range in which it takes effect.
 fn fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
-    let (id, _) = world.pods().filter(|(_, candidate)| !candidate.removed && candidate.name.as_str() == pod).last().unwrap();
+    let (id, _) = world
+        .pods()
+        .filter(|(_, candidate)| !candidate.removed && candidate.name.as_str() == pod)
+        .last()
+        .unwrap();
     let describe = |fix: &fix_search::CandidateFix| {
-        let commands: Vec<String> = fix.commands.iter().map(|command| format_command(world, command)).collect();
+        let commands: Vec<String> = fix
+            .commands
+            .iter()
+            .map(|command| format_command(world, command))
+            .collect();
         let seconds = |time: Millis| time.0.div_ceil(1000);
         let ready = match fix.ready {
             Eta::Within(from, to) => format!("{}..{} s", seconds(from), seconds(to)),
             Eta::Uncertain(..) => "perhaps".to_owned(),
             Eta::Never => "never".to_owned(),
         };
-        let damage = fix.damage.map_or(String::new(), |damage| format!(", {}", damage.as_str()));
-        let stopped = fix.stopped_pods.iter().map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
-        format!("{}: {ready}{damage}{}", commands.join(" + "), stopped.collect::<String>())
+        let damage = fix
+            .damage
+            .map_or(String::new(), |damage| format!(", {}", damage.as_str()));
+        let stopped = fix
+            .stopped_pods
+            .iter()
+            .map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
+        format!(
+            "{}: {ready}{damage}{}",
+            commands.join(" + "),
+            stopped.collect::<String>()
+        )
     };
-    fix_search::search_fixes(forecast, id).iter().map(describe).collect()
+    fix_search::search_fixes(forecast, id)
+        .iter()
+        .map(describe)
+        .collect()
 }
 
 fn format_command(world: &World, command: &Command) -> String {
@@ -56,7 +83,9 @@ fn format_command(world: &World, command: &Command) -> String {
         Command::DeleteNode(id) => format!("delete node {}", node(id)),
         Command::PowerOn(id) => format!("power on {}", node(id)),
         Command::Connect(id) => format!("connect {}", node(id)),
-        Command::RemoveAttachment(id, node_id) => format!("remove attachment {} {}", volume(id), node(node_id)),
+        Command::RemoveAttachment(id, node_id) => {
+            format!("remove attachment {} {}", volume(id), node(node_id))
+        }
         Command::ClearClaimRef(id, _) => format!("clear claimRef {}", volume(id)),
         _ => format!("{command:?}"),
     }
@@ -114,7 +143,12 @@ fn two_replicas_share_one_volume() {
     let app = format!(
         "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, replicas: 2, apart: true, claims: [data]}}]"
     );
-    check(&app, "\n  - advance: {by: 5m}", "web-2", &["scale web --replicas=1: 0..0 s"]);
+    check(
+        &app,
+        "\n  - advance: {by: 5m}",
+        "web-2",
+        &["scale web --replicas=1: 0..0 s"],
+    );
 }
 
 /// Measured: uncordoning the only node in the volume's zone worked after 2 s.

@@ -2,7 +2,10 @@
 //! mutations. See `fuzz/README.md` for longer runs with libFuzzer.
 
 #[path = "../../fuzz/src/lib.rs"]
-#[allow(unreachable_pub, reason = "it is also built as a separate crate for libFuzzer")]
+#[allow(
+    unreachable_pub,
+    reason = "it is also built as a separate crate for libFuzzer"
+)]
 mod targets;
 
 use std::fs;
@@ -15,7 +18,10 @@ const ROUNDS: usize = 5_000;
 /// Reads all files under these workspace directories, in sorted order.
 fn seeds(dirs: &[&str]) -> Vec<Vec<u8>> {
     fn walk(dir: &Path, found: &mut Vec<Vec<u8>>) {
-        let mut paths: Vec<_> = fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
+        let mut paths: Vec<_> = fs::read_dir(dir)
+            .unwrap()
+            .map(|entry| entry.unwrap().path())
+            .collect();
         paths.sort();
         for path in paths {
             if path.is_dir() {
@@ -28,7 +34,10 @@ fn seeds(dirs: &[&str]) -> Vec<Vec<u8>> {
     let mut found = Vec::new();
     for dir in dirs {
         let before = found.len();
-        walk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(dir), &mut found);
+        walk(
+            &Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(dir),
+            &mut found,
+        );
         assert!(found.len() > before, "{dir} contains no seeds");
     }
     found
@@ -91,7 +100,11 @@ impl Rng {
 fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>]) {
     let try_one = |input: &[u8]| {
         let passed = catch_unwind(|| target(input)).is_ok();
-        assert!(passed, "the target panicked on \"{}\"", input.escape_ascii());
+        assert!(
+            passed,
+            "the target panicked on \"{}\"",
+            input.escape_ascii()
+        );
     };
     seeds.iter().for_each(|seed| try_one(seed));
     let mut rng = Rng(0x7473_756e_6167_7521);
@@ -111,13 +124,26 @@ fn permalink_parser_does_not_panic() {
 
 #[test]
 fn story_parser_does_not_panic() {
-    fuzz(targets::story, &seeds(&["fuzz/corpus/story", "tests/stories", "crates/story/tests/fixtures"]));
+    fuzz(
+        targets::story,
+        &seeds(&[
+            "fuzz/corpus/story",
+            "tests/stories",
+            "crates/story/tests/fixtures",
+        ]),
+    );
 }
 
 #[test]
 fn finds_a_planted_bug() {
-    let seeds = [b"ReadWriteOnce.a0m0xq".to_vec(), b"ReadWriteMany.xx".to_vec()];
+    let seeds = [
+        b"ReadWriteOnce.a0m0xq".to_vec(),
+        b"ReadWriteMany.xx".to_vec(),
+    ];
     let faulty = |input: &[u8]| assert!(!input.ends_with(b"xqx"), "planted");
     let found = catch_unwind(|| fuzz(faulty, &seeds));
-    assert!(found.is_err(), "none of {ROUNDS} mutated inputs triggered the planted bug");
+    assert!(
+        found.is_err(),
+        "none of {ROUNDS} mutated inputs triggered the planted bug"
+    );
 }

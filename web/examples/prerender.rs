@@ -5,12 +5,12 @@
 
 use futures::executor::block_on;
 use std::{env, error::Error, fs, path::Path};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::{LESSONS, LessonView, LessonViewProps};
 use tsunagu_web::page::{Page, PageProps};
 use tsunagu_web::style::stylesheet;
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -25,18 +25,32 @@ fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
     let index = dir.join("index.html");
     let html = fs::read_to_string(&index)?;
     let mount_point = r#"<div id="tsunagu">"#;
-    let (before, after) = html.split_once(mount_point).ok_or("index.html has no mount point for the page")?;
+    let (before, after) = html
+        .split_once(mount_point)
+        .ok_or("index.html has no mount point for the page")?;
     let (mut notices, mut pages) = (String::new(), String::new());
     for lang in Lang::ALL {
-        let page = render::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
-        let (tag, no_script, loading) = (lang.tag(), Label::NoScript.text(lang), Label::Loading.text(lang));
-        notices += &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
+        let page = render::<Page>(move || PageProps {
+            lang,
+            theme: "auto",
+            route: Default::default(),
+        });
+        let (tag, no_script, loading) = (
+            lang.tag(),
+            Label::NoScript.text(lang),
+            Label::Loading.text(lang),
+        );
+        notices +=
+            &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
         pages += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
     }
     let html = [before, mount_point, &notices, &pages, after].concat();
     fs::write(
         &index,
-        html.replace("</head>", &format!("<style>{}{PAGE_STYLE}</style></head>", stylesheet())),
+        html.replace(
+            "</head>",
+            &format!("<style>{}{PAGE_STYLE}</style></head>", stylesheet()),
+        ),
     )?;
     Ok(())
 }
@@ -57,7 +71,10 @@ fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
                 on_event: Callback::default(),
             });
             let (slug, lang) = (lesson.slug, lang.tag());
-            fs::write(snippets.join(format!("{slug}.{lang}.html")), snippet(slug, lang, &picture))?;
+            fs::write(
+                snippets.join(format!("{slug}.{lang}.html")),
+                snippet(slug, lang, &picture),
+            )?;
             pictures.insert(format!("{slug}.{lang}"), picture.into());
         }
     }
@@ -83,12 +100,22 @@ fn render<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
 where
     C: BaseComponent,
 {
-    block_on(ServerRenderer::<C>::with_props(props).hydratable(false).render())
+    block_on(
+        ServerRenderer::<C>::with_props(props)
+            .hydratable(false)
+            .render(),
+    )
 }
 
 /// Strips comments, indentation and blank lines from a style sheet.
 fn minify_css(style: &str) -> String {
-    let code = style.split("/*").map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
-    let lines: Vec<&str> = code.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).collect();
+    let code = style
+        .split("/*")
+        .map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
+    let lines: Vec<&str> = code
+        .flat_map(str::lines)
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect();
     lines.join("\n")
 }

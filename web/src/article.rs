@@ -2,8 +2,8 @@
 //! sources.
 
 use crate::lesson::Lesson;
-use tsunagu_model::Source;
 use tsunagu_i18n::{Lang, Listing};
+use tsunagu_model::Source;
 use yew::prelude::*;
 
 /// The parts of a lesson that only the full page shows. They are kept out of [`Lesson`] so that the
@@ -40,7 +40,11 @@ macro_rules! rules {
             let mut rows = Vec::new();
             for &rule in $all {
                 let (slug, meaning) = (rule.as_str(), $meaning(rule, lang));
-                rows.push(crate::article::RuleRow { slug, meaning, source: rule.source() });
+                rows.push(crate::article::RuleRow {
+                    slug,
+                    meaning,
+                    source: rule.source(),
+                });
             }
             rows
         }
@@ -50,7 +54,11 @@ pub(crate) use rules;
 
 /// Renders the article below a lesson.
 pub fn article(article: &Article, lang: Lang) -> Html {
-    let row = |RuleRow { slug, meaning, source }: RuleRow| {
+    let row = |RuleRow {
+                   slug,
+                   meaning,
+                   source,
+               }: RuleRow| {
         html! {
             <tr key={slug}>
                 <td><code>{ slug }</code></td>
@@ -79,7 +87,10 @@ pub fn article(article: &Article, lang: Lang) -> Html {
 }
 
 /// Renders a heading followed by a list of sentences.
-pub(crate) fn list(heading: &'static str, sentences: impl IntoIterator<Item = &'static str>) -> Html {
+pub(crate) fn list(
+    heading: &'static str,
+    sentences: impl IntoIterator<Item = &'static str>,
+) -> Html {
     html! {
         <>
             <h2>{ heading }</h2>

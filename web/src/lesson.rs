@@ -1,8 +1,8 @@
 //! The interface that every lesson implements: its properties and its events.
 
 use serde::Serialize;
-use tsunagu_lessons::permalink::LinkError;
 use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use yew::prelude::*;
 
 /// An entry in the lesson list.

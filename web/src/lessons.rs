@@ -12,8 +12,8 @@ pub mod volumes;
 
 use crate::article::Article;
 use crate::lesson::{Lesson, LessonEvent, LessonProps};
-use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_i18n::{Lang, invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::{self, LinkError};
 use yew::prelude::*;
 
 /// All lessons, in reading order.
@@ -60,19 +60,37 @@ pub struct LessonViewProps {
 /// from the initial state.
 #[component]
 pub fn LessonView(props: &LessonViewProps) -> Html {
-    let LessonViewProps { lesson, state, lang, full, on_event } = props.clone();
-    let resolved = use_memo((lesson, state), |(lesson, state)| ResolvedLesson::new(lesson, state));
+    let LessonViewProps {
+        lesson,
+        state,
+        lang,
+        full,
+        on_event,
+    } = props.clone();
+    let resolved = use_memo((lesson, state), |(lesson, state)| {
+        ResolvedLesson::new(lesson, state)
+    });
     let notice = resolved.error.as_ref().map(|error| error.message(lang));
     use_effect_with(resolved.clone(), {
         let (on_event, notice) = (on_event.clone(), notice.clone());
         move |resolved| {
-            on_event.emit(LessonEvent::Ready { lesson: resolved.lesson.slug });
+            on_event.emit(LessonEvent::Ready {
+                lesson: resolved.lesson.slug,
+            });
             if let Some(reason) = notice {
-                on_event.emit(LessonEvent::Error { lesson: resolved.lesson.slug.to_owned(), reason });
+                on_event.emit(LessonEvent::Error {
+                    lesson: resolved.lesson.slug.to_owned(),
+                    reason,
+                });
             }
         }
     });
-    let lesson = (resolved.lesson.view)(LessonProps { lang, state: resolved.body.clone(), full, on_event });
+    let lesson = (resolved.lesson.view)(LessonProps {
+        lang,
+        state: resolved.body.clone(),
+        full,
+        on_event,
+    });
     html! {
         <div class="shown" lang={lang.tag()}>
             if let Some(notice) = notice {
@@ -94,7 +112,8 @@ struct ResolvedLesson {
 
 impl PartialEq for ResolvedLesson {
     fn eq(&self, other: &ResolvedLesson) -> bool {
-        (self.lesson.slug, &self.body, &self.error) == (other.lesson.slug, &other.body, &other.error)
+        (self.lesson.slug, &self.body, &self.error)
+            == (other.lesson.slug, &other.body, &other.error)
     }
 }
 
@@ -116,11 +135,17 @@ impl OpenError {
 
 impl ResolvedLesson {
     fn new(lesson: &str, state: &str) -> ResolvedLesson {
-        let from_start = |lesson, error| ResolvedLesson { lesson, body: AttrValue::default(), error };
+        let from_start = |lesson, error| ResolvedLesson {
+            lesson,
+            body: AttrValue::default(),
+            error,
+        };
         let find_lesson = |name: &str| LESSONS.iter().copied().find(|lesson| lesson.slug == name);
         let requested = find_lesson(lesson).unwrap_or(LESSONS[0]);
         if state.is_empty() {
-            let unknown = find_lesson(lesson).is_none().then(|| OpenError::Lesson(lesson.to_owned()));
+            let unknown = find_lesson(lesson)
+                .is_none()
+                .then(|| OpenError::Lesson(lesson.to_owned()));
             return from_start(requested, unknown);
         }
         match permalink::decode(state) {
@@ -128,7 +153,11 @@ impl ResolvedLesson {
             Ok((name, body)) => match find_lesson(name) {
                 None => from_start(requested, Some(OpenError::Lesson(name.to_owned()))),
                 Some(lesson) => match (lesson.read)(body) {
-                    Ok(()) => ResolvedLesson { lesson, body: body.to_owned().into(), error: None },
+                    Ok(()) => ResolvedLesson {
+                        lesson,
+                        body: body.to_owned().into(),
+                        error: None,
+                    },
                     Err(link_error) => from_start(lesson, Some(OpenError::Link(link_error))),
                 },
             },

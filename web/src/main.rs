@@ -1,8 +1,8 @@
 //! The browser entry point of the page.
 
 use gloo::utils::{document, document_element};
-use tsunagu_web::page::{Page, PageProps, Route, THEMES};
 use tsunagu_i18n::Lang;
+use tsunagu_web::page::{Page, PageProps, Route, THEMES};
 use yew::Renderer;
 
 fn main() {
@@ -10,9 +10,22 @@ fn main() {
     // `preferences.js` has told the root what the reader prefers, before anything was seen.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
     let requested = root.get_attribute("data-theme").unwrap_or_default();
-    let theme = THEMES.into_iter().find(|theme| *theme == requested).unwrap_or(THEMES[0]);
-    let mount_point = document().get_element_by_id("tsunagu").expect("index.html should contain #tsunagu");
+    let theme = THEMES
+        .into_iter()
+        .find(|theme| *theme == requested)
+        .unwrap_or(THEMES[0]);
+    let mount_point = document()
+        .get_element_by_id("tsunagu")
+        .expect("index.html should contain #tsunagu");
     // Clear the prerendered HTML, which looks the same as the first render.
     mount_point.set_inner_html("");
-    Renderer::<Page>::with_root_and_props(mount_point, PageProps { lang, theme, route: Route::current() }).render();
+    Renderer::<Page>::with_root_and_props(
+        mount_point,
+        PageProps {
+            lang,
+            theme,
+            route: Route::current(),
+        },
+    )
+    .render();
 }

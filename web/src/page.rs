@@ -3,11 +3,11 @@
 use crate::article::{Article, article};
 use crate::lesson::LessonEvent;
 use crate::lessons::{ARTICLES, LESSONS, LessonView, terminal};
-use crate::why::{Why, text_from_fragment, preload};
+use crate::why::{Why, preload, text_from_fragment};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use tsunagu_ui::components::{Brand, Terminal};
 use tsunagu_i18n::{Lang, Listing, invalid_link, why};
+use tsunagu_ui::components::{Brand, Terminal};
 use yew::prelude::*;
 
 /// Properties for [`Page`].
@@ -58,19 +58,33 @@ impl Route {
     pub fn parse(fragment: &str) -> Route {
         let fragment = fragment.trim_start_matches('#');
         if let Some(code) = fragment.strip_prefix("why.") {
-            return Route::Why { code: code.to_owned() };
+            return Route::Why {
+                code: code.to_owned(),
+            };
         }
         if fragment.starts_with("why=") {
-            return Route::Shared { fragment: fragment.to_owned() };
+            return Route::Shared {
+                fragment: fragment.to_owned(),
+            };
         }
         // Anything after `=` is parsed by the component that it is meant for.
         match fragment.split('=').next().unwrap_or_default() {
             "" => Route::Front,
             // The former `own-case` lesson redirects to the diagnosis input.
-            "why" | "own-case" => Route::Why { code: String::new() },
-            code if code.starts_with("v1.own-case.") => Route::Why { code: String::new() },
-            code if code.contains('.') => Route::Lesson { lesson: String::new(), state: code.to_owned() },
-            name => Route::Lesson { lesson: name.to_owned(), state: String::new() },
+            "why" | "own-case" => Route::Why {
+                code: String::new(),
+            },
+            code if code.starts_with("v1.own-case.") => Route::Why {
+                code: String::new(),
+            },
+            code if code.contains('.') => Route::Lesson {
+                lesson: String::new(),
+                state: code.to_owned(),
+            },
+            name => Route::Lesson {
+                lesson: name.to_owned(),
+                state: String::new(),
+            },
         }
     }
 
@@ -80,8 +94,15 @@ impl Route {
         let location = window().location();
         let fragment = location.hash().unwrap_or_default();
         let query = location.search().unwrap_or_default();
-        let requested = query.trim_start_matches('?').split('&').find_map(|pair| pair.strip_prefix("lesson="));
-        Route::parse(if fragment.is_empty() { requested.unwrap_or_default() } else { &fragment })
+        let requested = query
+            .trim_start_matches('?')
+            .split('&')
+            .find_map(|pair| pair.strip_prefix("lesson="));
+        Route::parse(if fragment.is_empty() {
+            requested.unwrap_or_default()
+        } else {
+            &fragment
+        })
     }
 }
 
@@ -127,7 +148,10 @@ pub fn Page(props: &PageProps) -> Html {
     let cycle_theme = {
         let theme = theme.clone();
         Callback::from(move |_: MouseEvent| {
-            let index = THEMES.iter().position(|&candidate| candidate == *theme).unwrap_or(0);
+            let index = THEMES
+                .iter()
+                .position(|&candidate| candidate == *theme)
+                .unwrap_or(0);
             let next = THEMES[(index + 1) % THEMES.len()];
             save_preference("theme", next);
             theme.set(next);
@@ -211,7 +235,16 @@ fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
 }
 
 /// Renders a link to a lesson, with its title and question.
-fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, lang: Lang) -> Html {
+fn card(
+    Article {
+        lesson,
+        thumbnail,
+        question,
+        ..
+    }: &Article,
+    current: bool,
+    lang: Lang,
+) -> Html {
     html! {
         <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
             { Html::from_html_unchecked((*thumbnail).into()) }
@@ -223,9 +256,16 @@ fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, la
 
 /// Returns the article of the lesson that a route leads to.
 fn article_for(route: &Route) -> Option<&'static Article> {
-    let Route::Lesson { lesson, state } = route else { return None };
+    let Route::Lesson { lesson, state } = route else {
+        return None;
+    };
     let name = state.split('.').nth(1).unwrap_or(lesson);
-    Some(ARTICLES.iter().find(|candidate| candidate.lesson.slug == name).unwrap_or(&ARTICLES[0]))
+    Some(
+        ARTICLES
+            .iter()
+            .find(|candidate| candidate.lesson.slug == name)
+            .unwrap_or(&ARTICLES[0]),
+    )
 }
 
 fn title(route: &Route, lang: Lang) -> String {
@@ -250,11 +290,24 @@ mod tests {
 
     #[test]
     fn fragment_parses_to_a_lesson_or_permalink() {
-        let lesson = |lesson: &str, state: &str| Route::Lesson { lesson: lesson.into(), state: state.into() };
+        let lesson = |lesson: &str, state: &str| Route::Lesson {
+            lesson: lesson.into(),
+            state: state.into(),
+        };
         assert_eq!(Route::parse(""), Route::Front);
-        assert_eq!(Route::parse("#why=NAME+READY"), Route::Shared { fragment: "why=NAME+READY".into() });
+        assert_eq!(
+            Route::parse("#why=NAME+READY"),
+            Route::Shared {
+                fragment: "why=NAME+READY".into()
+            }
+        );
         assert_eq!(Route::parse("#quorum"), lesson("quorum", ""));
         assert_eq!(Route::parse("#v1.volumes.x"), lesson("", "v1.volumes.x"));
-        assert_eq!(Route::parse("#why.v1.volumes.x"), Route::Why { code: "v1.volumes.x".into() });
+        assert_eq!(
+            Route::parse("#why.v1.volumes.x"),
+            Route::Why {
+                code: "v1.volumes.x".into()
+            }
+        );
     }
 }

@@ -61,8 +61,12 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let highlighted = use_state_eq(|| None::<usize>);
     let (reply, busy) = use_analysis((*input).clone(), lang, *shown);
     let oninput = use_callback((), {
-        let (input, example, shown, highlighted) =
-            (input.setter(), example.setter(), shown.setter(), highlighted.setter());
+        let (input, example, shown, highlighted) = (
+            input.setter(),
+            example.setter(),
+            shown.setter(),
+            highlighted.setter(),
+        );
         move |new, ()| {
             example.set(AttrValue::default());
             shown.set(0);
@@ -70,22 +74,33 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
             input.set(new);
         }
     });
-    let onhighlight = use_callback(highlighted.setter(), |index, highlighted| highlighted.set(index));
-    let onchoose =
-        use_callback((example.setter(), answers.clone()), |text: AttrValue, (example, answers)| {
+    let onhighlight = use_callback(highlighted.setter(), |index, highlighted| {
+        highlighted.set(index)
+    });
+    let onchoose = use_callback(
+        (example.setter(), answers.clone()),
+        |text: AttrValue, (example, answers)| {
             // The clicked button disappears, so move the focus to the results. Focusing the input
             // would open a phone's keyboard.
             let _ = answers.cast::<HtmlElement>().map(|answers| answers.focus());
             example.set(text);
-        });
+        },
+    );
     let analysis = reply.clone().flatten().filter(|_| input.is_some());
-    let marks = analysis.as_deref().and_then(Analysis::answer).map(highlights::Marks::new).unwrap_or_default();
+    let marks = analysis
+        .as_deref()
+        .and_then(Analysis::answer)
+        .map(highlights::Marks::new)
+        .unwrap_or_default();
     let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
         let Some(answer) = analysis.answer() else {
             return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };
         };
         let all = &analysis.answers;
-        let figure = analysis.quorum.clone().map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
+        let figure = analysis
+            .quorum
+            .clone()
+            .map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
         html! {
             <>
                 if all.answers.len() > 1 {
@@ -135,8 +150,20 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
 ///
 /// Only one request is in flight at a time, so edits made in the meantime are analyzed together.
 #[hook]
-fn use_analysis(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<Option<Rc<Analysis>>>, bool) {
-    let request = input.map(|input| (input, WorkerRequest::Answer { lang: lang.tag().into(), shown }));
+fn use_analysis(
+    input: Option<Rc<Input>>,
+    lang: Lang,
+    shown: usize,
+) -> (Option<Option<Rc<Analysis>>>, bool) {
+    let request = input.map(|input| {
+        (
+            input,
+            WorkerRequest::Answer {
+                lang: lang.tag().into(),
+                shown,
+            },
+        )
+    });
     let last = use_state(|| (None, None));
     let running = use_mut_ref(|| false);
     let busy = last.0 != request;
@@ -146,7 +173,9 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<O
         if busy && !running.replace(true) {
             spawn_local(async move {
                 let reply = match &request {
-                    Some((input, question)) => Some(worker::send(input, question).await.map(Rc::new)),
+                    Some((input, question)) => {
+                        Some(worker::send(input, question).await.map(Rc::new))
+                    }
                     None => None,
                 };
                 running.replace(false);

@@ -30,11 +30,21 @@ struct Check {
 
 impl Check {
     const fn new(name: &'static str, command: &'static str) -> Check {
-        Check { name, command, short_args: "", requires: &[], depends_on: &[], runs_tests: false }
+        Check {
+            name,
+            command,
+            short_args: "",
+            requires: &[],
+            depends_on: &[],
+            runs_tests: false,
+        }
     }
 
     const fn tests(name: &'static str, command: &'static str) -> Check {
-        Check { runs_tests: true, ..Check::new(name, command) }
+        Check {
+            runs_tests: true,
+            ..Check::new(name, command)
+        }
     }
 
     const fn requires(self, requires: &'static [Requirement]) -> Check {
@@ -45,31 +55,46 @@ impl Check {
 /// Checks that run one after another.
 type Lane = &'static [Check];
 
-const WASM_TEST_TOOLS: &[Requirement] =
-    &[Requirement::WasmPack, Requirement::Chrome, Requirement::ChromeDriver];
+const WASM_TEST_TOOLS: &[Requirement] = &[
+    Requirement::WasmPack,
+    Requirement::Chrome,
+    Requirement::ChromeDriver,
+];
 
 const NATIVE: Lane = &[
     Check::new("fmt", "cargo fmt --all --check"),
     Check::tests("test", "cargo test --workspace --no-fail-fast"),
-    Check::new("clippy", "cargo clippy --workspace --all-targets -- -D warnings"),
+    Check::new(
+        "clippy",
+        "cargo clippy --workspace --all-targets -- -D warnings",
+    ),
     Check::new("doc", "cargo doc --workspace --no-deps"),
 ];
 
 const WASM: Lane = &[
     Check::new("page", "cargo xtask build").requires(&[Requirement::Trunk]),
     Check::new("embed", "cargo xtask embed").requires(&[Requirement::WasmPack]),
-    Check::new("no-std", "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi")
-        .requires(&[Requirement::BareMetalTarget]),
+    Check::new(
+        "no-std",
+        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+    )
+    .requires(&[Requirement::BareMetalTarget]),
     Check::new(
         "clippy-wasm",
         "cargo clippy --package tsunagu-web --package tsunagu-embed --lib --bins \
          --target wasm32-unknown-unknown -- -D warnings",
     )
     .requires(&[Requirement::WasmTarget]),
-    Check::tests("wasm-model", "wasm-pack test --headless --chrome --mode no-install crates/lessons")
-        .requires(WASM_TEST_TOOLS),
-    Check::tests("wasm-element", "wasm-pack test --headless --chrome --mode no-install web/embed")
-        .requires(WASM_TEST_TOOLS),
+    Check::tests(
+        "wasm-model",
+        "wasm-pack test --headless --chrome --mode no-install crates/lessons",
+    )
+    .requires(WASM_TEST_TOOLS),
+    Check::tests(
+        "wasm-element",
+        "wasm-pack test --headless --chrome --mode no-install web/embed",
+    )
+    .requires(WASM_TEST_TOOLS),
 ];
 
 const BROWSER: Lane = &[Check {
@@ -121,7 +146,11 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let full = args.contains(&"--full");
-    let names: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--full").collect();
+    let names: Vec<&str> = args
+        .iter()
+        .copied()
+        .filter(|arg| *arg != "--full")
+        .collect();
     let selected = select(&names)?;
     for check in all_checks().filter(|check| selected.contains(&check.name)) {
         Requirement::install_all(check.requires)?;
@@ -163,7 +192,10 @@ fn select(names: &[&str]) -> Result<Vec<&'static str>> {
     let mut selected = Vec::new();
     for name in names {
         let Some(check) = all_checks().find(|check| check.name == *name) else {
-            bail!("unknown check `{name}`; expected one of {}", known.join(", "));
+            bail!(
+                "unknown check `{name}`; expected one of {}",
+                known.join(", ")
+            );
         };
         selected.extend(check.depends_on);
         selected.push(check.name);
@@ -177,7 +209,10 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     if name == "cluster"
         && let Some(reason) = missing_control_plane()
     {
-        return Ok(Outcome { counts: Counts::default(), summary: format!("{name:12} skipped: {reason}") });
+        return Ok(Outcome {
+            counts: Counts::default(),
+            summary: format!("{name:12} skipped: {reason}"),
+        });
     }
 
     println!("[{name}] {}", check.command);
@@ -211,7 +246,9 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
     let read_log = || fs::read(&path).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
 
     command.stdout(file.try_clone()?).stderr(file);
-    let mut child = command.spawn().with_context(|| format!("cannot start {command:?}"))?;
+    let mut child = command
+        .spawn()
+        .with_context(|| format!("cannot start {command:?}"))?;
     let mut reported = Instant::now();
     loop {
         if let Some(status) = child.try_wait()? {
@@ -220,7 +257,10 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
         if reported.elapsed() >= PROGRESS_INTERVAL {
             reported = Instant::now();
             let log = read_log()?;
-            println!("[{name}] {}", log.trim().lines().last().unwrap_or("running").trim());
+            println!(
+                "[{name}] {}",
+                log.trim().lines().last().unwrap_or("running").trim()
+            );
         }
         thread::sleep(POLL_INTERVAL);
     }
@@ -237,7 +277,10 @@ fn missing_control_plane() -> Option<String> {
 /// Adds up the test counts in a log. A test suite that crashed or ran no test counts as a failure.
 fn count_tests(log: &str, succeeded: bool, runs_tests: bool) -> Counts {
     if !runs_tests {
-        return Counts { passed: succeeded.into(), failed: (!succeeded).into() };
+        return Counts {
+            passed: succeeded.into(),
+            failed: (!succeeded).into(),
+        };
     }
     let mut total = Counts::default();
     for counts in log.lines().filter_map(parse_counts) {
@@ -258,11 +301,15 @@ fn parse_counts(line: &str) -> Option<Counts> {
         .strip_prefix("test result: ")
         .and_then(|rest| rest.split_once(". "))
         .map_or(line, |(_, rest)| rest);
-    let words: Vec<&str> = line.split([' ', ',', ';']).filter(|word| !word.is_empty()).collect();
+    let words: Vec<&str> = line
+        .split([' ', ',', ';'])
+        .filter(|word| !word.is_empty())
+        .collect();
     match words[..] {
-        [passed, "passed", failed, "failed", ..] => {
-            Some(Counts { passed: passed.parse().ok()?, failed: failed.parse().ok()? })
-        }
+        [passed, "passed", failed, "failed", ..] => Some(Counts {
+            passed: passed.parse().ok()?,
+            failed: failed.parse().ok()?,
+        }),
         _ => None,
     }
 }

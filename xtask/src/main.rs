@@ -47,7 +47,9 @@ fn main() -> Result<ExitCode> {
 fn serve() -> Result<()> {
     Requirement::install_all(&[Requirement::Trunk])?;
     let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
-    let port = (8080..8100).find(is_free).context("ports 8080 to 8099 are all in use")?;
+    let port = (8080..8100)
+        .find(is_free)
+        .context("ports 8080 to 8099 are all in use")?;
     run(&format!("trunk serve --skip-version-check --port {port}"))
 }
 
@@ -62,14 +64,25 @@ fn embed() -> Result<()> {
     if out.exists() {
         fs::remove_dir_all(&out).with_context(|| format!("cannot remove {}", out.display()))?;
     }
-    run("wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
-         --mode no-install --out-dir ../../dist/embed")?;
+    run(
+        "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
+         --mode no-install --out-dir ../../dist/embed",
+    )?;
     // This file would keep a copy of the directory out of the book's repository.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --profile prerender --package tsunagu-web --example prerender dist/embed")?;
-    for name in ["tsunagu.js", "vue.js", "index.html", "frame.js", "package.json"] {
-        fs::copy(workspace_root().join("web/embed").join(name), out.join(name))
-            .with_context(|| format!("cannot copy web/embed/{name}"))?;
+    for name in [
+        "tsunagu.js",
+        "vue.js",
+        "index.html",
+        "frame.js",
+        "package.json",
+    ] {
+        fs::copy(
+            workspace_root().join("web/embed").join(name),
+            out.join(name),
+        )
+        .with_context(|| format!("cannot copy web/embed/{name}"))?;
     }
     println!("\nBuilt dist/embed/. See docs/embedding.md for how to use it.");
     Ok(())
@@ -84,7 +97,11 @@ fn story(args: &[&str]) -> Result<ExitCode> {
         // Avoids compiling a Kubernetes client.
         cargo.arg("--no-default-features");
     }
-    let status = cargo.arg("--").args(args).status().context("cannot run cargo")?;
+    let status = cargo
+        .arg("--")
+        .args(args)
+        .status()
+        .context("cannot run cargo")?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());
     Ok(ExitCode::from(code.unwrap_or(2)))
 }

@@ -6,7 +6,9 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 pub(crate) fn workspace_root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask is inside the workspace")
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .parent()
+        .expect("xtask is inside the workspace")
 }
 
 /// Builds a command from a line that is split at whitespace. Add paths with [`Command::arg`].
@@ -20,7 +22,9 @@ pub(crate) fn command(line: &str) -> Command {
         }
     };
     let mut command = Command::new(program);
-    command.args(args.split_whitespace()).current_dir(workspace_root());
+    command
+        .args(args.split_whitespace())
+        .current_dir(workspace_root());
     command.envs(tools::environment());
     // Trunk 0.21 rejects NO_COLOR=1 as a malformed flag.
     command.env_remove("NO_COLOR");
@@ -43,7 +47,9 @@ pub(crate) fn run(line: &str) -> Result<()> {
 /// Runs a command, and fails unless it succeeds.
 pub(crate) fn run_command(command: &mut Command) -> Result<()> {
     let program = command.get_program().to_string_lossy().into_owned();
-    let status = command.status().with_context(|| format!("cannot start {program}"))?;
+    let status = command
+        .status()
+        .with_context(|| format!("cannot start {program}"))?;
     ensure!(status.success(), "{program} failed ({status})");
     Ok(())
 }

@@ -30,7 +30,9 @@ impl Requirement {
     /// # Errors
     /// If one cannot be installed. The message says what to run.
     pub(crate) fn install_all(requirements: &[Requirement]) -> Result<()> {
-        requirements.iter().try_for_each(|requirement| requirement.install())
+        requirements
+            .iter()
+            .try_for_each(|requirement| requirement.install())
     }
 
     fn install(self) -> Result<()> {
@@ -56,11 +58,26 @@ struct CargoTool {
     version: Option<&'static str>,
 }
 
-const TRUNK: CargoTool = CargoTool { binary: "trunk", package: "trunk", version: Some("0.21.14") };
-const WASM_BINDGEN: CargoTool =
-    CargoTool { binary: "wasm-bindgen", package: "wasm-bindgen-cli", version: None };
-const WASM_PACK: CargoTool = CargoTool { binary: "wasm-pack", package: "wasm-pack", version: Some("0.15.1") };
-const MDBOOK: CargoTool = CargoTool { binary: "mdbook", package: "mdbook", version: Some("0.5.4") };
+const TRUNK: CargoTool = CargoTool {
+    binary: "trunk",
+    package: "trunk",
+    version: Some("0.21.14"),
+};
+const WASM_BINDGEN: CargoTool = CargoTool {
+    binary: "wasm-bindgen",
+    package: "wasm-bindgen-cli",
+    version: None,
+};
+const WASM_PACK: CargoTool = CargoTool {
+    binary: "wasm-pack",
+    package: "wasm-pack",
+    version: Some("0.15.1"),
+};
+const MDBOOK: CargoTool = CargoTool {
+    binary: "mdbook",
+    package: "mdbook",
+    version: Some("0.5.4"),
+};
 
 impl CargoTool {
     fn version(&self) -> Result<String> {
@@ -85,9 +102,13 @@ impl CargoTool {
         // Trunk takes as long to compile as the whole page, so prefer a prebuilt binary.
         if package == TRUNK.package && output("micromamba --version").is_some() {
             println!("Installing {package} {version} from conda-forge");
-            let mut create =
-                command("micromamba create --yes --quiet --override-channels --channel conda-forge");
-            create.arg("--prefix").arg(&prefix).arg(format!("{package}={version}"));
+            let mut create = command(
+                "micromamba create --yes --quiet --override-channels --channel conda-forge",
+            );
+            create
+                .arg("--prefix")
+                .arg(&prefix)
+                .arg(format!("{package}={version}"));
             if run_command(&mut create).is_ok() {
                 return Ok(());
             }
@@ -101,8 +122,13 @@ impl CargoTool {
         if self.version.is_some() {
             install.arg("--locked");
         }
-        install.arg(format!("{package}@{version}")).arg("--root").arg(&prefix);
-        install.env("CARGO_PROFILE_DEV_DEBUG", "0").env_remove("CARGO_TARGET_DIR");
+        install
+            .arg(format!("{package}@{version}"))
+            .arg("--root")
+            .arg(&prefix);
+        install
+            .env("CARGO_PROFILE_DEV_DEBUG", "0")
+            .env_remove("CARGO_TARGET_DIR");
         run_command(&mut install)
     }
 }
@@ -144,7 +170,11 @@ const CHROMEDRIVER: SystemTool = SystemTool {
 const FIREFOX: SystemTool = SystemTool {
     name: "Firefox",
     variable: "TSUNAGU_FIREFOX",
-    candidates: &["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"],
+    candidates: &[
+        "firefox-esr",
+        "firefox",
+        "/Applications/Firefox.app/Contents/MacOS/firefox",
+    ],
     debian_packages: "firefox-esr",
     homebrew_cask: "firefox",
 };
@@ -152,7 +182,10 @@ const FIREFOX: SystemTool = SystemTool {
 impl SystemTool {
     fn find(&self) -> Option<OsString> {
         env::var_os(self.variable).or_else(|| {
-            let path = self.candidates.iter().find_map(|candidate| which::which(candidate).ok());
+            let path = self
+                .candidates
+                .iter()
+                .find_map(|candidate| which::which(candidate).ok());
             path.map(PathBuf::into_os_string)
         })
     }
@@ -185,7 +218,9 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
     let inherited = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths(pinned.chain(env::split_paths(&inherited))).unwrap_or(inherited);
 
-    let browsers = [CHROME, FIREFOX].into_iter().filter_map(|tool| Some((tool.variable, tool.find()?)));
+    let browsers = [CHROME, FIREFOX]
+        .into_iter()
+        .filter_map(|tool| Some((tool.variable, tool.find()?)));
     browsers.chain([("PATH", path)]).collect()
 }
 
@@ -204,13 +239,21 @@ fn install_target(target: &str) -> Result<()> {
 }
 
 fn install_node_packages() -> Result<()> {
-    let version = output("node --version").context("Node was not found; install version 20 or later")?;
-    let major = version.trim_start_matches('v').split('.').next().and_then(|major| major.parse().ok());
+    let version =
+        output("node --version").context("Node was not found; install version 20 or later")?;
+    let major = version
+        .trim_start_matches('v')
+        .split('.')
+        .next()
+        .and_then(|major| major.parse().ok());
     ensure!(
         major.is_some_and(|major: u32| major >= 20),
         "Node {version} is too old; install version 20 or later"
     );
-    if workspace_root().join("tests/node_modules/puppeteer-core").exists() {
+    if workspace_root()
+        .join("tests/node_modules/puppeteer-core")
+        .exists()
+    {
         return Ok(());
     }
     run("npm ci --prefix tests --no-audit --no-fund")
@@ -229,5 +272,7 @@ fn locked_version(package: &str) -> Result<String> {
     let lock = fs::read_to_string(workspace_root().join("Cargo.lock"))?;
     let entry = lock.split_once(&format!("name = \"{package}\"\nversion = \""));
     let version = entry.and_then(|(_, rest)| rest.split('"').next());
-    Ok(version.with_context(|| format!("{package} is not in Cargo.lock"))?.to_owned())
+    Ok(version
+        .with_context(|| format!("{package} is not in Cargo.lock"))?
+        .to_owned())
 }

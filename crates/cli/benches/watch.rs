@@ -3,7 +3,7 @@
 
 use std::error::Error;
 use std::process::{Command, ExitCode};
-use tsunagu_lab::{Lab, Binaries};
+use tsunagu_lab::{Binaries, Lab};
 
 fn main() -> Result<ExitCode, Box<dyn Error>> {
     let lab = Lab::api_server(&Binaries::find()?)?;
@@ -12,5 +12,9 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     node.args([script, env!("CARGO_BIN_EXE_tsunagu")])
         .arg(lab.kubectl_path())
         .env("KUBECONFIG", lab.kubeconfig());
-    Ok(if node.status()?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Ok(if node.status()?.success() {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
+    })
 }

@@ -4,8 +4,8 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
-use tsunagu_model::place::Name;
 use tsunagu_i18n::Lang;
+use tsunagu_model::place::Name;
 
 /// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]
@@ -171,7 +171,9 @@ pub(crate) struct ClusterArgs {
 }
 
 fn namespace(value: &str) -> Result<String, &'static str> {
-    Name::new(value).map(|_| value.into()).map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
+    Name::new(value)
+        .map(|_| value.into())
+        .map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
 }
 
 /// The option that selects the output language.
@@ -187,9 +189,14 @@ impl LangArgs {
     /// non-empty variable among `LC_ALL`, `LC_MESSAGES` and `LANG` takes precedence.
     pub(crate) fn lang(self) -> Lang {
         let env_var = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let locale = || ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(env_var);
+        let locale = || {
+            ["LC_ALL", "LC_MESSAGES", "LANG"]
+                .into_iter()
+                .find_map(env_var)
+        };
         let japanese = || locale().is_some_and(|locale| locale.starts_with("ja"));
-        self.lang.unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
+        self.lang
+            .unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
     }
 }
 
@@ -243,12 +250,24 @@ mod tests {
     #[test]
     fn every_command_has_examples_that_parse() {
         let root = Cli::command();
-        for command in root.get_subcommands().chain([&root]).filter(|command| command.get_name() != "help") {
-            let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-            let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  tsunagu ")).collect();
+        for command in root
+            .get_subcommands()
+            .chain([&root])
+            .filter(|command| command.get_name() != "help")
+        {
+            let help = command
+                .get_after_help()
+                .map(ToString::to_string)
+                .unwrap_or_default();
+            let examples: Vec<&str> = help
+                .lines()
+                .filter(|line| line.starts_with("  tsunagu "))
+                .collect();
             assert!(examples.len() > 1, "{} has no examples", command.get_name());
             for example in examples {
-                let argv = example.split_whitespace().take_while(|word| !["<", ">"].contains(word));
+                let argv = example
+                    .split_whitespace()
+                    .take_while(|word| !["<", ">"].contains(word));
                 if let Err(error) = Cli::try_parse_from(argv) {
                     assert!(!error.use_stderr(), "{example}: {error}");
                 }

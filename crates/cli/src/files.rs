@@ -14,7 +14,10 @@ pub(crate) struct InputError {
 
 impl InputError {
     pub(crate) fn new(file: impl Into<String>, message: impl fmt::Display) -> InputError {
-        InputError { file: file.into(), message: message.to_string() }
+        InputError {
+            file: file.into(),
+            message: message.to_string(),
+        }
     }
 }
 
@@ -37,8 +40,15 @@ pub(crate) fn text(path: &Path) -> Result<String, InputError> {
     read.map_err(|error| InputError::new(path.display().to_string(), error))?;
     // Windows PowerShell writes redirected output as UTF-16.
     if let Some(utf16) = bytes.strip_prefix(b"\xff\xfe") {
-        let units: Vec<u16> = utf16.as_chunks().0.iter().copied().map(u16::from_le_bytes).collect();
+        let units: Vec<u16> = utf16
+            .as_chunks()
+            .0
+            .iter()
+            .copied()
+            .map(u16::from_le_bytes)
+            .collect();
         return Ok(String::from_utf16_lossy(&units));
     }
-    Ok(String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()))
+    Ok(String::from_utf8(bytes)
+        .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()))
 }

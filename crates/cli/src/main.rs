@@ -4,8 +4,8 @@
 
 mod args;
 mod files;
-mod source;
 mod output;
+mod source;
 mod style;
 mod watch;
 mod what_if;
@@ -25,7 +25,9 @@ fn main() -> ExitCode {
         Command::WhatIf(args) => what_if::what_if(&args),
         Command::Completions { shell } => Ok(completions(shell)),
     };
-    result.unwrap_or_else(|error| Output::from_errors(&[error])).print()
+    result
+        .unwrap_or_else(|error| Output::from_errors(&[error]))
+        .print()
 }
 
 /// Returns the command-line arguments. When installed as `kubectl-why`, the binary acts as the
@@ -33,7 +35,9 @@ fn main() -> ExitCode {
 fn command_line() -> Vec<OsString> {
     let mut args: Vec<OsString> = std::env::args_os().collect();
     let is_plugin = |name: &OsString| {
-        Path::new(name).file_stem().is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
+        Path::new(name)
+            .file_stem()
+            .is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
     };
     if args.first().is_some_and(is_plugin) {
         args.insert(1, "why".into());

@@ -27,7 +27,10 @@ pub(crate) const CANNOT_TELL: u8 = 3;
 
 impl Output {
     pub(crate) fn out(text: impl Into<String>) -> Output {
-        Output { out: text.into(), ..Output::default() }
+        Output {
+            out: text.into(),
+            ..Output::default()
+        }
     }
 
     /// Returns an output that only reports `errors`. The exit code is 0 if there are none.
@@ -46,9 +49,15 @@ impl Output {
         // A failure to write to standard error cannot be reported anywhere.
         let _ = anstream::stderr().write_all(self.err.as_bytes());
         let mut out = anstream::stdout().lock();
-        match out.write_all(self.out.as_bytes()).and_then(|()| out.flush()) {
+        match out
+            .write_all(self.out.as_bytes())
+            .and_then(|()| out.flush())
+        {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-                let _ = writeln!(anstream::stderr(), "error: cannot write to standard output: {error}");
+                let _ = writeln!(
+                    anstream::stderr(),
+                    "error: cannot write to standard output: {error}"
+                );
                 ExitCode::from(INPUT_ERROR)
             }
             _ => ExitCode::from(self.code),

@@ -2,18 +2,18 @@
 
 use crate::args::Watch;
 use crate::files::{self, InputError};
-use crate::source;
 use crate::output::Output;
+use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fs;
 use std::future::pending;
 use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
-use tsunagu_live::{Connection, Recording, Session, TransitionKind, Transition};
-use tsunagu_watch::{Server, format_time};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
+use tsunagu_watch::{Server, format_time};
 
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
@@ -32,14 +32,22 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     };
     if args.plain && cluster.is_none() {
         return Ok(Output::out(
-            recording.transitions().iter().map(|transition| format_transition(transition, lang)).collect::<String>(),
+            recording
+                .transitions()
+                .iter()
+                .map(|transition| format_transition(transition, lang))
+                .collect::<String>(),
         ));
     }
     anstream::eprint!("{}", source::forbidden(&recording, lang));
     let session = Session::new(recording, lang);
     let stdout_closed = tokio::sync::Notify::new();
     let print = |transition: &Transition| {
-        if args.plain && anstream::stdout().write_all(format_transition(transition, lang).as_bytes()).is_err() {
+        if args.plain
+            && anstream::stdout()
+                .write_all(format_transition(transition, lang).as_bytes())
+                .is_err()
+        {
             stdout_closed.notify_one();
         }
     };
@@ -84,8 +92,11 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
 }
 
 fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
-    let Some(file) = &args.save else { return Ok(()) };
-    write_private(file, &recording.save()).map_err(|error| InputError::new(file.display().to_string(), error))
+    let Some(file) = &args.save else {
+        return Ok(());
+    };
+    write_private(file, &recording.save())
+        .map_err(|error| InputError::new(file.display().to_string(), error))
 }
 
 /// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).
@@ -96,14 +107,20 @@ fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let mut options = fs::File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.write(true).create_new(true).open(&partial)?.write_all(text.as_bytes())?;
+    options
+        .write(true)
+        .create_new(true)
+        .open(&partial)?
+        .write_all(text.as_bytes())?;
     fs::rename(partial, file)
 }
 
 /// Waits for Ctrl-C or SIGTERM, which `kill` and `timeout` send.
 async fn interrupted() {
     #[cfg(unix)]
-    if let Ok(mut terminated) = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate()) {
+    if let Ok(mut terminated) =
+        tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())
+    {
         return tokio::select! { _ = terminated.recv() => {}, _ = tokio::signal::ctrl_c() => {} };
     }
     let _ = tokio::signal::ctrl_c().await;
@@ -115,9 +132,14 @@ async fn report_connection(session: &Session) {
         let current = status.borrow_and_update();
         match (&current.connection, lost) {
             (Connection::Lost(reason), false) => {
-                anstream::eprintln!("{}", messages::disconnected(&format_time(current.snapshot.at), reason, session.lang))
+                anstream::eprintln!(
+                    "{}",
+                    messages::disconnected(&format_time(current.snapshot.at), reason, session.lang)
+                )
             }
-            (Connection::Live, true) => anstream::eprintln!("{}", Label::Connected.text(session.lang)),
+            (Connection::Live, true) => {
+                anstream::eprintln!("{}", Label::Connected.text(session.lang))
+            }
             _ => continue,
         }
         lost = !lost;
@@ -130,7 +152,11 @@ fn format_transition(transition: &Transition, lang: Lang) -> String {
         TransitionKind::Changed => ('~', BOLD, transition.sentence.as_str()),
         TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
     };
-    let namespace = if transition.namespace.is_empty() { "-" } else { &transition.namespace };
+    let namespace = if transition.namespace.is_empty() {
+        "-"
+    } else {
+        &transition.namespace
+    };
     format!(
         "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {sentence}\n",
         format_time(transition.at),

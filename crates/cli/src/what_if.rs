@@ -2,31 +2,47 @@
 
 use crate::args::{Verb, WhatIf};
 use crate::files::InputError;
-use crate::source;
 use crate::output::{CANNOT_TELL, FAILED, Output};
+use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, Runs, Verdict};
-use tsunagu_kubectl::observed::Kind;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{Label, namespaces_in_input};
+use tsunagu_kubectl::observed::Kind;
 
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
     // Report usage errors before contacting the cluster.
     action(&args.verb, "")?;
     let (state, namespace, err) = match &args.from {
-        Some(file) => (source::from_files(std::slice::from_ref(file))?.0, String::new(), String::new()),
+        Some(file) => (
+            source::from_files(std::slice::from_ref(file))?.0,
+            String::new(),
+            String::new(),
+        ),
         None => {
             // Read all namespaces, because pods in any of them consume node resources.
             let (cluster, recording) = source::block_on(source::read(&args.cluster, true))?;
-            (recording.latest(), cluster.namespace().into(), source::forbidden(&recording, lang))
+            (
+                recording.latest(),
+                cluster.namespace().into(),
+                source::forbidden(&recording, lang),
+            )
         }
     };
-    let action = action(&args.verb, args.cluster.namespace.as_ref().unwrap_or(&namespace))?;
+    let action = action(
+        &args.verb,
+        args.cluster.namespace.as_ref().unwrap_or(&namespace),
+    )?;
     let prediction = match tsunagu_diagnose::what_if(&state, &action, lang) {
         Ok(prediction) => prediction,
-        Err(error) => return Err(InputError::new("what-if", format!("{error}\n{err}").trim_end())),
+        Err(error) => {
+            return Err(InputError::new(
+                "what-if",
+                format!("{error}\n{err}").trim_end(),
+            ));
+        }
     };
     let out = if args.json {
         format!("{:#}\n", serde_json::json!(prediction))
@@ -46,29 +62,60 @@ fn action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let (Verb::Drain { node: operands, .. }
     | Verb::Cordon { node: operands }
     | Verb::Delete { pod: operands }
-    | Verb::Scale { workload: operands, .. }
+    | Verb::Scale {
+        workload: operands, ..
+    }
     | Verb::Lose { what: operands }) = verb;
     let target = operands.join("/");
     let (kind_name, name) = target.split_once('/').unwrap_or(("", &target));
-    let (kind, name, namespace) = (Kind::from_name(kind_name), name.to_owned(), namespace.to_owned());
+    let (kind, name, namespace) = (
+        Kind::from_name(kind_name),
+        name.to_owned(),
+        namespace.to_owned(),
+    );
     let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     let expected = match verb {
-        &Verb::Drain { force, delete_emptydir_data, disable_eviction, .. } if is_kind(Kind::Node) => {
-            return Ok(Action::Drain(name, DrainOptions { force, delete_emptydir_data, disable_eviction }));
+        &Verb::Drain {
+            force,
+            delete_emptydir_data,
+            disable_eviction,
+            ..
+        } if is_kind(Kind::Node) => {
+            return Ok(Action::Drain(
+                name,
+                DrainOptions {
+                    force,
+                    delete_emptydir_data,
+                    disable_eviction,
+                },
+            ));
         }
         Verb::Cordon { .. } if is_kind(Kind::Node) => return Ok(Action::Cordon(name)),
         Verb::Lose { .. } if is_kind(Kind::Node) => return Ok(Action::LoseNode(name)),
         Verb::Lose { .. } if kind_name == "zone" => return Ok(Action::LoseZone(name)),
-        Verb::Delete { .. } if is_kind(Kind::Pod) => return Ok(Action::Delete { namespace, pod: name }),
+        Verb::Delete { .. } if is_kind(Kind::Pod) => {
+            return Ok(Action::Delete {
+                namespace,
+                pod: name,
+            });
+        }
         Verb::Scale { replicas, .. } if matches!(kind, Kind::Deployment | Kind::StatefulSet) => {
-            return Ok(Action::Scale { namespace, kind, name, replicas: *replicas });
+            return Ok(Action::Scale {
+                namespace,
+                kind,
+                name,
+                replicas: *replicas,
+            });
         }
         Verb::Drain { .. } | Verb::Cordon { .. } => "one node",
         Verb::Lose { .. } => "one node, or zone NAME",
         Verb::Delete { .. } => "pod/NAME",
         Verb::Scale { .. } => "deployment/NAME or statefulset/NAME",
     };
-    Err(InputError::new(operands.join(" "), format!("expected {expected}")))
+    Err(InputError::new(
+        operands.join(" "),
+        format!("expected {expected}"),
+    ))
 }
 
 fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {
@@ -77,7 +124,10 @@ fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> S
         Verdict::Unsafe => ('✗', BAD),
         Verdict::Unknown => ('?', BOLD),
     };
-    let mut out = format!("{style}{mark}{style:#} {BOLD}{}{BOLD:#}\n", prediction.sentence);
+    let mut out = format!(
+        "{style}{mark}{style:#} {BOLD}{}{BOLD:#}\n",
+        prediction.sentence
+    );
     for problem in prediction.data_loss.iter().chain(&prediction.blockers) {
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
@@ -93,7 +143,12 @@ fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> S
         pods(&mut out, &prediction.stranded, lang);
     }
     if !prediction.assumes.is_empty() {
-        let _ = writeln!(out, "{DIM}{}\n  {}{DIM:#}", Label::Assumes.text(lang), prediction.assumes.join("\n  "));
+        let _ = writeln!(
+            out,
+            "{DIM}{}\n  {}{DIM:#}",
+            Label::Assumes.text(lang),
+            prediction.assumes.join("\n  ")
+        );
     }
     if from_file && !prediction.namespaces.is_empty() {
         let _ = writeln!(out, "{}", namespaces_in_input(&prediction.namespaces, lang));
@@ -109,14 +164,25 @@ fn section(out: &mut String, heading: &str, lines: &[String]) {
 
 fn pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
     let name = |pod: &PodOutcome| format!("{}/{}", pod.namespace, pod.pod);
-    let width = pods.iter().map(|pod| name(pod).chars().count()).max().unwrap_or(0);
+    let width = pods
+        .iter()
+        .map(|pod| name(pod).chars().count())
+        .max()
+        .unwrap_or(0);
     for pod in pods {
         let style = match pod.runs {
             Runs::Yes => GOOD,
             Runs::Unknown => BOLD,
             Runs::Perhaps | Runs::Never => BAD,
         };
-        let _ = writeln!(out, "  {:width$}  {style}{}{style:#}", name(pod), pod.when(lang));
-        pod.because.iter().for_each(|reason| _ = writeln!(out, "      {reason}"));
+        let _ = writeln!(
+            out,
+            "  {:width$}  {style}{}{style:#}",
+            name(pod),
+            pod.when(lang)
+        );
+        pod.because
+            .iter()
+            .for_each(|reason| _ = writeln!(out, "      {reason}"));
     }
 }

@@ -2,23 +2,27 @@
 
 use crate::args::Why;
 use crate::files::InputError;
-use crate::source;
 use crate::output::{FAILED, Output};
+use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use std::path::Path;
-use tsunagu_diagnose::{Diagnostics, Resolution, LocalizedDiagnostic, diagnose_all, diagnose_objects};
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{Lines, ObservedState};
+use tsunagu_diagnose::{
+    Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects,
+};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{Lines, ObservedState};
 
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
     let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
         // Like kubectl, also accept `pod web-0`.
-        [kind, name] if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) => {
+        [kind, name]
+            if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) =>
+        {
             (vec![kind.join(name)], Vec::new())
         }
         all => all.iter().cloned().partition(|item| is_object(item)),
@@ -40,22 +44,42 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
         let scope = format!("namespace {}\n{err}", namespace.unwrap_or_default());
         let mut diagnoses = diagnose(&recording.latest(), &objects, scope.trim_end(), lang)?;
         // If every diagnosis is conclusive, only logs can add to what was read from the API server.
-        if err.is_empty() && diagnoses.answers.iter().all(|item| item.ends != Resolution::Unknown) {
-            diagnoses.ask.retain(|ask| ask.command.starts_with("kubectl logs"));
+        if err.is_empty()
+            && diagnoses
+                .answers
+                .iter()
+                .all(|item| item.ends != Resolution::Unknown)
+        {
+            diagnoses
+                .ask
+                .retain(|ask| ask.command.starts_with("kubectl logs"));
         }
         if diagnoses.answers.is_empty() && !args.json {
             err += &tsunagu_i18n::watch::empty(namespace, lang);
-            return Ok(Output { out: String::new(), err: err + "\n", code: 0 });
+            return Ok(Output {
+                out: String::new(),
+                err: err + "\n",
+                code: 0,
+            });
         }
         (diagnoses, err)
     } else {
         let (state, lengths) = source::from_files(&files)?;
         inputs.extend(files.iter().map(|file| file.as_path()).zip(lengths));
-        (diagnose(&state, &objects, "the input", lang)?, String::new())
+        (
+            diagnose(&state, &objects, "the input", lang)?,
+            String::new(),
+        )
     };
-    let code = if diagnoses.answers.is_empty() && !files.is_empty() { FAILED } else { 0 };
+    let code = if diagnoses.answers.is_empty() && !files.is_empty() {
+        FAILED
+    } else {
+        0
+    };
     let out = if args.json {
-        serde_json::to_string_pretty(&diagnoses).map_err(|error| InputError::new("<answer>", error))? + "\n"
+        serde_json::to_string_pretty(&diagnoses)
+            .map_err(|error| InputError::new("<answer>", error))?
+            + "\n"
     } else {
         render(&diagnoses, &inputs, lang)
     };
@@ -63,18 +87,28 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
 }
 
 /// Diagnoses `objects`, or everything that is stuck if `objects` is empty.
-fn diagnose(state: &ObservedState, objects: &[&str], scope: &str, lang: Lang) -> Result<Diagnostics, InputError> {
+fn diagnose(
+    state: &ObservedState,
+    objects: &[&str],
+    scope: &str,
+    lang: Lang,
+) -> Result<Diagnostics, InputError> {
     if objects.is_empty() {
         return Ok(diagnose_all(state, lang));
     }
-    diagnose_objects(state, objects, lang)
-        .map_err(|object| InputError::new(object, format!("no such pod, PVC or PV found in {scope}")))
+    diagnose_objects(state, objects, lang).map_err(|object| {
+        InputError::new(object, format!("no such pod, PVC or PV found in {scope}"))
+    })
 }
 
 /// Returns whether an argument names an object, such as `pod/web-0`, rather than a file.
 fn is_object(arg: &Path) -> bool {
-    let kind = arg.to_str().and_then(|arg| arg.split_once('/')).map(|(kind, _)| kind);
-    kind.is_some_and(|kind| !kind.contains('.') && Kind::from_name(kind) != Kind::Other) && !arg.exists()
+    let kind = arg
+        .to_str()
+        .and_then(|arg| arg.split_once('/'))
+        .map(|(kind, _)| kind);
+    kind.is_some_and(|kind| !kind.contains('.') && Kind::from_name(kind) != Kind::Other)
+        && !arg.exists()
 }
 
 /// Formats a line range as `3-4`, or as `get.txt:3-4` if there are several inputs. `inputs` holds
@@ -88,19 +122,29 @@ fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> Str
         }
         (first, last) = (first - length, last - length);
     }
-    if first == last { format!("{file}{first}") } else { format!("{file}{first}-{last}") }
+    if first == last {
+        format!("{file}{first}")
+    } else {
+        format!("{file}{first}-{last}")
+    }
 }
 
 fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> String {
     let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
     if diagnoses.answers.is_empty() {
-        let message = pick("この入力には診断できる情報がありません。", "The input contains nothing that can be diagnosed.");
+        let message = pick(
+            "この入力には診断できる情報がありません。",
+            "The input contains nothing that can be diagnosed.",
+        );
         let _ = writeln!(text, "{message}");
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
     for diagnosis in &diagnoses.answers {
-        if diagnoses.answers.iter().any(|other| other.namespace != diagnosis.namespace)
+        if diagnoses
+            .answers
+            .iter()
+            .any(|other| other.namespace != diagnosis.namespace)
             && !diagnosis.namespace.is_empty()
         {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
@@ -112,7 +156,12 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
         for ask in &diagnoses.ask {
             let _ = writeln!(text, "  {}\n    {}", ask.settles, ask.command);
         }
-        if !inputs.is_empty() && diagnoses.answers.iter().any(|diagnosis| diagnosis.ends == Resolution::Unknown) {
+        if !inputs.is_empty()
+            && diagnoses
+                .answers
+                .iter()
+                .any(|diagnosis| diagnosis.ends == Resolution::Unknown)
+        {
             let hint = pick(
                 "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
                 "Add its output to the input and run again, or query the cluster directly: tsunagu why -n NAMESPACE",
@@ -123,7 +172,12 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
     text
 }
 
-fn render_diagnosis(text: &mut String, diagnosis: &LocalizedDiagnostic, inputs: &[(&Path, u32)], lang: Lang) {
+fn render_diagnosis(
+    text: &mut String,
+    diagnosis: &LocalizedDiagnostic,
+    inputs: &[(&Path, u32)],
+    lang: Lang,
+) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match diagnosis.ends {
         _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
@@ -131,17 +185,29 @@ fn render_diagnosis(text: &mut String, diagnosis: &LocalizedDiagnostic, inputs: 
         Resolution::Itself | Resolution::Healthy => ("✓", GOOD),
         Resolution::Unknown => ("?", BOLD),
     };
-    let separator = if diagnosis.outlook.is_empty() { "" } else { pick("", " ") };
+    let separator = if diagnosis.outlook.is_empty() {
+        ""
+    } else {
+        pick("", " ")
+    };
     let _ = writeln!(
         text,
         "{style}{mark}{style:#} {BOLD}{}{BOLD:#}{separator}{style}{}{style:#}",
         diagnosis.sentence, diagnosis.outlook
     );
     for (number, reason) in (1..).zip(&diagnosis.because) {
-        let lines: Vec<String> = reason.lines.iter().map(|lines| format_location(*lines, inputs)).collect();
+        let lines: Vec<String> = reason
+            .lines
+            .iter()
+            .map(|lines| format_location(*lines, inputs))
+            .collect();
         let _ = write!(text, "  {number}. {}", reason.sentence);
         if !lines.is_empty() {
-            let prefix = if inputs.len() > 1 { "" } else { pick("行 ", "line ") };
+            let prefix = if inputs.len() > 1 {
+                ""
+            } else {
+                pick("行 ", "line ")
+            };
             let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
         }
         text.push('\n');
@@ -172,7 +238,10 @@ mod tests {
     #[test]
     fn line_numbers_are_relative_to_their_file() {
         let inputs = [(Path::new("a/pod.txt"), 60), (Path::new("get.txt"), 18)];
-        assert_eq!([(58, 58), (63, 64)].map(|lines| format_location(lines, &inputs)), ["pod.txt:58", "get.txt:3-4"]);
+        assert_eq!(
+            [(58, 58), (63, 64)].map(|lines| format_location(lines, &inputs)),
+            ["pod.txt:58", "get.txt:3-4"]
+        );
         assert_eq!(format_location((58, 58), &inputs[..1]), "58");
     }
 }

@@ -50,10 +50,23 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
 fn wrong_answers_are_caught() {
     let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
     fs::write(&binary, RECKLESS).expect("write the script");
-    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755)).expect("make the script executable");
+    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
+        .expect("make the script executable");
     let report = run(binary, "differential-reckless", &[UNSAFE_DRAIN, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
-    assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE_DRAIN], "{report}");
-    assert_eq!(report.seeds(&[Finding::FirstFixFailed]), [CLASS_TYPO], "{report}");
-    assert_eq!(report.seeds(&[Finding::UnannouncedLoss]), [CLASS_TYPO], "{report}");
+    assert_eq!(
+        report.seeds(&[Finding::FalseSafe]),
+        [UNSAFE_DRAIN],
+        "{report}"
+    );
+    assert_eq!(
+        report.seeds(&[Finding::FirstFixFailed]),
+        [CLASS_TYPO],
+        "{report}"
+    );
+    assert_eq!(
+        report.seeds(&[Finding::UnannouncedLoss]),
+        [CLASS_TYPO],
+        "{report}"
+    );
 }

@@ -7,7 +7,7 @@ mod support;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Output, Stdio};
-use support::{code, err, run_with_stdin, out, cli};
+use support::{cli, code, err, out, run_with_stdin};
 
 const MISSING_PVC: &str = "persistentvolumeclaim \"uploads\" not found\n";
 
@@ -25,21 +25,38 @@ fn completions_cover_every_command_in_every_shell() {
         let output = run(&["completions", shell]);
         assert_eq!((code(&output), err(&output)), (0, ""), "{shell}");
         for word in ["why", "what-if", "watch", "completions", "json"] {
-            assert!(out(&output).contains(word), "{shell} completions lack {word}");
+            assert!(
+                out(&output).contains(word),
+                "{shell} completions lack {word}"
+            );
         }
     }
 }
 
 #[test]
 fn help_goes_to_stdout_and_usage_errors_to_stderr() {
-    for args in [&["--help"][..], &["help", "why"], &["what-if", "--help"], &["watch", "-h"]] {
+    for args in [
+        &["--help"][..],
+        &["help", "why"],
+        &["what-if", "--help"],
+        &["watch", "-h"],
+    ] {
         let output = run(args);
         assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
-        assert!(out(&output).contains("Examples:\n  tsunagu "), "{args:?}: {}", out(&output));
+        assert!(
+            out(&output).contains("Examples:\n  tsunagu "),
+            "{args:?}: {}",
+            out(&output)
+        );
     }
-    for args in
-        [&[][..], &["what-if"], &["watch", "a", "b"], &["nothing"], &["run", "-"], &["why", "--lang", "de"]]
-    {
+    for args in [
+        &[][..],
+        &["what-if"],
+        &["watch", "a", "b"],
+        &["nothing"],
+        &["run", "-"],
+        &["why", "--lang", "de"],
+    ] {
         let output = run(args);
         assert_eq!((code(&output), out(&output)), (2, ""), "{args:?}");
         assert!(!err(&output).is_empty(), "{args:?}");
@@ -50,7 +67,10 @@ fn help_goes_to_stdout_and_usage_errors_to_stderr() {
 #[test]
 fn color_needs_a_terminal_and_honors_no_color() {
     let is_colored = |variables: &[(&str, &str)]| {
-        let output = run_with_stdin(cli(&["why", "-"]).envs(variables.iter().copied()), MISSING_PVC);
+        let output = run_with_stdin(
+            cli(&["why", "-"]).envs(variables.iter().copied()),
+            MISSING_PVC,
+        );
         out(&output).contains('\u{1b}')
     };
     assert!(!is_colored(&[]));
@@ -69,7 +89,12 @@ fn broken_pipe_is_not_an_error() {
             .spawn()
             .unwrap();
         drop(child.stdout.take());
-        child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+        child
+            .stdin
+            .take()
+            .unwrap()
+            .write_all(input.as_bytes())
+            .unwrap();
         let output = child.wait_with_output().unwrap();
         assert_eq!((code(&output), err(&output)), (exit_code, ""), "{command}");
     }
@@ -79,7 +104,10 @@ fn broken_pipe_is_not_an_error() {
 #[cfg(target_os = "linux")]
 #[test]
 fn full_disk_is_an_error() {
-    let full = std::fs::OpenOptions::new().write(true).open("/dev/full").unwrap();
+    let full = std::fs::OpenOptions::new()
+        .write(true)
+        .open("/dev/full")
+        .unwrap();
     let output = cli(&["completions", "bash"])
         .stdout(full)
         .stderr(Stdio::piped())
@@ -88,7 +116,11 @@ fn full_disk_is_an_error() {
         .wait_with_output()
         .unwrap();
     assert_eq!(code(&output), 2);
-    assert!(err(&output).starts_with("error: standard output cannot be written: "), "{}", err(&output));
+    assert!(
+        err(&output).starts_with("error: standard output cannot be written: "),
+        "{}",
+        err(&output)
+    );
 }
 
 #[test]
@@ -100,6 +132,9 @@ fn why_exit_code_reflects_whether_input_was_diagnosed() {
         (0, &json!("never"), &json!("claim-missing"))
     );
     assert_eq!(diagnosis["because"][0]["lines"], json!([[1, 1]]));
-    assert_eq!(code(&run_with_stdin(&mut cli(&["why", "-"]), "good morning\n")), 1);
+    assert_eq!(
+        code(&run_with_stdin(&mut cli(&["why", "-"]), "good morning\n")),
+        1
+    );
     assert_eq!(code(&run(&["why", "no-such-file.txt"])), 2);
 }

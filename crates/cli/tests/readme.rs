@@ -3,7 +3,7 @@
 
 mod support;
 
-use support::{out, cli};
+use support::{cli, out};
 
 const README: &str = include_str!("../../../README.md");
 const COMMAND_PREFIX: &str = "cargo run -q -p tsunagu -- ";
@@ -22,16 +22,27 @@ fn readme_examples_match_the_actual_output() {
                 examples += 1;
                 continue;
             }
-            let args: Vec<&str> =
-                command.strip_prefix(COMMAND_PREFIX).expect("the example runs tsunagu").split(' ').collect();
+            let args: Vec<&str> = command
+                .strip_prefix(COMMAND_PREFIX)
+                .expect("the example runs tsunagu")
+                .split(' ')
+                .collect();
             let output = cli(&args).output().expect("the binary runs");
             let mut rest = out(&output);
             for (index, piece) in expected.split(ELLIPSIS).enumerate() {
-                let offset = rest.find(piece).unwrap_or_else(|| panic!("{command} does not print\n{piece}"));
-                assert!(index > 0 || offset == 0, "the output of {command} starts with\n{rest}");
+                let offset = rest
+                    .find(piece)
+                    .unwrap_or_else(|| panic!("{command} does not print\n{piece}"));
+                assert!(
+                    index > 0 || offset == 0,
+                    "the output of {command} starts with\n{rest}"
+                );
                 rest = &rest[offset + piece.len()..];
             }
-            assert!(rest.is_empty() || expected.ends_with(ELLIPSIS), "the output of {command} continues with\n{rest}");
+            assert!(
+                rest.is_empty() || expected.ends_with(ELLIPSIS),
+                "the output of {command} continues with\n{rest}"
+            );
             examples += 1;
         }
     }

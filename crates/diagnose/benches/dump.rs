@@ -7,16 +7,22 @@ mod support;
 
 use std::time::Instant;
 use tsunagu_diagnose::diagnose_all;
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 fn main() {
     // A failed node has the most fixes to simulate.
-    let cases =
-        ["recorded/rolling-update", "recorded/node-dead-deployment-16-min"].into_iter().map(support::case);
-    for (name, (form, text, _)) in
-        cases.flat_map(|case| case.forms().into_iter().map(move |form| (case.name.clone(), form)))
-    {
+    let cases = [
+        "recorded/rolling-update",
+        "recorded/node-dead-deployment-16-min",
+    ]
+    .into_iter()
+    .map(support::case);
+    for (name, (form, text, _)) in cases.flat_map(|case| {
+        case.forms()
+            .into_iter()
+            .map(move |form| (case.name.clone(), form))
+    }) {
         let copy = |index| {
             text.replace("roll", &format!("roll{index}"))
                 .replace("web", &format!("web{index}"))
@@ -24,7 +30,10 @@ fn main() {
                 .replace("pvc-", &format!("pvc-{index}-"))
                 .replace("csi-", &format!("csi-{index}-"))
         };
-        let dump = (0..10_000_000 / text.len()).map(copy).collect::<Vec<_>>().join("---\n\n");
+        let dump = (0..10_000_000 / text.len())
+            .map(copy)
+            .collect::<Vec<_>>()
+            .join("---\n\n");
         let start = Instant::now();
         let count = diagnose_all(&read(&dump), Lang::En).answers.len();
         println!(

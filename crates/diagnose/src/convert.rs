@@ -10,14 +10,16 @@ mod replacement;
 mod workloads;
 
 pub(crate) use index::{Index, Slice};
-pub(crate) use objects::{affinity, name, namespace, is_accessible};
+pub(crate) use objects::{affinity, is_accessible, name, namespace};
 pub(crate) use placement::Neighbourhood;
 pub(crate) use workloads::{key as workload_key, ordinal};
 
-use objects::{NOW, model_time, driver_name};
+use objects::{NOW, driver_name, model_time};
 use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
-use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, Node, Pod, ClusterSnapshot};
-use tsunagu_model::cluster::{ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase};
+use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
+use tsunagu_model::cluster::{
+    ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase,
+};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
@@ -40,20 +42,39 @@ impl<'s> Index<'s> {
         self.storage(slice, &mut world)?;
         let owners = workloads::add(self, slice, &mut world.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
-            let node_ready =
-                pod.node_name().and_then(|node| self.observed.nodes.get("", node)).is_some_and(observed::Node::ready);
-            world.pods.push(Pod { owner, ..objects::pod(pod, self.spec(pod)?, node_ready)? });
+            let node_ready = pod
+                .node_name()
+                .and_then(|node| self.observed.nodes.get("", node))
+                .is_some_and(observed::Node::ready);
+            world.pods.push(Pod {
+                owner,
+                ..objects::pod(pod, self.spec(pod)?, node_ready)?
+            });
         }
-        for observed_attachment in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
+        for observed_attachment in slice
+            .volumes
+            .iter()
+            .flat_map(|volume| self.attachments(&volume.meta.name))
+        {
             let converted = self.attachment(observed_attachment, &world)?;
             world.attachments.push(converted);
         }
         world.nodes = self.nodes(slice, &world);
         world.quotas = self.quotas(&world);
-        let pod_nodes = world.pods.iter().filter_map(|pod| Some(&pod.node.as_ref()?.0));
-        for node in pod_nodes.chain(world.attachments.iter().map(|observed_attachment| &observed_attachment.node)) {
+        let pod_nodes = world
+            .pods
+            .iter()
+            .filter_map(|pod| Some(&pod.node.as_ref()?.0));
+        for node in pod_nodes.chain(
+            world
+                .attachments
+                .iter()
+                .map(|observed_attachment| &observed_attachment.node),
+        ) {
             if !world.nodes.iter().any(|known| known.spec.name == *node) {
-                world.nodes.push(Node::removed(node.clone(), NOW - Millis::secs(1)));
+                world
+                    .nodes
+                    .push(Node::removed(node.clone(), NOW - Millis::secs(1)));
             }
         }
         Some(world)
@@ -65,7 +86,8 @@ impl<'s> Index<'s> {
         for volume in &slice.volumes {
             // A complete manifest without `csi` describes NFS, a local volume or similar, which is
             // not attached.
-            let non_csi = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
+            let non_csi =
+                volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
             let driver = text(&volume.driver).unwrap_or(if non_csi {
                 NO_CSI
             } else {
@@ -81,7 +103,9 @@ impl<'s> Index<'s> {
             }
         }
         for claim in &slice.claims {
-            let volume = self.volume_of(claim).and_then(|volume| name(&volume.meta.name));
+            let volume = self
+                .volume_of(claim)
+                .and_then(|volume| name(&volume.meta.name));
             let converted = world.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
             let owners = self.owning_pods(claim);
@@ -96,11 +120,22 @@ impl<'s> Index<'s> {
             }
         }
         // Add the PVCs that only their PV names.
-        for volume in world.volumes.iter().filter(|volume| volume.phase == VolumePhase::Bound) {
-            let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else { continue };
-            if !world.claims.iter().any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
+        for volume in world
+            .volumes
+            .iter()
+            .filter(|volume| volume.phase == VolumePhase::Bound)
+        {
+            let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else {
+                continue;
+            };
+            if !world
+                .claims
+                .iter()
+                .any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
             {
-                world.claims.push(Claim::bound(namespace, name, volume.spec.name.clone()));
+                world
+                    .claims
+                    .push(Claim::bound(namespace, name, volume.spec.name.clone()));
             }
         }
         Some(())
@@ -127,19 +162,30 @@ impl<'s> Index<'s> {
         Some(name)
     }
 
-    fn attachment(&self, observed: &observed::Attachment, world: &ClusterSnapshot) -> Option<Attachment> {
+    fn attachment(
+        &self,
+        observed: &observed::Attachment,
+        world: &ClusterSnapshot,
+    ) -> Option<Attachment> {
         let (volume, node) = (name(text(&observed.volume)?)?, name(text(&observed.node)?)?);
         let mut converted = match &observed.meta.deleted {
             Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
             None if observed.is_attached() => Attachment::attached(volume, node),
-            None => Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp)),
+            None => {
+                Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp))
+            }
         };
         // The API may show a single-node volume as attached to two nodes, but it really is attached
         // to only one.
-        if world.attachments.iter().any(|other| other.volume == converted.volume && other.attached) {
+        if world
+            .attachments
+            .iter()
+            .any(|other| other.volume == converted.volume && other.attached)
+        {
             converted.attached_in_backend = Some(false);
         }
-        converted.detach_requested_at = unwanted(world, &converted, self.released(observed).map(model_time));
+        converted.detach_requested_at =
+            unwanted(world, &converted, self.released(observed).map(model_time));
         Some(converted)
     }
 }
@@ -149,20 +195,37 @@ const NO_CSI: &str = "in-tree";
 
 /// Returns since when no pod has needed a volume on a node, judging by a pod that is being deleted
 /// there or whose deletion was observed.
-fn unwanted(world: &ClusterSnapshot, attachment: &Attachment, released: Option<Millis>) -> Option<Millis> {
-    let claim = world.claims.iter().find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
+fn unwanted(
+    world: &ClusterSnapshot,
+    attachment: &Attachment,
+    released: Option<Millis>,
+) -> Option<Millis> {
+    let claim = world
+        .claims
+        .iter()
+        .find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
     let uses = |pod: &&Pod| {
-        let on_node = pod.node.as_ref().is_some_and(|(node, _)| *node == attachment.node);
-        on_node && pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
+        let on_node = pod
+            .node
+            .as_ref()
+            .is_some_and(|(node, _)| *node == attachment.node);
+        on_node
+            && pod.spec.namespace == claim.spec.namespace
+            && pod.spec.claims.contains(&claim.spec.name)
     };
     let wants = |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
     let mut pods = world.pods.iter().filter(uses);
     match pods.clone().any(wants) {
         true => None,
-        false => pods.next().and_then(|pod| pod.deletion_requested_at).or(released),
+        false => pods
+            .next()
+            .and_then(|pod| pod.deletion_requested_at)
+            .or(released),
     }
 }
 
 pub(crate) fn pod_id(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
-    forecast.world().pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
+    forecast
+        .world()
+        .pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
 }

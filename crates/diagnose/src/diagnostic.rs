@@ -4,11 +4,11 @@ pub(crate) mod action;
 
 use crate::shell::is_safe;
 use crate::simulation::Resolution;
-use crate::text::{Text, localized, format_time_range};
+use crate::text::{Text, format_time_range, localized};
 use action::Action;
 use serde::{Deserialize, Serialize};
-use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::{Lines, placeholder};
 
 /// The root cause of a problem. The serialized names are a stable interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,7 +95,11 @@ impl NextStep {
     /// Returns `None` if the command is not safe to run.
     pub(crate) fn new(command: &str, settles: Text) -> Option<NextStep> {
         // Drop placeholder names. Without a name, kubectl lists all objects.
-        let command = command.split(' ').filter(|word| !placeholder::is(word)).collect::<Vec<_>>().join(" ");
+        let command = command
+            .split(' ')
+            .filter(|word| !placeholder::is(word))
+            .collect::<Vec<_>>()
+            .join(" ");
         is_safe(&command).then_some(NextStep { command, settles })
     }
 }
@@ -223,7 +227,12 @@ impl Diagnostic {
         let because = self.because.iter().map(|reason| LocalizedReason {
             sentence: reason.sentence.get(lang).into(),
             objects: reason.objects.clone(),
-            lines: reason.lines.iter().copied().filter(|lines| lines.0 > 0).collect(),
+            lines: reason
+                .lines
+                .iter()
+                .copied()
+                .filter(|lines| lines.0 > 0)
+                .collect(),
         });
         let fixes = self.fixes.iter().map(|fix| LocalizedFix {
             sentence: fix.sentence.get(lang).into(),
@@ -249,7 +258,12 @@ impl Diagnostic {
     }
 
     /// Creates a diagnostic with the default outlook and no reasons or fixes.
-    pub(crate) fn new(object: String, resolution: Resolution, cause: Cause, sentence: Text) -> Diagnostic {
+    pub(crate) fn new(
+        object: String,
+        resolution: Resolution,
+        cause: Cause,
+        sentence: Text,
+    ) -> Diagnostic {
         let outlook = Diagnostic::default_outlook(resolution);
         Diagnostic {
             object,
@@ -268,19 +282,34 @@ impl Diagnostic {
 
     pub(crate) fn default_outlook(resolution: Resolution) -> Text {
         match resolution {
-            Resolution::Never => localized!("対処しない限り復旧しません。", "This will not recover without action."),
-            Resolution::Itself => localized!("待てば自動的に解消します。", "This will resolve on its own."),
+            Resolution::Never => localized!(
+                "対処しない限り復旧しません。",
+                "This will not recover without action."
+            ),
+            Resolution::Itself => localized!(
+                "待てば自動的に解消します。",
+                "This will resolve on its own."
+            ),
             Resolution::Healthy => Text::default(),
             Resolution::Unknown => {
-                localized!("自動的に解消するかどうかは、この入力からは判断できません。", "The input does not show whether this will resolve on its own.")
+                localized!(
+                    "自動的に解消するかどうかは、この入力からは判断できません。",
+                    "The input does not show whether this will resolve on its own."
+                )
             }
         }
     }
 
     pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
         self.within = Some([earliest, latest]);
-        let (ja, en) = (format_time_range(earliest, latest, Lang::Ja), format_time_range(earliest, latest, Lang::En));
-        self.outlook = localized!("待てば{ja}自動的に解消します。", "This will resolve on its own {en}.");
+        let (ja, en) = (
+            format_time_range(earliest, latest, Lang::Ja),
+            format_time_range(earliest, latest, Lang::En),
+        );
+        self.outlook = localized!(
+            "待てば{ja}自動的に解消します。",
+            "This will resolve on its own {en}."
+        );
         self
     }
 
@@ -289,16 +318,39 @@ impl Diagnostic {
         self
     }
 
-    pub(crate) fn because(mut self, sentence: Text, objects: &[String], lines: &[Lines]) -> Diagnostic {
-        self.because.push(Reason { sentence, objects: objects.to_vec(), lines: lines.to_vec() });
+    pub(crate) fn because(
+        mut self,
+        sentence: Text,
+        objects: &[String],
+        lines: &[Lines],
+    ) -> Diagnostic {
+        self.because.push(Reason {
+            sentence,
+            objects: objects.to_vec(),
+            lines: lines.to_vec(),
+        });
         self
     }
 
     /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
-    pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Diagnostic {
-        let commands =
-            if commands.iter().all(|command| is_safe(command)) { commands.into() } else { Vec::new() };
-        self.fixes.push(Fix { sentence, commands, risk, manual: true, ..Fix::default() });
+    pub(crate) fn advice(
+        mut self,
+        sentence: Text,
+        commands: &[String],
+        risk: Option<Text>,
+    ) -> Diagnostic {
+        let commands = if commands.iter().all(|command| is_safe(command)) {
+            commands.into()
+        } else {
+            Vec::new()
+        };
+        self.fixes.push(Fix {
+            sentence,
+            commands,
+            risk,
+            manual: true,
+            ..Fix::default()
+        });
         self
     }
 

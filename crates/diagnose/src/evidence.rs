@@ -14,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, REPEAT_INTERVAL, ObservedState, Volume,
-    VolumeStatus, When, Workload, is_multi_node, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, Pod, REPEAT_INTERVAL,
+    Volume, VolumeStatus, When, Workload, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -32,8 +32,15 @@ pub(crate) enum Subject<'s> {
 
 impl<'s> Subject<'s> {
     /// Looks up an object such as `pod/web-0` or `pvc/?`.
-    pub(crate) fn find(observed: &'s ObservedState, namespace: &str, object: &str) -> Option<Subject<'s>> {
-        let (kind, name) = object.trim_end_matches('?').split_once('/').unwrap_or(("pod", object));
+    pub(crate) fn find(
+        observed: &'s ObservedState,
+        namespace: &str,
+        object: &str,
+    ) -> Option<Subject<'s>> {
+        let (kind, name) = object
+            .trim_end_matches('?')
+            .split_once('/')
+            .unwrap_or(("pod", object));
         match Kind::from_name(kind) {
             Kind::Pod => observed.pods.get(namespace, name).map(Subject::Pod),
             Kind::Pvc => observed.claims.get(namespace, name).map(Subject::Claim),
@@ -73,23 +80,55 @@ impl<'s> Evidence<'s> {
     pub(crate) fn new(observed: &'s ObservedState) -> Evidence<'s> {
         let manifests = [Kind::Deployment, Kind::StatefulSet]
             .into_iter()
-            .flat_map(|kind| observed.workloads(kind).iter().map(move |item| (kind, item)));
+            .flat_map(|kind| {
+                observed
+                    .workloads(kind)
+                    .iter()
+                    .map(move |item| (kind, item))
+            });
         let workloads = manifests
-            .chain(observed.workload_rows.iter().map(|(kind, item)| (*kind, item)))
+            .chain(
+                observed
+                    .workload_rows
+                    .iter()
+                    .map(|(kind, item)| (*kind, item)),
+            )
             .filter(|(_, item)| item.ready_replicas.is_some())
-            .map(|(kind, item)| ((kind, item.meta.namespace.as_str(), item.meta.name.as_str()), item))
+            .map(|(kind, item)| {
+                (
+                    (kind, item.meta.namespace.as_str(), item.meta.name.as_str()),
+                    item,
+                )
+            })
             .collect();
-        let mut evidence = Evidence { observed, workloads, index: Index::new(observed), events: BTreeMap::new() };
+        let mut evidence = Evidence {
+            observed,
+            workloads,
+            index: Index::new(observed),
+            events: BTreeMap::new(),
+        };
         for event in &observed.events {
-            evidence.events.entry((event.kind, &event.name, &event.namespace)).or_default().push(event);
+            evidence
+                .events
+                .entry((event.kind, &event.name, &event.namespace))
+                .or_default()
+                .push(event);
         }
         // A log can repeat a message thousands of times. Keep only its first and most recent
         // occurrences.
-        for events in evidence.events.values_mut().filter(|events| events.len() > MAX_SIMILAR_EVENTS) {
+        for events in evidence
+            .events
+            .values_mut()
+            .filter(|events| events.len() > MAX_SIMILAR_EVENTS)
+        {
             events.sort_by_key(|event| (event.message.kind as u8, Reverse(event.last.ago)));
             let groups = events.chunk_by(|item, other| item.message.kind == other.message.kind);
             *events = groups
-                .flat_map(|group| group[..1].iter().chain(&group[group.len().saturating_sub(MAX_SIMILAR_EVENTS).max(1)..]))
+                .flat_map(|group| {
+                    group[..1]
+                        .iter()
+                        .chain(&group[group.len().saturating_sub(MAX_SIMILAR_EVENTS).max(1)..])
+                })
                 .copied()
                 .collect();
         }
@@ -103,16 +142,23 @@ impl<'s> Evidence<'s> {
                 PodLifecycle::Running => match self.node_of(pod).1 {
                     NodeHealth::NotReady | NodeHealth::OutOfService => true,
                     NodeHealth::Deleted if pod.claim_names().next().is_some() => true,
-                    NodeHealth::Unknown | NodeHealth::Deleted => self.node_lost_evidence(pod).is_some(),
+                    NodeHealth::Unknown | NodeHealth::Deleted => {
+                        self.node_lost_evidence(pod).is_some()
+                    }
                     NodeHealth::Ready => false,
                 },
-                state => !matches!(state, PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Unknown),
+                state => !matches!(
+                    state,
+                    PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Unknown
+                ),
             },
             Subject::Claim(claim) => !matches!(self.claim_state(claim), ClaimState::Bound),
             Subject::Volume(volume) => {
                 volume.status.is(VolumeStatus::Terminating)
                     || self.stale_attachment(volume).is_some()
-                    || self.latest_event(volume, &[MessageKind::DeleteFailed]).is_some()
+                    || self
+                        .latest_event(volume, &[MessageKind::DeleteFailed])
+                        .is_some()
             }
         }
     }
@@ -120,8 +166,15 @@ impl<'s> Evidence<'s> {
     /// Returns when the object became Pending or Terminating.
     pub(crate) fn blocked_since(&self, subject: Subject<'_>) -> Option<When> {
         match subject {
-            Subject::Pod(pod) if matches!(self.lifecycle(pod), PodLifecycle::Unscheduled | PodLifecycle::Scheduled) => {
-                let scheduled = self.latest_event(pod, &[MessageKind::Scheduled]).map(|event| event.last);
+            Subject::Pod(pod)
+                if matches!(
+                    self.lifecycle(pod),
+                    PodLifecycle::Unscheduled | PodLifecycle::Scheduled
+                ) =>
+            {
+                let scheduled = self
+                    .latest_event(pod, &[MessageKind::Scheduled])
+                    .map(|event| event.last);
                 scheduled.or_else(|| self.first_observed(pod))
             }
             Subject::Claim(claim) if matches!(self.claim_state(claim), ClaimState::Pending) => {
@@ -139,34 +192,74 @@ impl<'s> Evidence<'s> {
     }
 
     /// Returns the events of an object.
-    pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
-        let Meta { namespace, name, .. } = object.meta();
-        let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) { "" } else { name };
+    pub(crate) fn events_of<'a, T: Object>(
+        &'a self,
+        object: &'a T,
+    ) -> impl Iterator<Item = &'s Event> {
+        let Meta {
+            namespace, name, ..
+        } = object.meta();
+        let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) {
+            ""
+        } else {
+            name
+        };
         // An unknown namespace matches any namespace.
-        let named = self.events.range((T::KIND, name, "")..).take_while(move |((kind, event_name, event_namespace), _)| {
-            (*kind, *event_name) == (T::KIND, name) && (namespace.is_empty() || event_namespace.is_empty())
-        });
-        let own = self.events.get(&(T::KIND, name, namespace)).filter(|_| !namespace.is_empty());
+        let named = self.events.range((T::KIND, name, "")..).take_while(
+            move |((kind, event_name, event_namespace), _)| {
+                (*kind, *event_name) == (T::KIND, name)
+                    && (namespace.is_empty() || event_namespace.is_empty())
+            },
+        );
+        let own = self
+            .events
+            .get(&(T::KIND, name, namespace))
+            .filter(|_| !namespace.is_empty());
 
-        named.map(|(_, events)| events).chain(own).flatten().copied()
+        named
+            .map(|(_, events)| events)
+            .chain(own)
+            .flatten()
+            .copied()
     }
 
     /// Returns the newest event of an object that matches `predicate`.
-    pub(crate) fn newest(&self, object: &impl Object, predicate: impl Fn(&Event) -> bool) -> Option<&'s Event> {
+    pub(crate) fn newest(
+        &self,
+        object: &impl Object,
+        predicate: impl Fn(&Event) -> bool,
+    ) -> Option<&'s Event> {
         newest(self.events_of(object).filter(|event| predicate(event)))
     }
 
     /// Returns the newest event of an object whose message is one of `kinds`.
-    pub(crate) fn latest_event(&self, object: &impl Object, kinds: &[MessageKind]) -> Option<&'s Event> {
+    pub(crate) fn latest_event(
+        &self,
+        object: &impl Object,
+        kinds: &[MessageKind],
+    ) -> Option<&'s Event> {
         self.newest(object, |event| kinds.contains(&event.message.kind))
     }
 
     /// Returns an event and its other occurrences on the same object. Messages that differ only in
     /// a request ID are separate events, and one event may appear in several outputs.
     pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
-        let Event { namespace, name, message, .. } = event;
-        let pod = self.observed.pods.get(namespace, name).filter(|_| event.kind == Kind::Pod);
-        let claim = self.observed.claims.get(namespace, name).filter(|_| event.kind == Kind::Pvc);
+        let Event {
+            namespace,
+            name,
+            message,
+            ..
+        } = event;
+        let pod = self
+            .observed
+            .pods
+            .get(namespace, name)
+            .filter(|_| event.kind == Kind::Pod);
+        let claim = self
+            .observed
+            .claims
+            .get(namespace, name)
+            .filter(|_| event.kind == Kind::Pvc);
         let all = pod
             .into_iter()
             .flat_map(|pod| self.events_of(pod))
@@ -180,8 +273,9 @@ impl<'s> Evidence<'s> {
         found.sort_by_key(|occurrence| occurrence.last.ago);
         let mut began = event.first.ago;
         found.retain(|occurrence| {
-            let continuous =
-                began.is_none_or(|began| occurrence.last.ago <= Some(began.saturating_add(REPEAT_INTERVAL)));
+            let continuous = began.is_none_or(|began| {
+                occurrence.last.ago <= Some(began.saturating_add(REPEAT_INTERVAL))
+            });
             began = began.max(occurrence.first.ago.filter(|_| continuous));
             continuous
         });
@@ -193,41 +287,56 @@ impl<'s> Evidence<'s> {
     /// describes NFS, a local volume or similar.
     pub(crate) fn attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
-            Some(driver) => {
-                self.observed.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false))
-            }
+            Some(driver) => self
+                .observed
+                .drivers
+                .get("", driver)
+                .is_none_or(|driver| driver.attaches != Some(false)),
             None => volume.provisioned.is_none(),
         }
     }
 
     pub(crate) fn attachment(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
-        self.index.attachments(volume).iter().copied().find(|attachment| text(&attachment.node) == Some(node))
+        self.index
+            .attachments(volume)
+            .iter()
+            .copied()
+            .find(|attachment| text(&attachment.node) == Some(node))
     }
 
     /// Returns the VolumeAttachment of a PV to a node other than `node`.
     pub(crate) fn attached_elsewhere(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
         let all = self.index.attachments(volume).iter().copied();
-        all.filter(|attachment| text(&attachment.node) != Some(node) && (attachment.attached.is_none() || attachment.is_attached()))
-            .max_by_key(|attachment| attachment.detach_error.is_some())
+        all.filter(|attachment| {
+            text(&attachment.node) != Some(node)
+                && (attachment.attached.is_none() || attachment.is_attached())
+        })
+        .max_by_key(|attachment| attachment.detach_error.is_some())
     }
 
     /// Returns a VolumeAttachment whose detach has failed. That is the only way for a single-node
     /// volume to be attached to a second node.
     pub(crate) fn stale_attachment(&self, volume: &Volume) -> Option<&'s Attachment> {
         let all = || self.index.attachments(&volume.meta.name).iter().copied();
-        all().find(|attachment| attachment.detach_error.is_some()).or_else(|| {
-            let attached = all().filter(|attachment| attachment.is_attached());
-            let multi_attached = volume.modes.value().is_some_and(|modes| !modes.is_empty())
-                && !is_multi_node(&volume.modes)
-                && attached.clone().count() > 1;
-            let claim = volume.claim_ref();
-            let used = |attachment: &Attachment| {
-                claim.is_some_and(|(namespace, name)| {
-                    self.index.consumers(namespace, name).any(|pod| pod.node_name() == text(&attachment.node))
-                })
-            };
-            attached.filter(|attachment| multi_attached && !used(attachment)).max_by_key(|attachment| attachment.meta.creation_timestamp.ago)
-        })
+        all()
+            .find(|attachment| attachment.detach_error.is_some())
+            .or_else(|| {
+                let attached = all().filter(|attachment| attachment.is_attached());
+                let multi_attached = volume.modes.value().is_some_and(|modes| !modes.is_empty())
+                    && !is_multi_node(&volume.modes)
+                    && attached.clone().count() > 1;
+                let claim = volume.claim_ref();
+                let used = |attachment: &Attachment| {
+                    claim.is_some_and(|(namespace, name)| {
+                        self.index
+                            .consumers(namespace, name)
+                            .any(|pod| pod.node_name() == text(&attachment.node))
+                    })
+                };
+                attached
+                    .filter(|attachment| multi_attached && !used(attachment))
+                    .max_by_key(|attachment| attachment.meta.creation_timestamp.ago)
+            })
     }
 }
 

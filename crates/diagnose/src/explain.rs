@@ -7,36 +7,46 @@ mod failure;
 mod question;
 mod scheduling;
 
-use crate::diagnostic::{Diagnostic, Reason, Cause};
+use crate::diagnostic::{Cause, Diagnostic, Reason};
 use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject};
-use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
 use crate::fix;
-use crate::simulation::{Diagnosis, Resolution, Outcome, consensus};
-use crate::text::{Text, localized, format_time_range};
+use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
+use crate::simulation::{Diagnosis, Outcome, Resolution, consensus};
+use crate::text::{Text, format_time_range, localized};
 use question::next_step;
 use std::fmt::Display;
+use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Fact, Kind, TextFact, When, lines};
 use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_model::time::Millis;
-use tsunagu_i18n::{Lang, cluster as messages};
 
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     let diagnosis = Diagnosis::new(evidence, subject);
     let blocked = Question::Blocked(subject.kind(), name(subject).into());
-    let build =
-        |outcome: &Outcome, chain: &[Blocker], resolution| DiagnosticBuilder::build(evidence, subject, outcome, chain, resolution);
-    let (mut diagnostic, questions) = match (diagnosis.outcomes.first(), consensus(&diagnosis.outcomes)) {
-        (None, _) => (unexplained(evidence, subject, Resolution::Unknown), vec![&blocked]),
+    let build = |outcome: &Outcome, chain: &[Blocker], resolution| {
+        DiagnosticBuilder::build(evidence, subject, outcome, chain, resolution)
+    };
+    let (mut diagnostic, questions) = match (
+        diagnosis.outcomes.first(),
+        consensus(&diagnosis.outcomes),
+    ) {
+        (None, _) => (
+            unexplained(evidence, subject, Resolution::Unknown),
+            vec![&blocked],
+        ),
         (Some(first), (Resolution::Unknown, _)) => {
             let mut diagnostic = build(first, diagnosis.common_prefix(), Resolution::Unknown);
-            let worst_case = diagnosis
-                .outcomes
-                .iter()
-                .find(|candidate| candidate.resolution == Resolution::Never && !candidate.chain.iter().any(|blocker| candidate.is_unobserved(blocker)));
+            let worst_case = diagnosis.outcomes.iter().find(|candidate| {
+                candidate.resolution == Resolution::Never
+                    && !candidate
+                        .chain
+                        .iter()
+                        .any(|blocker| candidate.is_unobserved(blocker))
+            });
             // Never guess that storage is not the problem.
             if let Some(worst_case) = worst_case
                 .map(|candidate| build(candidate, &candidate.chain, Resolution::Never))
@@ -44,17 +54,25 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             {
                 if diagnostic.cause == Cause::Unknown {
                     let Text { ja, en } = worst_case.sentence;
-                    diagnostic = diagnostic.because(localized!("考えられる原因: {ja}", "Possible cause: {en}"), &[], &[]);
+                    diagnostic = diagnostic.because(
+                        localized!("考えられる原因: {ja}", "Possible cause: {en}"),
+                        &[],
+                        &[],
+                    );
                 }
                 diagnostic.cause = worst_case.cause;
             }
             let waited = evidence.blocked_since(subject);
-            if diagnostic.cause == Cause::SlowButNormal && waited.and_then(|since| since.ago) > Some(PERSISTENT_ERROR_SECS) {
+            if diagnostic.cause == Cause::SlowButNormal
+                && waited.and_then(|since| since.ago) > Some(PERSISTENT_ERROR_SECS)
+            {
                 diagnostic.cause = Cause::Unknown;
             }
             let mut questions = diagnosis.deciding_questions(|candidate| candidate.resolution);
             match questions.first() {
-                Some(question) => diagnostic.outlook = conditional_outlook(&diagnosis, question, waited),
+                Some(question) => {
+                    diagnostic.outlook = conditional_outlook(&diagnosis, question, waited)
+                }
                 None => {
                     if first.resolution == Resolution::Unknown {
                         diagnostic.outlook = localized!(
@@ -69,12 +87,18 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         }
         (Some(first), (resolution, within)) => {
             let mut diagnostic = build(first, &first.chain, resolution);
-            if let Some([from, to]) = within.filter(|_| diagnostic.outlook == Diagnostic::default_outlook(resolution)) {
+            if let Some([from, to]) =
+                within.filter(|_| diagnostic.outlook == Diagnostic::default_outlook(resolution))
+            {
                 diagnostic = diagnostic.within(from, to);
             }
             diagnostic.fixes = fix::fixes(&evidence.index, first);
             // The resolution is certain, but the right fix may not be.
-            let headline = |candidate: &Outcome| match candidate.chain.iter().any(|blocker| candidate.is_unobserved(blocker)) {
+            let headline = |candidate: &Outcome| match candidate
+                .chain
+                .iter()
+                .any(|blocker| candidate.is_unobserved(blocker))
+            {
                 true => diagnostic.sentence.clone(),
                 false => build(candidate, &candidate.chain, resolution).sentence,
             };
@@ -110,7 +134,8 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
 
 /// Describes the outlook for each answer to a question.
 fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) -> Text {
-    if let (Question::Blocked(..), (_, Some([_, to]))) = (question, consensus(&diagnosis.outcomes)) {
+    if let (Question::Blocked(..), (_, Some([_, to]))) = (question, consensus(&diagnosis.outcomes))
+    {
         let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(0, to, lang));
         return match waited.and_then(|waited| waited.ago) {
             Some(waited) if waited > to => {
@@ -130,33 +155,54 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
             ),
         };
     }
-    let [yes, no] = [true, false].map(|assumption| match consensus(diagnosis.assuming(question, assumption)) {
-        (Resolution::Never, _) => localized!("対処しない限り復旧しません", "it will not recover without action"),
-        _ if diagnosis
-            .assuming(question, assumption)
-            .next()
-            .is_some_and(|most_likely| most_likely.resolution == Resolution::Never) =>
-        {
-            localized!("おそらく対処しない限り復旧しません", "it will probably not recover without action")
-        }
-        (Resolution::Itself, Some([_, 0])) => localized!("問題はありません", "nothing is blocked"),
-        (resolution, Some([from, to])) => {
-            let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(from, to, lang));
-            let ja = ja.trim_start();
-            match (resolution, question) {
-                (_, Question::PodFinishes(_) | Question::NodeJoins) => {
-                    localized!("その後 {ja}解消します", "it resolves {en} after that")
+    let [yes, no] =
+        [true, false].map(
+            |assumption| match consensus(diagnosis.assuming(question, assumption)) {
+                (Resolution::Never, _) => localized!(
+                    "対処しない限り復旧しません",
+                    "it will not recover without action"
+                ),
+                _ if diagnosis
+                    .assuming(question, assumption)
+                    .next()
+                    .is_some_and(|most_likely| most_likely.resolution == Resolution::Never) =>
+                {
+                    localized!(
+                        "おそらく対処しない限り復旧しません",
+                        "it will probably not recover without action"
+                    )
                 }
-                (Resolution::Itself, _) => localized!("{ja}解消します", "it resolves {en}"),
-                _ => localized!("ほかに問題がない限り {ja}解消します", "it resolves {en}, unless something else is wrong"),
-            }
-        }
-        (_, None) => localized!("まだ判断できません", "the outcome is still unknown"),
-    });
+                (Resolution::Itself, Some([_, 0])) => {
+                    localized!("問題はありません", "nothing is blocked")
+                }
+                (resolution, Some([from, to])) => {
+                    let [ja, en] =
+                        [Lang::Ja, Lang::En].map(|lang| format_time_range(from, to, lang));
+                    let ja = ja.trim_start();
+                    match (resolution, question) {
+                        (_, Question::PodFinishes(_) | Question::NodeJoins) => {
+                            localized!("その後 {ja}解消します", "it resolves {en} after that")
+                        }
+                        (Resolution::Itself, _) => localized!("{ja}解消します", "it resolves {en}"),
+                        _ => localized!(
+                            "ほかに問題がない限り {ja}解消します",
+                            "it resolves {en}, unless something else is wrong"
+                        ),
+                    }
+                }
+                (_, None) => localized!("まだ判断できません", "the outcome is still unknown"),
+            },
+        );
     let whether = question.whether();
     Text {
-        ja: format!("結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。", whether.ja, yes.ja, no.ja),
-        en: format!("The outcome depends on {}. If so, {}; if not, {}.", whether.en, yes.en, no.en),
+        ja: format!(
+            "結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。",
+            whether.ja, yes.ja, no.ja
+        ),
+        en: format!(
+            "The outcome depends on {}. If so, {}; if not, {}.",
+            whether.en, yes.en, no.en
+        ),
     }
 }
 
@@ -170,53 +216,91 @@ fn name(subject: Subject<'_>) -> &str {
 
 /// A field of any type as text, with its line.
 fn displayed(field: &Option<Fact<impl Display>>) -> TextFact {
-    field.as_ref().map(|field| Fact::new(field.value.to_string(), field.line))
+    field
+        .as_ref()
+        .map(|field| Fact::new(field.value.to_string(), field.line))
 }
 
 /// Builds a diagnostic that only states the status of an object, without a cause.
-fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Resolution) -> Diagnostic {
+fn unexplained(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    resolution: Resolution,
+) -> Diagnostic {
     let name = name(subject);
     let (sentence, status) = match subject {
         Subject::Pod(pod) => {
             let sentence = match evidence.lifecycle(pod) {
-                PodLifecycle::Unscheduled => localized!("{name} はまだスケジュールされていません。", "{name} has not been scheduled yet."),
-                PodLifecycle::Terminating => localized!("{name} は Terminating のままです。", "{name} is still Terminating."),
+                PodLifecycle::Unscheduled => localized!(
+                    "{name} はまだスケジュールされていません。",
+                    "{name} has not been scheduled yet."
+                ),
+                PodLifecycle::Terminating => localized!(
+                    "{name} は Terminating のままです。",
+                    "{name} is still Terminating."
+                ),
                 PodLifecycle::Running => localized!(
                     "{name} のノードに到達できません。",
                     "The node running {name} is unreachable."
                 ),
-                _ if resolution == Resolution::Itself => localized!("{name} は起動中です。", "{name} is starting."),
-                _ => localized!("{name} はまだ起動していません。", "{name} has not started yet."),
+                _ if resolution == Resolution::Itself => {
+                    localized!("{name} は起動中です。", "{name} is starting.")
+                }
+                _ => localized!(
+                    "{name} はまだ起動していません。",
+                    "{name} has not started yet."
+                ),
             };
             (sentence, displayed(&pod.status))
         }
         Subject::Claim(claim) => {
             let sentence = match evidence.claim_state(claim) {
                 ClaimState::Terminating => {
-                    localized!("{name} は Terminating のままです。", "{name} is still Terminating.")
+                    localized!(
+                        "{name} は Terminating のままです。",
+                        "{name} is still Terminating."
+                    )
                 }
                 ClaimState::Expanding(_) => {
                     localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
                 }
                 _ => {
-                    localized!("PVC {name} はまだ PV にバインドされていません。", "PVC {name} is not bound to a PV yet.")
+                    localized!(
+                        "PVC {name} はまだ PV にバインドされていません。",
+                        "PVC {name} is not bound to a PV yet."
+                    )
                 }
             };
             (sentence, displayed(&claim.status))
         }
         Subject::Volume(volume) => (
-            localized!("{name} は Terminating のままです。", "{name} is still Terminating."),
+            localized!(
+                "{name} は Terminating のままです。",
+                "{name} is still Terminating."
+            ),
             displayed(&volume.status),
         ),
     };
-    let cause = if resolution == Resolution::Itself { Cause::SlowButNormal } else { Cause::Unknown };
+    let cause = if resolution == Resolution::Itself {
+        Cause::SlowButNormal
+    } else {
+        Cause::Unknown
+    };
     let diagnostic = Diagnostic::new(subject.kind().object(name), resolution, cause, sentence);
     match status {
-        Some(Fact { value: status, line }) => {
-            diagnostic.because(localized!("ステータスは {status} です。", "Its status is {status}."), &[], &[(line, line)])
-        }
+        Some(Fact {
+            value: status,
+            line,
+        }) => diagnostic.because(
+            localized!("ステータスは {status} です。", "Its status is {status}."),
+            &[],
+            &[(line, line)],
+        ),
         None => diagnostic.because(
-            localized!("現在のステータスは入力に含まれていません。", "The input does not show its current status."),
+            localized!(
+                "現在のステータスは入力に含まれていません。",
+                "The input does not show its current status."
+            ),
             &[],
             &[(subject.meta().line, subject.meta().line)],
         ),
@@ -246,9 +330,18 @@ impl DiagnosticBuilder<'_> {
         let mut diagnostic = unexplained(evidence, subject, resolution);
         let state = std::mem::take(&mut diagnostic.because);
         let namespace_flag = crate::shell::in_namespace(&subject.meta().namespace);
-        let mut builder =
-            DiagnosticBuilder { evidence, outcome, kind: subject.kind(), name: name(subject), namespace_flag, diagnostic };
-        for blocker in chain.iter().take_while(|blocker| !outcome.is_unobserved(blocker)) {
+        let mut builder = DiagnosticBuilder {
+            evidence,
+            outcome,
+            kind: subject.kind(),
+            name: name(subject),
+            namespace_flag,
+            diagnostic,
+        };
+        for blocker in chain
+            .iter()
+            .take_while(|blocker| !outcome.is_unobserved(blocker))
+        {
             let objects = outcome.objects(&blocker.refs);
             let explainers = [
                 DiagnosticBuilder::failure,
@@ -258,9 +351,17 @@ impl DiagnosticBuilder<'_> {
                 DiagnosticBuilder::claim,
                 DiagnosticBuilder::quota,
             ];
-            if !explainers.into_iter().any(|explain| explain(&mut builder, blocker, &objects)) {
-                let [ja, en] = [Lang::Ja, Lang::En].map(|lang| messages::rule(blocker.rule, lang).into());
-                builder.add_reason(Text { ja, en }, &[], &[objects.pod.lines(), lines(&objects.claim.status)]);
+            if !explainers
+                .into_iter()
+                .any(|explain| explain(&mut builder, blocker, &objects))
+            {
+                let [ja, en] =
+                    [Lang::Ja, Lang::En].map(|lang| messages::rule(blocker.rule, lang).into());
+                builder.add_reason(
+                    Text { ja, en },
+                    &[],
+                    &[objects.pod.lines(), lines(&objects.claim.status)],
+                );
             }
         }
         if builder.diagnostic.because.is_empty() {
@@ -271,7 +372,8 @@ impl DiagnosticBuilder<'_> {
         }
         // The chain belongs to a replacement pod that has not been created yet.
         if chain.first().is_some_and(|blocker| {
-            blocker.refs.pod.is_some() && outcome.objects(&blocker.refs).pod.name() == placeholder::NEXT_POD
+            blocker.refs.pod.is_some()
+                && outcome.objects(&blocker.refs).pod.name() == placeholder::NEXT_POD
         }) {
             let name = builder.name;
             builder.diagnostic.sentence = localized!(
@@ -286,24 +388,42 @@ impl DiagnosticBuilder<'_> {
     /// Explains a pod that a ResourceQuota prevents from being created. Returns `false` for any
     /// other blocker.
     fn quota(&mut self, blocker: &Blocker, _: &crate::simulation::Objects) -> bool {
-        let (Rule::QuotaExceeded, Some(quota)) = (blocker.rule, &blocker.refs.name) else { return false };
-        let (name, line) =
-            (self.name, self.evidence.observed.quotas.get("", quota.as_str()).map_or(0, |quota| quota.meta.line));
+        let (Rule::QuotaExceeded, Some(quota)) = (blocker.rule, &blocker.refs.name) else {
+            return false;
+        };
+        let (name, line) = (
+            self.name,
+            self.evidence
+                .observed
+                .quotas
+                .get("", quota.as_str())
+                .map_or(0, |quota| quota.meta.line),
+        );
         self.set_cause(
             Cause::NotStorage,
-            localized!("{name} の代わりの Pod を作成できません。", "The replacement for {name} cannot be created."),
+            localized!(
+                "{name} の代わりの Pod を作成できません。",
+                "The replacement for {name} cannot be created."
+            ),
         );
         let reason = localized!(
             "ResourceQuota {quota} が、新しい Pod かその PVC を拒否します。",
             "ResourceQuota {quota} rejects the new pod or its PVCs."
         );
-        self.add_reason(reason, &[(Kind::ResourceQuota, quota.as_str())], &[(line, line)]);
+        self.add_reason(
+            reason,
+            &[(Kind::ResourceQuota, quota.as_str())],
+            &[(line, line)],
+        );
         true
     }
 
     /// Adds the object's latest message as a reason. Used when no blocker provided one.
     fn last_message(&mut self) {
-        let Some((message, source_lines)) = self.outcome.hypothesis.message(self.kind, self.name) else { return };
+        let Some((message, source_lines)) = self.outcome.hypothesis.message(self.kind, self.name)
+        else {
+            return;
+        };
         let text = &message.text;
         match message.kind {
             MessageKind::Other => {}
@@ -337,7 +457,10 @@ impl DiagnosticBuilder<'_> {
     fn set_claim_cause(&mut self, claim_name: &str, cause: Cause, sentence: Text) {
         let (name, Text { ja, en }) = (self.name, &sentence);
         let sentence = if self.kind == Kind::Pod {
-            localized!("{name} は PVC {claim_name} を待っています。{ja}", "{name} is waiting for PVC {claim_name}. {en}")
+            localized!(
+                "{name} は PVC {claim_name} を待っています。{ja}",
+                "{name} is waiting for PVC {claim_name}. {en}"
+            )
         } else {
             sentence
         };
@@ -345,13 +468,24 @@ impl DiagnosticBuilder<'_> {
     }
 
     fn add_reason(&mut self, sentence: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
-        if self.diagnostic.because.iter().all(|existing| existing.sentence != sentence) {
-            let named = objects.iter().filter(|(_, name)| !placeholder::observed_name(name).is_empty());
+        if self
+            .diagnostic
+            .because
+            .iter()
+            .all(|existing| existing.sentence != sentence)
+        {
+            let named = objects
+                .iter()
+                .filter(|(_, name)| !placeholder::observed_name(name).is_empty());
             let objects = named.map(|(kind, name)| kind.object(name)).collect();
             let mut lines = lines.to_vec();
             lines.sort_unstable();
             lines.dedup();
-            self.diagnostic.because.push(Reason { sentence, objects, lines });
+            self.diagnostic.because.push(Reason {
+                sentence,
+                objects,
+                lines,
+            });
         }
     }
 
@@ -369,6 +503,9 @@ impl DiagnosticBuilder<'_> {
 
     /// Returns the lines of the message from which the state of an object was derived.
     fn message_lines(&self, kind: Kind, name: &str) -> Lines {
-        self.outcome.hypothesis.message(kind, name).map_or((0, 0), |(_, lines)| lines)
+        self.outcome
+            .hypothesis
+            .message(kind, name)
+            .map_or((0, 0), |(_, lines)| lines)
     }
 }

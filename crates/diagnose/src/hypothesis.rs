@@ -90,7 +90,10 @@ impl From<&Event> for Symptom {
 impl Hypothesis {
     /// Returns all hypotheses, most likely first, each with the goal that the subject is waiting
     /// for.
-    pub(crate) fn enumerate(evidence: &Evidence<'_>, subject: Subject<'_>) -> Vec<(Hypothesis, Goal)> {
+    pub(crate) fn enumerate(
+        evidence: &Evidence<'_>,
+        subject: Subject<'_>,
+    ) -> Vec<(Hypothesis, Goal)> {
         let (mut hypotheses, mut pending) = (Vec::new(), vec![Vec::new()]);
         while let Some(preset_answers) = pending.pop() {
             let mut builder = HypothesisBuilder {
@@ -108,25 +111,42 @@ impl Hypothesis {
             };
             builder.add_surroundings();
             // Queue the opposite answer to each question that came up for the first time.
-            let answers: Vec<bool> = builder.hypothesis.assumed.iter().map(|(_, answer)| *answer).collect();
-            pending.extend((preset_answers.len()..answers.len()).map(|index| [&answers[..index], &[!answers[index]]].concat()));
+            let answers: Vec<bool> = builder
+                .hypothesis
+                .assumed
+                .iter()
+                .map(|(_, answer)| *answer)
+                .collect();
+            pending.extend(
+                (preset_answers.len()..answers.len())
+                    .map(|index| [&answers[..index], &[!answers[index]]].concat()),
+            );
             hypotheses.push((builder.hypothesis, goal));
         }
         hypotheses
     }
 
     pub(crate) fn answer_to(&self, question: &Question) -> Option<bool> {
-        self.assumed.iter().find(|(assumed, _)| assumed == question).map(|(_, answer)| *answer)
+        self.assumed
+            .iter()
+            .find(|(assumed, _)| assumed == question)
+            .map(|(_, answer)| *answer)
     }
 
     pub(crate) fn message(&self, kind: Kind, name: &str) -> Option<(&Message, Lines)> {
         let (.., message, lines) =
-            self.messages.iter().find(|(message_kind, message_name, ..)| *message_kind == kind && message_name == name)?;
+            self.messages
+                .iter()
+                .find(|(message_kind, message_name, ..)| {
+                    *message_kind == kind && message_name == name
+                })?;
         Some((message, *lines))
     }
 
     pub(crate) fn failure(&self, operation: Operation) -> Option<&Failure> {
-        self.failures.iter().find(|failure| failure.operation == operation)
+        self.failures
+            .iter()
+            .find(|failure| failure.operation == operation)
     }
 }
 
@@ -158,7 +178,11 @@ impl HypothesisBuilder<'_> {
             return answer;
         }
         let asked = self.hypothesis.assumed.len();
-        let answer = self.preset_answers.get(asked).copied().unwrap_or(default_answer);
+        let answer = self
+            .preset_answers
+            .get(asked)
+            .copied()
+            .unwrap_or(default_answer);
         if asked < MAX_QUESTIONS {
             self.hypothesis.assumed.push((question, answer));
         } else {
@@ -169,7 +193,11 @@ impl HypothesisBuilder<'_> {
 
     fn failure(&mut self, operation: Operation, symptom: Symptom, persistent: bool) {
         if self.hypothesis.failure(operation).is_none() {
-            self.hypothesis.failures.push(Failure { operation, symptom, persistent });
+            self.hypothesis.failures.push(Failure {
+                operation,
+                symptom,
+                persistent,
+            });
         }
     }
 
@@ -188,11 +216,21 @@ impl HypothesisBuilder<'_> {
     /// Whether the error in an event may have cleared, or may clear on a retry.
     fn may_be_transient(&self, operation: Operation, event: &Event) -> bool {
         let occurrences = self.evidence.occurrences(event);
-        let age = occurrences.iter().filter_map(|occurrence| occurrence.first.ago).max();
+        let age = occurrences
+            .iter()
+            .filter_map(|occurrence| occurrence.first.ago)
+            .max();
         let duration = age.map(|age| age.saturating_sub(event.last.ago.unwrap_or(0)));
         let brief = duration <= Some(PERSISTENT_ERROR_SECS);
-        let count = occurrences.iter().filter_map(|occurrence| occurrence.count).max();
-        let subject = Subject::find(self.observed, &event.namespace, &event.kind.object(&event.name));
+        let count = occurrences
+            .iter()
+            .filter_map(|occurrence| occurrence.count)
+            .max();
+        let subject = Subject::find(
+            self.observed,
+            &event.namespace,
+            &event.kind.object(&event.name),
+        );
         // Without a count, the age of the object shows whether there was time for a retry.
         let retried = count.map_or_else(
             || {
@@ -201,12 +239,14 @@ impl HypothesisBuilder<'_> {
             },
             |count| count > 1,
         );
-        let first_attempt = !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL_SECS);
+        let first_attempt =
+            !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL_SECS);
         match event.message.fault {
             _ if event.outdated() => true,
             Fault::Timeout | Fault::Transient | Fault::Busy | Fault::HeldElsewhere => brief,
             Fault::DriverMissing => {
-                first_attempt || age < Some(DRIVER_REGISTRATION_SECS) && self.node_may_be_new(operation)
+                first_attempt
+                    || age < Some(DRIVER_REGISTRATION_SECS) && self.node_may_be_new(operation)
             }
             _ if event.message.kind == MessageKind::SandboxFailed => brief,
             Fault::AttachmentDeleted => brief && duration.is_some(),
@@ -221,9 +261,9 @@ impl HypothesisBuilder<'_> {
         let cluster = &self.hypothesis.cluster;
         let node = match operation {
             Operation::Attach(_, node) => Some(&cluster.nodes[node.index()]),
-            Operation::Mount(pod) => {
-                cluster.pods[pod.index()].node_name().and_then(|name| cluster.nodes.get("", name))
-            }
+            Operation::Mount(pod) => cluster.pods[pod.index()]
+                .node_name()
+                .and_then(|name| cluster.nodes.get("", name)),
             _ => return false,
         };
         node.is_none_or(|node| node.meta.creation_timestamp.ago < Some(DRIVER_REGISTRATION_SECS))
@@ -249,16 +289,26 @@ impl HypothesisBuilder<'_> {
     /// those for snapshots, are usually removed within a minute.
     fn finalizer<T: Object>(&mut self, operation: Operation, object: &T) {
         let Meta { name, deleted, .. } = object.meta();
-        let recent = deleted.as_ref().and_then(|since| since.value.max_age()).is_some_and(|ago| ago < 60);
+        let recent = deleted
+            .as_ref()
+            .and_then(|since| since.value.max_age())
+            .is_some_and(|ago| ago < 60);
         let builtin = object
             .meta()
             .foreign_finalizers()
-            .is_some_and(|finalizers| finalizers.split(", ").all(|name| name.contains("kubernetes.io/")));
-        let persistent = !(recent && builtin) || self.assume_likely(Question::Blocked(T::KIND, name.clone()));
+            .is_some_and(|finalizers| {
+                finalizers
+                    .split(", ")
+                    .all(|name| name.contains("kubernetes.io/"))
+            });
+        let persistent =
+            !(recent && builtin) || self.assume_likely(Question::Blocked(T::KIND, name.clone()));
         self.failure(operation, Symptom::State, persistent);
     }
 
     fn cite(&mut self, kind: Kind, name: &str, message: &Message, lines: Lines) {
-        self.hypothesis.messages.push((kind, name.into(), message.clone(), lines));
+        self.hypothesis
+            .messages
+            .push((kind, name.into(), message.clone(), lines));
     }
 }

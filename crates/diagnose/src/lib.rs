@@ -11,12 +11,12 @@
 //!
 //! [`what_if()`] uses the same conversion and model to check a drain, deletion or rollout beforehand.
 
-mod diagnostic;
 mod convert;
+mod diagnostic;
 mod evidence;
 mod explain;
-mod hypothesis;
 mod fix;
+mod hypothesis;
 mod report;
 mod shell;
 mod simulation;
@@ -25,11 +25,13 @@ mod triage;
 mod what_if;
 
 pub use diagnostic::{
-    Diagnostics, Cause, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, LocalizedFix, ManualStep,
+    Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason,
+    ManualStep,
 };
 pub use report::{
-    VolumeOverview, Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
-    PodState, diagnose_all, diagnose_objects, overview, pictures, minimize, storage_diagnostics,
+    Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState,
+    VolumeOverview, diagnose_all, diagnose_objects, minimize, overview, pictures,
+    storage_diagnostics,
 };
 pub use simulation::Resolution;
 pub use what_if::{Action, DrainOptions, PodOutcome, Runs, Verdict, WhatIf, what_if};

@@ -7,6 +7,8 @@ mod picture;
 mod share;
 
 pub use localized::{diagnose_all, diagnose_objects, storage_diagnostics};
-pub use overview::{VolumeOverview, NodeOverview, overview};
-pub use picture::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures};
+pub use overview::{NodeOverview, VolumeOverview, overview};
+pub use picture::{
+    Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures,
+};
 pub use share::{Names, minimize};

@@ -13,7 +13,8 @@ use tsunagu_kubectl::observed::{Claim, Node, Pod, Volume, non_empty};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    self, ObjectRefs, ClaimId, Command, Forecast, Goal, HORIZON, Blocker, Rule, VolumeId, VolumePhase, Eta, World,
+    self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
+    VolumePhase, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
@@ -61,10 +62,15 @@ impl Outcome {
     /// are no manifests, or if they lead to a different resolution.
     pub(crate) fn observed(&self, index: &convert::Index<'_>) -> Option<Outcome> {
         let (hypothesis, snapshot) = self.hypothesis.observed(index)?;
-        Outcome::simulate(hypothesis, snapshot, self.goal).filter(|observed| observed.resolution == self.resolution)
+        Outcome::simulate(hypothesis, snapshot, self.goal)
+            .filter(|observed| observed.resolution == self.resolution)
     }
 
-    fn simulate(hypothesis: Hypothesis, mut snapshot: cluster::observed::ClusterSnapshot, goal: Goal) -> Option<Outcome> {
+    fn simulate(
+        hypothesis: Hypothesis,
+        mut snapshot: cluster::observed::ClusterSnapshot,
+        goal: Goal,
+    ) -> Option<Outcome> {
         snapshot.timings = hypothesis.timings.clone();
         let mut forecast = Forecast::from_snapshot(&snapshot).ok()?;
         for failure in &hypothesis.failures {
@@ -76,25 +82,39 @@ impl Outcome {
         let (resolution, within) = match forecast.eta(goal) {
             Eta::Never => (Resolution::Never, None),
             Eta::Uncertain(from, to) => (Resolution::Unknown, Some([from.as_secs(), to.as_secs()])),
-            Eta::Within(from, to) => {
-                (Resolution::Itself, Some([from.as_secs().saturating_sub(hypothesis.head_start), to.as_secs()]))
-            }
+            Eta::Within(from, to) => (
+                Resolution::Itself,
+                Some([
+                    from.as_secs().saturating_sub(hypothesis.head_start),
+                    to.as_secs(),
+                ]),
+            ),
         };
         let mut world = forecast.world().clone();
         let mut chain = world.goal_blockers(goal);
         // Some blockers appear only once the controllers have started, but `WaitForFirstConsumer`
         // is over by then.
-        if chain.first().is_none_or(|blocker| blocker.rule != Rule::WaitForFirstConsumer) {
+        if chain
+            .first()
+            .is_none_or(|blocker| blocker.rule != Rule::WaitForFirstConsumer)
+        {
             world.apply(&Command::Advance(RECONCILE_TICK)).ok()?;
             chain = world.goal_blockers(goal);
         }
         // The PV controller's error remains until its next sync finds a matching PV.
         chain.pop_if(|blocker| {
             resolution == Resolution::Itself
-                && matches!(blocker.rule, Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner)
+                && matches!(
+                    blocker.rule,
+                    Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
+                )
         });
         // The current blocker is not yet the permanent one.
-        if resolution == Resolution::Never && !chain.last().is_some_and(|blocker| blocker.resolution.is_never()) {
+        if resolution == Resolution::Never
+            && !chain
+                .last()
+                .is_some_and(|blocker| blocker.resolution.is_never())
+        {
             let mut later = world.clone();
             later.apply(&Command::Settle(HORIZON)).ok()?;
             let later_chain = later.goal_blockers(goal);
@@ -123,23 +143,41 @@ impl Outcome {
         {
             chain = world.workload_blockers(owner.workload);
         }
-        Outcome { hypothesis, forecast, goal, chain, world, ..*self }
+        Outcome {
+            hypothesis,
+            forecast,
+            goal,
+            chain,
+            world,
+            ..*self
+        }
     }
 
     /// Returns the name of a pod for use in messages.
     pub(crate) fn pod_name(&self, id: cluster::PodId) -> &str {
-        self.hypothesis.cluster.pods.iter().nth(id.index()).map_or(placeholder::NEXT_POD, Pod::name)
+        self.hypothesis
+            .cluster
+            .pods
+            .iter()
+            .nth(id.index())
+            .map_or(placeholder::NEXT_POD, Pod::name)
     }
 
     /// Returns the objects of a blocker, with its other pod in place of the pod.
     pub(crate) fn other_objects(&self, blocker: &Blocker) -> Objects {
-        self.objects(&ObjectRefs { pod: blocker.refs.other_pod, ..blocker.refs.clone() })
+        self.objects(&ObjectRefs {
+            pod: blocker.refs.other_pod,
+            ..blocker.refs.clone()
+        })
     }
 
     /// Returns whether a blocker is a failure that was only hypothesized, with no evidence in the
     /// input.
     pub(crate) fn is_unobserved(&self, blocker: &Blocker) -> bool {
-        let failure = blocker.refs.operation.and_then(|operation| self.hypothesis.failure(operation));
+        let failure = blocker
+            .refs
+            .operation
+            .and_then(|operation| self.hypothesis.failure(operation));
         failure.is_some_and(|failure| matches!(failure.symptom, Symptom::Unobserved))
     }
 
@@ -147,8 +185,15 @@ impl Outcome {
     /// blockers: a rollout that keeps a pod, or the nodes that a volume rules out when the others
     /// are at their volume limit.
     pub(crate) fn root_blocker(&self) -> Option<&Blocker> {
-        let mut blockers = self.chain.iter().rev().filter(|blocker| blocker.rule != Rule::RolloutWaiting);
-        blockers.clone().find(|blocker| blocker.rule == Rule::MaxVolumeCount).or_else(|| blockers.next())
+        let mut blockers = self
+            .chain
+            .iter()
+            .rev()
+            .filter(|blocker| blocker.rule != Rule::RolloutWaiting);
+        blockers
+            .clone()
+            .find(|blocker| blocker.rule == Rule::MaxVolumeCount)
+            .or_else(|| blockers.next())
     }
 
     /// Returns the PV that the blocker's PVC names, or else the closest match, and the rule that
@@ -157,13 +202,24 @@ impl Outcome {
         // Ignore PVs that were provisioned during the simulation.
         let lookup = |name, rule| {
             let id = self.world.volume_named(name)?;
-            Some((id, self.hypothesis.cluster.volumes.iter().nth(id.index())?, rule))
+            Some((
+                id,
+                self.hypothesis.cluster.volumes.iter().nth(id.index())?,
+                rule,
+            ))
         };
         let unbound = |id: &ClaimId| {
-            blocker.rule == Rule::NoVolumeToBind && self.world.claim(*id).is_some_and(|claim| !claim.bound)
+            blocker.rule == Rule::NoVolumeToBind
+                && self.world.claim(*id).is_some_and(|claim| !claim.bound)
         };
-        let id = blocker.refs.claim.or_else(|| self.claims(blocker).find(unbound))?;
-        let claim = self.world.claim(id).filter(|claim| !claim.bound && blocker.rule != Rule::Stalled)?;
+        let id = blocker
+            .refs
+            .claim
+            .or_else(|| self.claims(blocker).find(unbound))?;
+        let claim = self
+            .world
+            .claim(id)
+            .filter(|claim| !claim.bound && blocker.rule != Rule::Stalled)?;
         if let Some(name) = &claim.spec.volume_name {
             return lookup(name, blocker.rule);
         }
@@ -174,11 +230,13 @@ impl Outcome {
                 && volume.phase == VolumePhase::Released
                 && volume.spec.class == claim.spec.class
         };
-        let static_provisioning = matches!(blocker.rule, Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner);
-        let others = self
-            .world
-            .mismatched_volumes(id)
-            .filter(|(volume, _)| released(volume) || static_provisioning && volume.phase != VolumePhase::Bound);
+        let static_provisioning = matches!(
+            blocker.rule,
+            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
+        );
+        let others = self.world.mismatched_volumes(id).filter(|(volume, _)| {
+            released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
+        });
         // A PV of another StorageClass may be meant for someone else. The later the failed check,
         // the closer the match.
         let (volume, rule) = others
@@ -206,8 +264,10 @@ impl Outcome {
                 .unwrap_or_default(),
             node: refs.node.map(|id| self.node(id)).unwrap_or_default(),
         };
-        objects.pod.meta.name = placeholder::or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
-        objects.volume.meta.name = placeholder::or(&objects.volume.meta.name, placeholder::VOLUME).into();
+        objects.pod.meta.name =
+            placeholder::or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
+        objects.volume.meta.name =
+            placeholder::or(&objects.volume.meta.name, placeholder::VOLUME).into();
         objects
     }
 
@@ -215,38 +275,57 @@ impl Outcome {
     /// VolumeAttachment.
     pub(crate) fn node(&self, id: NodeId) -> Node {
         let cluster = &self.hypothesis.cluster;
-        cluster.nodes.iter().nth(id.index()).cloned().unwrap_or_else(|| {
-            let mut names = cluster
-                .pods
-                .iter()
-                .filter_map(Pod::node_name)
-                .chain(cluster.attachments.iter().filter_map(|attachment| non_empty(&attachment.node)));
-            let name = names
-                .find(|name| convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id));
-            let mut node = Node::default();
-            node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
-            node
-        })
+        cluster
+            .nodes
+            .iter()
+            .nth(id.index())
+            .cloned()
+            .unwrap_or_else(|| {
+                let mut names = cluster.pods.iter().filter_map(Pod::node_name).chain(
+                    cluster
+                        .attachments
+                        .iter()
+                        .filter_map(|attachment| non_empty(&attachment.node)),
+                );
+                let name = names.find(|name| {
+                    convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id)
+                });
+                let mut node = Node::default();
+                node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
+                node
+            })
     }
 
     /// Returns the blocker's node if it is NotReady, out of service or deleted.
     pub(crate) fn unavailable_node(&self, blocker: &Blocker) -> Option<NodeId> {
         blocker.refs.node.filter(|id| {
             blocker.rule != Rule::Stalled
-                && self.world.node(*id).is_some_and(|node| !node.ready() || node.out_of_service.is_some())
+                && self
+                    .world
+                    .node(*id)
+                    .is_some_and(|node| !node.ready() || node.out_of_service.is_some())
         })
     }
 
     /// Returns the PVs of the blocker's pod.
     pub(crate) fn volumes(&self, blocker: &Blocker) -> Vec<&cluster::Volume> {
-        self.claims(blocker).filter_map(|id| self.world.volume(self.world.claim(id)?.volume?)).collect()
+        self.claims(blocker)
+            .filter_map(|id| self.world.volume(self.world.claim(id)?.volume?))
+            .collect()
     }
 
     /// Returns the PVCs of the blocker's pod.
     pub(crate) fn claims(&self, blocker: &Blocker) -> impl Iterator<Item = ClaimId> {
-        let pod = blocker.refs.pod.and_then(|id| self.world.pod(id)).into_iter();
+        let pod = blocker
+            .refs
+            .pod
+            .and_then(|id| self.world.pod(id))
+            .into_iter();
         pod.flat_map(|pod| {
-            pod.spec.claims.iter().filter_map(|name| self.world.claim_named(&pod.spec.namespace, name))
+            pod.spec
+                .claims
+                .iter()
+                .filter_map(|name| self.world.claim_named(&pod.spec.namespace, name))
         })
     }
 
@@ -254,7 +333,10 @@ impl Outcome {
     pub(crate) fn accessible_nodes(&self, blocker: &Blocker) -> Vec<NodeId> {
         let volumes = self.volumes(blocker);
         let accessible = self.world.nodes().filter(|(_, node)| {
-            node.removed_at.is_none() && volumes.iter().all(|volume| volume.spec.is_accessible_from(&node.labels))
+            node.removed_at.is_none()
+                && volumes
+                    .iter()
+                    .all(|volume| volume.spec.is_accessible_from(&node.labels))
         });
         accessible.map(|(id, _)| id).collect()
     }
@@ -291,25 +373,43 @@ impl Diagnosis {
     }
 
     /// Returns the outcomes that assume this answer to a question.
-    pub(crate) fn assuming(&self, question: &Question, answer: bool) -> impl Iterator<Item = &Outcome> + Clone {
-        self.outcomes.iter().filter(move |outcome| outcome.hypothesis.answer_to(question) == Some(answer))
+    pub(crate) fn assuming(
+        &self,
+        question: &Question,
+        answer: bool,
+    ) -> impl Iterator<Item = &Outcome> + Clone {
+        self.outcomes
+            .iter()
+            .filter(move |outcome| outcome.hypothesis.answer_to(question) == Some(answer))
     }
 
     /// Returns the questions whose answer affects `property`. Those that affect the most likely
     /// outcome come first.
-    pub(crate) fn deciding_questions<T: PartialEq>(&self, property: impl Fn(&Outcome) -> T) -> Vec<&Question> {
+    pub(crate) fn deciding_questions<T: PartialEq>(
+        &self,
+        property: impl Fn(&Outcome) -> T,
+    ) -> Vec<&Question> {
         let mut questions: Vec<&Question> = Vec::new();
-        for (question, _) in self.outcomes.iter().flat_map(|outcome| &outcome.hypothesis.assumed) {
+        for (question, _) in self
+            .outcomes
+            .iter()
+            .flat_map(|outcome| &outcome.hypothesis.assumed)
+        {
             if !questions.contains(&question) {
                 questions.push(question);
             }
         }
-        let most_likely = |question: &Question, answer| self.assuming(question, answer).next().map(&property);
-        let decides_most_likely = |question: &Question| most_likely(question, true) != most_likely(question, false);
+        let most_likely =
+            |question: &Question, answer| self.assuming(question, answer).next().map(&property);
+        let decides_most_likely =
+            |question: &Question| most_likely(question, true) != most_likely(question, false);
         questions.sort_by_key(|question| !decides_most_likely(question));
         questions.retain(|question| {
-            let [yes, no] =
-                [true, false].map(|answer| self.assuming(question, answer).map(&property).collect::<Vec<_>>());
+            let [yes, no] = [true, false].map(|answer| {
+                self.assuming(question, answer)
+                    .map(&property)
+                    .collect::<Vec<_>>()
+            });
             decides_most_likely(question)
                 || yes.iter().any(|outcome| !no.contains(outcome))
                 || no.iter().any(|outcome| !yes.contains(outcome))
@@ -319,14 +419,25 @@ impl Diagnosis {
 
     /// Returns the prefix of the causal chain that all outcomes share.
     pub(crate) fn common_prefix(&self) -> &[Blocker] {
-        let Some(first) = self.outcomes.first().filter(|first| first.hypothesis.untried.is_none()) else {
+        let Some(first) = self
+            .outcomes
+            .first()
+            .filter(|first| first.hypothesis.untried.is_none())
+        else {
             return &[];
         };
         let shared = |(index, blocker): &(usize, &Blocker)| {
             self.outcomes.iter().all(|other_objects| {
                 other_objects.chain.get(*index).is_some_and(|candidate| {
-                    (candidate.rule, candidate.refs.operation, other_objects.unavailable_node(candidate).is_some())
-                        == (blocker.rule, blocker.refs.operation, first.unavailable_node(blocker).is_some())
+                    (
+                        candidate.rule,
+                        candidate.refs.operation,
+                        other_objects.unavailable_node(candidate).is_some(),
+                    ) == (
+                        blocker.rule,
+                        blocker.refs.operation,
+                        first.unavailable_node(blocker).is_some(),
+                    )
                 })
             })
         };
@@ -339,13 +450,24 @@ impl Diagnosis {
 pub(crate) fn consensus<'o>(
     outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
 ) -> (Resolution, Option<[u64; 2]>) {
-    let resolution = outcomes
-        .clone()
-        .into_iter()
-        .map(|outcome| if outcome.hypothesis.untried.is_some() { Resolution::Unknown } else { outcome.resolution });
+    let resolution = outcomes.clone().into_iter().map(|outcome| {
+        if outcome.hypothesis.untried.is_some() {
+            Resolution::Unknown
+        } else {
+            outcome.resolution
+        }
+    });
     let within = outcomes.into_iter().filter_map(|outcome| outcome.within);
     (
-        resolution.reduce(|merged, outcome| if merged == outcome { merged } else { Resolution::Unknown }).unwrap_or_default(),
+        resolution
+            .reduce(|merged, outcome| {
+                if merged == outcome {
+                    merged
+                } else {
+                    Resolution::Unknown
+                }
+            })
+            .unwrap_or_default(),
         within.reduce(|merged, outcome| [merged[0].min(outcome[0]), merged[1].max(outcome[1])]),
     )
 }

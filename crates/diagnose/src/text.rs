@@ -1,10 +1,10 @@
 //! Sentences in Japanese and English.
 
-use tsunagu_kubectl::placeholder::{
-    self, CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE, OTHER_POD,
-    POD, SPARE_NODE, VOLUME,
-};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::placeholder::{
+    self, CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
+    OTHER_POD, POD, SPARE_NODE, VOLUME,
+};
 
 /// A message in both Japanese and English.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,7 +23,10 @@ impl Text {
 
     /// Appends another sentence.
     pub(crate) fn and(self, next: &Text) -> Text {
-        Text { ja: self.ja + &next.ja, en: format!("{} {}", self.en, next.en) }
+        Text {
+            ja: self.ja + &next.ja,
+            en: format!("{} {}", self.en, next.en),
+        }
     }
 
     /// Returns the text in `lang`.
@@ -63,7 +66,9 @@ pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> Strin
 /// Formats the first three names and counts the rest: `a, b, c (+7)`.
 pub(crate) fn format_list(names: &[&str]) -> String {
     match names.split_at_checked(3) {
-        Some((first, rest)) if !rest.is_empty() => format!("{} (+{})", first.join(", "), rest.len()),
+        Some((first, rest)) if !rest.is_empty() => {
+            format!("{} (+{})", first.join(", "), rest.len())
+        }
         _ => names.join(", "),
     }
 }

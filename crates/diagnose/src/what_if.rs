@@ -16,9 +16,9 @@ use serde::Serialize;
 use simulation::Simulation;
 use std::collections::BTreeSet;
 use target::Target;
-use tsunagu_kubectl::observed::{Kind, ObservedState};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::Label;
+use tsunagu_kubectl::observed::{Kind, ObservedState};
 
 /// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -167,36 +167,61 @@ impl PodOutcome {
 /// missing or ambiguous.
 pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
     if observed.is_empty() && observed.listed.is_empty() {
-        return Err(localized!("入力に Pod もノードもありません。", "the input contains no pods or nodes")
-            .get(lang)
-            .into());
+        return Err(localized!(
+            "入力に Pod もノードもありません。",
+            "the input contains no pods or nodes"
+        )
+        .get(lang)
+        .into());
     }
     let missing = gaps::prerequisites(observed, action);
     let prediction = if missing.is_empty() {
         let index = &Index::new(observed);
         let target = &Target::resolve(index, action).map_err(|error| error.get(lang).to_owned())?;
         match &Simulation::run(index, action, target) {
-            Ok(simulation) => Report { index, action, target, simulation, lang }.build(),
+            Ok(simulation) => Report {
+                index,
+                action,
+                target,
+                simulation,
+                lang,
+            }
+            .build(),
             Err(gaps) => incomplete(gaps, lang),
         }
     } else {
         incomplete(&missing, lang)
     };
-    Ok(WhatIf { namespaces: namespaces(observed).into_iter().map(Into::into).collect(), ..prediction })
+    Ok(WhatIf {
+        namespaces: namespaces(observed).into_iter().map(Into::into).collect(),
+        ..prediction
+    })
 }
 
 fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
     WhatIf {
         sentence: incomplete_input().get(lang).into(),
-        unknown: BTreeSet::from_iter(gaps).iter().map(|gap| gap.sentence().get(lang).into()).collect(),
+        unknown: BTreeSet::from_iter(gaps)
+            .iter()
+            .map(|gap| gap.sentence().get(lang).into())
+            .collect(),
         ..WhatIf::default()
     }
 }
 
 fn incomplete_input() -> Text {
-    localized!("判定不能: 入力が不完全です。", "Cannot tell: the input is incomplete.")
+    localized!(
+        "判定不能: 入力が不完全です。",
+        "Cannot tell: the input is incomplete."
+    )
 }
 
 fn namespaces(observed: &ObservedState) -> Vec<&str> {
-    Vec::from_iter(observed.pods.iter().map(|pod| pod.meta.namespace_or_default()).collect::<BTreeSet<_>>())
+    Vec::from_iter(
+        observed
+            .pods
+            .iter()
+            .map(|pod| pod.meta.namespace_or_default())
+            .collect::<BTreeSet<_>>(),
+    )
 }

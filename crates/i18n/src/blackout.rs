@@ -1,20 +1,22 @@
 //! Sentences about [`tsunagu_lessons::blackout`]. What a model of the three says is told in its own words.
 
 mod lines;
-mod runbook;
 mod messages;
+mod runbook;
 mod verdict;
 
 pub use crate::volume::Verdict;
-pub use runbook::step;
 pub use messages::{Label, Losses};
-pub use verdict::{recovery, healthy, service, verdict};
+pub use runbook::step;
+pub use verdict::{healthy, recovery, service, verdict};
 
 use crate::Lang;
 use crate::cluster::format_duration;
 use crate::template::{fill, list};
-use messages::{Fragment, Phrase, Reason, RejectionText, ActorName};
-use tsunagu_lessons::blackout::{OutageReport, WorkloadReport, Recovery, Layout, ModelEvent, TimedEvent, Rejection, Rule, World};
+use messages::{ActorName, Fragment, Phrase, Reason, RejectionText};
+use tsunagu_lessons::blackout::{
+    Layout, ModelEvent, OutageReport, Recovery, Rejection, Rule, TimedEvent, WorkloadReport, World,
+};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 
@@ -22,7 +24,9 @@ use tsunagu_model::quorum::Domains;
 #[must_use]
 pub fn moment(world: &World, moment: &TimedEvent, lang: Lang) -> String {
     // Deleted objects keep their names in the final state.
-    let Some(OutageReport { end, .. }) = world.report() else { return String::new() };
+    let Some(OutageReport { end, .. }) = world.report() else {
+        return String::new();
+    };
     match &moment.event {
         ModelEvent::Quorum(event) => crate::quorum::event(&end.quorum, event, lang),
         ModelEvent::Cluster(event) => crate::cluster::event(&end.cluster, event, lang),
@@ -34,9 +38,10 @@ pub fn moment(world: &World, moment: &TimedEvent, lang: Lang) -> String {
 #[must_use]
 pub fn rejection(rejection: &Rejection, lang: Lang) -> String {
     match rejection {
-        Rejection::UnknownDomain { name } => {
-            fill(RejectionText::UnknownDomain.text(lang), &[("name", name.as_deref().unwrap_or("?"))])
-        }
+        Rejection::UnknownDomain { name } => fill(
+            RejectionText::UnknownDomain.text(lang),
+            &[("name", name.as_deref().unwrap_or("?"))],
+        ),
         Rejection::NoFailedDomains => RejectionText::NoFailedDomains.text(lang).to_string(),
     }
 }
@@ -59,7 +64,13 @@ pub fn actor(lang: Lang) -> &'static str {
 /// Formats the time until something recovers.
 fn recovery_time(recovery_time: Recovery, lang: Lang) -> String {
     let render = |joint: Fragment, from, to| {
-        fill(joint.text(lang), &[("from", &format_duration(from, lang)), ("to", &format_duration(to, lang))])
+        fill(
+            joint.text(lang),
+            &[
+                ("from", &format_duration(from, lang)),
+                ("to", &format_duration(to, lang)),
+            ],
+        )
     };
     match recovery_time {
         Recovery::Unaffected => Fragment::Kept.text(lang).to_string(),
@@ -84,18 +95,27 @@ pub fn question(world: &World, answer: &OutageReport, lang: Lang) -> String {
 /// Renders the full report: the scenario, then each finding with its reasons.
 #[must_use]
 pub fn answer(world: &World, lang: Lang) -> Vec<String> {
-    let Some(answer) = world.report() else { return Vec::new() };
+    let Some(answer) = world.report() else {
+        return Vec::new();
+    };
     let mut output = vec![question(world, answer, lang)];
     output.extend(lines::lines(world, answer, lang));
     output
 }
 
 fn machine(layout: &Layout, index: usize) -> &str {
-    layout.machines().get(index).map_or("?", |machine| machine.name.as_str())
+    layout
+        .machines()
+        .get(index)
+        .map_or("?", |machine| machine.name.as_str())
 }
 
 fn node_name(answer: &OutageReport, id: NodeId) -> &str {
-    answer.end.cluster.node(id).map_or("?", |node| node.spec.name.as_str())
+    answer
+        .end
+        .cluster
+        .node(id)
+        .map_or("?", |node| node.spec.name.as_str())
 }
 
 fn join_names(names: &[&str], lang: Lang) -> String {
@@ -113,11 +133,16 @@ fn nodes(answer: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
 }
 
 fn with_counts(names: &[&str]) -> Vec<String> {
-    let first = names.iter().enumerate().filter(|(index, name)| !names[..*index].contains(name));
-    let labels = first.map(|(_, name)| match names.iter().filter(|other| *other == name).count() {
-        1 => name.to_string(),
-        count => format!("{name} ×{count}"),
-    });
+    let first = names
+        .iter()
+        .enumerate()
+        .filter(|(index, name)| !names[..*index].contains(name));
+    let labels = first.map(
+        |(_, name)| match names.iter().filter(|other| *other == name).count() {
+            1 => name.to_string(),
+            count => format!("{name} ×{count}"),
+        },
+    );
     labels.collect()
 }
 
@@ -129,7 +154,11 @@ fn domains(layout: &Layout, ids: Domains, lang: Lang) -> String {
 }
 
 fn workload_name<'a>(answer: &'a OutageReport, app: &WorkloadReport) -> &'a str {
-    answer.end.cluster.workload(app.workload).map_or("?", |workload| Name::as_str(workload.name()))
+    answer
+        .end
+        .cluster
+        .workload(app.workload)
+        .map_or("?", |workload| Name::as_str(workload.name()))
 }
 
 #[cfg(test)]

@@ -7,10 +7,12 @@ use crate::Lang;
 use crate::template::fill;
 use crate::texts::texts;
 use events::EventText;
-use tsunagu_model::cluster::{ObjectRefs, Actor, Resolution, Event, Blocker, Rejection, Rule, EventKind, World};
+use rules::{BlockerText, Reason};
+use tsunagu_model::cluster::{
+    Actor, Blocker, Event, EventKind, ObjectRefs, Rejection, Resolution, Rule, World,
+};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use rules::{Reason, BlockerText};
 
 /// Describes an event.
 #[must_use]
@@ -73,7 +75,11 @@ pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
         Resolution::Between(from, to) => {
             let now = world.now();
             let [from, to] = [from - now, to - now].map(|time| format_duration(time, lang));
-            let fragment = if from == to { Fragment::In } else { Fragment::Within };
+            let fragment = if from == to {
+                Fragment::In
+            } else {
+                Fragment::Within
+            };
             fill(fragment.text(lang), &[("from", &from), ("to", &to)])
         }
     };
@@ -103,7 +109,10 @@ pub fn format_duration(time: Millis, lang: Lang) -> String {
         (_, 0) => Fragment::Minutes,
         _ => Fragment::MinutesSeconds,
     };
-    fill(fragment.text(lang), &[("minutes", &minutes), ("seconds", &rest)])
+    fill(
+        fragment.text(lang),
+        &[("minutes", &minutes), ("seconds", &rest)],
+    )
 }
 
 fn happened(kind: EventKind) -> EventText {
@@ -115,7 +124,8 @@ fn waits(rule: Rule) -> BlockerText {
 }
 
 // Each table has one text per variant. The test below checks that the order matches.
-const _: () = assert!(BlockerText::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
+const _: () =
+    assert!(BlockerText::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
 const _: () = assert!(EventText::ALL.len() == EventKind::ALL.len());
 const _: () = assert!(ActorName::ALL.len() == Actor::ALL.len());
 
@@ -126,11 +136,26 @@ const UNKNOWN_NAME: &str = "?";
 fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
     let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map(|node| &node.spec.name);
     let pod = |id: Option<_>| id.and_then(|id| world.pod(id)).map(|pod| &pod.name);
-    let volume = refs.volume.and_then(|id| world.volume(id)).map(|volume| &volume.spec.name);
-    let claim = refs.claim.and_then(|id| world.claim(id)).map(|claim| &claim.spec.name);
-    let class = refs.claim.and_then(|id| world.claim(id)).and_then(|claim| claim.spec.class.as_ref());
-    let snapshot = refs.snapshot.and_then(|id| world.snapshot(id)).map(|item| &item.spec.name);
-    let workload = refs.workload.and_then(|id| world.workload(id)).map(|workload| workload.name());
+    let volume = refs
+        .volume
+        .and_then(|id| world.volume(id))
+        .map(|volume| &volume.spec.name);
+    let claim = refs
+        .claim
+        .and_then(|id| world.claim(id))
+        .map(|claim| &claim.spec.name);
+    let class = refs
+        .claim
+        .and_then(|id| world.claim(id))
+        .and_then(|claim| claim.spec.class.as_ref());
+    let snapshot = refs
+        .snapshot
+        .and_then(|id| world.snapshot(id))
+        .map(|item| &item.spec.name);
+    let workload = refs
+        .workload
+        .and_then(|id| world.workload(id))
+        .map(|workload| workload.name());
     let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_string();
     fill(
         template,
@@ -192,8 +217,14 @@ mod tests {
     #[test]
     fn texts_match_variant_order() {
         let debug_name = |item: &dyn std::fmt::Debug| format!("{item:?}");
-        for (rule, (status, reason)) in Rule::ALL.iter().zip(BlockerText::ALL.iter().zip(Reason::ALL)) {
-            assert_eq!([debug_name(rule), debug_name(rule)], [debug_name(status), debug_name(reason)]);
+        for (rule, (status, reason)) in Rule::ALL
+            .iter()
+            .zip(BlockerText::ALL.iter().zip(Reason::ALL))
+        {
+            assert_eq!(
+                [debug_name(rule), debug_name(rule)],
+                [debug_name(status), debug_name(reason)]
+            );
         }
         for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {
             assert_eq!(debug_name(kind), debug_name(text));
@@ -205,7 +236,8 @@ mod tests {
 
     #[test]
     fn durations_round_up_to_whole_seconds() {
-        let formatted = [0, 1, 59_001, 60_000, 360_200].map(|time| format_duration(Millis(time), Lang::En));
+        let formatted =
+            [0, 1, 59_001, 60_000, 360_200].map(|time| format_duration(Millis(time), Lang::En));
         assert_eq!(formatted, ["0 s", "1 s", "1 min", "1 min", "6 min 1 s"]);
     }
 }

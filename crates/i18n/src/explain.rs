@@ -34,11 +34,17 @@ texts! {
 /// Formats an expected value together with the actual one.
 #[must_use]
 pub fn mismatch(expected: &str, seen: &str, lang: Lang) -> String {
-    fill(Phrase::Mismatch.text(lang), &[("expected", expected), ("seen", seen)])
+    fill(
+        Phrase::Mismatch.text(lang),
+        &[("expected", expected), ("seen", seen)],
+    )
 }
 
 /// Formats the number of expectations that passed and failed.
 #[must_use]
 pub fn summary(held: usize, failed: usize, lang: Lang) -> String {
-    fill(Phrase::Summary.text(lang), &[("held", &held.to_string()), ("failed", &failed.to_string())])
+    fill(
+        Phrase::Summary.text(lang),
+        &[("held", &held.to_string()), ("failed", &failed.to_string())],
+    )
 }

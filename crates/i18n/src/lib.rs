@@ -33,8 +33,8 @@ pub mod volume;
 pub mod watch;
 pub mod why;
 
-mod template;
 mod link;
+mod template;
 mod texts;
 
 pub use label::{Label, Listing};

@@ -3,9 +3,9 @@
 use crate::template::fill;
 use crate::texts::texts;
 use crate::{Lang, Tone};
-use tsunagu_lessons::node_death::history::{TimeSeries, OutageTrace, WaitReason};
+use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, Saved};
-use tsunagu_model::cluster::examples::{Failure, Outcome, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outcome, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
 
@@ -165,13 +165,19 @@ pub const fn failed_node_label(failure: Failure, disk: bool) -> Label {
 /// Formats a guess in minutes, where `None` means never.
 #[must_use]
 pub fn guess(minutes: Option<u64>, lang: Lang) -> String {
-    minutes.map_or_else(|| Label::Never.text(lang).into(), |minutes| format_minutes(Millis::minutes(minutes), lang))
+    minutes.map_or_else(
+        || Label::Never.text(lang).into(),
+        |minutes| format_minutes(Millis::minutes(minutes), lang),
+    )
 }
 
 /// Formats a duration to the nearest minute.
 #[must_use]
 pub fn format_minutes(time: Millis, lang: Lang) -> String {
-    fill(Label::Minutes.text(lang), &[("m", &nearest_minute(time).to_string())])
+    fill(
+        Label::Minutes.text(lang),
+        &[("m", &nearest_minute(time).to_string())],
+    )
 }
 
 /// Formats a range of durations.
@@ -182,7 +188,13 @@ pub fn span(from: Millis, to: Millis, lang: Lang) -> String {
         (a, b) if a == b => (Label::About, b),
         (_, b) => (Label::Between, b),
     };
-    fill(label.text(lang), &[("from", &nearest_minute(from).to_string()), ("m", &minutes.to_string())])
+    fill(
+        label.text(lang),
+        &[
+            ("from", &nearest_minute(from).to_string()),
+            ("m", &minutes.to_string()),
+        ],
+    )
 }
 
 fn nearest_minute(time: Millis) -> u64 {
@@ -197,7 +209,11 @@ pub fn recovery_time(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
         Some(_) if !outcome.certain => Label::Uncertain.text(lang).into(),
         Some((from, to)) if saved.outage.fix == Fix::Wait => span(from, to, lang),
         Some((_, to)) if to < saved.outage.fix_delay => Label::NotNeeded.text(lang).into(),
-        Some((from, to)) => span(from - saved.outage.fix_delay, to - saved.outage.fix_delay, lang),
+        Some((from, to)) => span(
+            from - saved.outage.fix_delay,
+            to - saved.outage.fix_delay,
+            lang,
+        ),
     }
 }
 
@@ -235,7 +251,8 @@ pub fn command(fix: Fix, pod: &str) -> String {
         Fix::Wait => format!("kubectl get pod {pod} --watch"),
         Fix::ForceDelete => format!("kubectl delete pod {pod} --force --grace-period=0"),
         Fix::Taint => {
-            "kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute".into()
+            "kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+                .into()
         }
         Fix::DeleteNode => "kubectl delete node node-a".into(),
         Fix::Repair => "kubectl get node node-a --watch".into(),
@@ -248,7 +265,9 @@ pub fn command(fix: Fix, pod: &str) -> String {
 pub fn wait(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
     let label = match wait {
         WaitReason::Blocked(Rule::TaintTolerated) => Label::Grace,
-        WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => Label::UnconfirmedForever,
+        WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => {
+            Label::UnconfirmedForever
+        }
         WaitReason::Blocked(Rule::TerminationUnconfirmed) => Label::Unconfirmed,
         WaitReason::Blocked(Rule::StillInUse) => Label::Held,
         WaitReason::Blocked(Rule::NodeDeleted) => Label::Cleared,
@@ -256,13 +275,25 @@ pub fn wait(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
         WaitReason::Unmanaged => Label::Unmanaged,
         WaitReason::Blocked(_) | WaitReason::Ready => return String::new(),
     };
-    fill(label.text(lang), &[("span", &duration.map(|duration| format_minutes(duration, lang)).unwrap_or_default())])
+    fill(
+        label.text(lang),
+        &[(
+            "span",
+            &duration
+                .map(|duration| format_minutes(duration, lang))
+                .unwrap_or_default(),
+        )],
+    )
 }
 
 /// Formats the time at which the reader acts.
 #[must_use]
 pub fn action_time(after: Millis, lang: Lang) -> String {
-    let label = if after == Millis::ZERO { Label::ActsAtOnce } else { Label::Acts };
+    let label = if after == Millis::ZERO {
+        Label::ActsAtOnce
+    } else {
+        Label::Acts
+    };
     fill(label.text(lang), &[("span", &format_minutes(after, lang))])
 }
 
@@ -278,17 +309,36 @@ pub fn verdict(
 ) -> Verdict {
     use Label as L;
     let outage = &saved.outage;
-    let waited = |rule| scenes.wait_reasons.iter().any(|(_, wait)| *wait == WaitReason::Blocked(rule));
-    let early = outcome.recovery.is_some_and(|(_, to)| to < outage.fix_delay);
+    let waited = |rule| {
+        scenes
+            .wait_reasons
+            .iter()
+            .any(|(_, wait)| *wait == WaitReason::Blocked(rule))
+    };
+    let early = outcome
+        .recovery
+        .is_some_and(|(_, to)| to < outage.fix_delay);
     if saved.guess.is_none() {
-        let question = if outage.workload == Workload::StatefulSet { L::WhereOfSet } else { L::Where };
+        let question = if outage.workload == Workload::StatefulSet {
+            L::WhereOfSet
+        } else {
+            L::Where
+        };
         let [sentence, reason] = [L::Before, question].map(|label| with_pod(label, pod, lang));
-        return Verdict { tone: Tone::Plain, sentence, reason };
+        return Verdict {
+            tone: Tone::Plain,
+            sentence,
+            reason,
+        };
     }
     let guessed_eleven = saved.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
     let (tone, sentence, reason) = match (outcome.damage, outcome.recovery, outage.fix) {
         (Some(Damage::ConcurrentWriters), ..) => (Tone::Danger, L::TwoWrite, L::WhyAlive),
-        (Some(Damage::DetachedWhileMounted), ..) => (Tone::Danger, L::DetachedWhileRunning, L::WhyDetachedWhileRunning),
+        (Some(Damage::DetachedWhileMounted), ..) => (
+            Tone::Danger,
+            L::DetachedWhileRunning,
+            L::WhyDetachedWhileRunning,
+        ),
         (None, None, fix) => {
             let sentence = match (fix, outage.failure) {
                 (Fix::Wait, Failure::Power) => L::NeverAgain,
@@ -306,7 +356,11 @@ pub fn verdict(
         }
         (None, Some(_), _) if !outcome.certain => (Tone::Danger, L::MayReturn, L::WhyRace),
         (None, Some(_), fix) if early || fix == Fix::Wait => {
-            let reason = if outcome.writers > 1 { L::WhyBoth } else { L::WhyShared };
+            let reason = if outcome.writers > 1 {
+                L::WhyBoth
+            } else {
+                L::WhyShared
+            };
             (Tone::Works, L::RecoversAutomatically, reason)
         }
         (None, Some(_), fix) => {
@@ -329,11 +383,23 @@ pub fn verdict(
     };
     let [grace, held] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
         let duration = duration_of(&scenes.wait_reasons, WaitReason::Blocked(rule));
-        duration.map(|duration| format_minutes(duration, lang)).unwrap_or_default()
+        duration
+            .map(|duration| format_minutes(duration, lang))
+            .unwrap_or_default()
     });
-    let values = [("pod", pod), ("node", node), ("span", &span), ("grace", &grace), ("held", &held)];
+    let values = [
+        ("pod", pod),
+        ("node", node),
+        ("span", &span),
+        ("grace", &grace),
+        ("held", &held),
+    ];
     let [sentence, reason] = [sentence, reason].map(|label| fill(label.text(lang), &values));
-    Verdict { tone, sentence, reason }
+    Verdict {
+        tone,
+        sentence,
+        reason,
+    }
 }
 
 /// Returns how long a state lasts, or `None` if it never ends.

@@ -13,10 +13,11 @@ pub use messages::Discrepancy;
 use messages::{Advice, EventText, Name, Reason, RejectionText, StatusText};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{
-    Actor, PlacementChange, DomainId, Domains, Event, DomainKind, MemberId, Members, WritePause, Rejection, Rule, ClusterFunction, World,
+    Actor, ClusterFunction, DomainId, DomainKind, Domains, Event, MemberId, Members,
+    PlacementChange, Rejection, Rule, World, WritePause,
 };
 use tsunagu_model::time::{Millis, Timing};
-pub use verdict::{intro, changed, needed, verdict, weakness};
+pub use verdict::{changed, intro, needed, verdict, weakness};
 
 /// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
@@ -48,7 +49,9 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::DiskLost(member) => args.member(EventText::DiskLost, *member),
         Event::LeaderDown(member) => args.member(EventText::LeaderDied, *member),
         Event::LeaderPartitioned(member) => args.member(EventText::LeaderCutOff, *member),
-        Event::UncommittedAppended { replicas: holders } => args.members(EventText::Appended, *holders),
+        Event::UncommittedAppended { replicas: holders } => {
+            args.members(EventText::Appended, *holders)
+        }
         Event::Elected { leader, pause } => {
             args.timing = Some(pause.duration(timers));
             let sentence = match pause {
@@ -63,16 +66,28 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             number = quorum.to_string();
             EventText::NoQuorum
         }
-        Event::ElectionBlockedByLogs { candidates: possible } => args.members(EventText::LogsBlock, *possible),
+        Event::ElectionBlockedByLogs {
+            candidates: possible,
+        } => args.members(EventText::LogsBlock, *possible),
         Event::LeaderDisrupted { by } => args.member(EventText::Disturbed, *by),
         Event::CaughtUp { member, dropped } => {
             args.count = *dropped;
-            let sentence = if *dropped == 0 { EventText::CaughtUp } else { EventText::Dropped };
+            let sentence = if *dropped == 0 {
+                EventText::CaughtUp
+            } else {
+                EventText::Dropped
+            };
             args.member(sentence, *member)
         }
         Event::Committed { replicas: holders } => args.members(EventText::Committed, *holders),
-        Event::ReplicatedUncommitted { replicas: holders } => args.members(EventText::HandedOut, *holders),
-        Event::MemberAdded { member, learner: false, .. } => args.member(EventText::Added, *member),
+        Event::ReplicatedUncommitted { replicas: holders } => {
+            args.members(EventText::HandedOut, *holders)
+        }
+        Event::MemberAdded {
+            member,
+            learner: false,
+            ..
+        } => args.member(EventText::Added, *member),
         Event::MemberAdded { member, .. } => args.member(EventText::AddedLearner, *member),
         Event::MemberStarted(member) => args.member(EventText::Started, *member),
         Event::AlreadyStarted(member) => args.member(EventText::AlreadyStarted, *member),
@@ -84,11 +99,17 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             args.count = *writes;
             args.member(EventText::SnapshotTaken, *member)
         }
-        Event::NewClusterForced { survivor, lost_writes: lost } => {
+        Event::NewClusterForced {
+            survivor,
+            lost_writes: lost,
+        } => {
             args.count = *lost;
             args.member(EventText::Forced, *survivor)
         }
-        Event::SnapshotRestored { members: onto, lost_writes: lost } => {
+        Event::SnapshotRestored {
+            members: onto,
+            lost_writes: lost,
+        } => {
             args.count = *lost;
             args.members(EventText::Restored, *onto)
         }
@@ -119,14 +140,20 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
     let mut args = TemplateArgs::default();
     let mut number = String::new();
     let sentence = match rejection {
-        Rejection::UnknownDomain { name: Some(name) } => args.other(RejectionText::UnknownDomain, name),
+        Rejection::UnknownDomain { name: Some(name) } => {
+            args.other(RejectionText::UnknownDomain, name)
+        }
         Rejection::UnknownDomain { name: None } => RejectionText::NoSuchDomain,
-        Rejection::UnknownMember { name: Some(name) } => args.other(RejectionText::UnknownMember, name),
+        Rejection::UnknownMember { name: Some(name) } => {
+            args.other(RejectionText::UnknownMember, name)
+        }
         Rejection::UnknownMember { name: None } => RejectionText::NoSuchMember,
         Rejection::MemberExists { member } => args.member(RejectionText::MemberExists, *member),
         Rejection::TooManyMembers => RejectionText::TooManyMembers,
         Rejection::MemberDown { member } => args.member(RejectionText::MemberDown, *member),
-        Rejection::LearnerOnlyReads { member } => args.member(RejectionText::LearnerOnlyReads, *member),
+        Rejection::LearnerOnlyReads { member } => {
+            args.member(RejectionText::LearnerOnlyReads, *member)
+        }
         Rejection::NoLeader { up, voters } => {
             args.count = u32::from(*up);
             number = voters.to_string();
@@ -138,14 +165,20 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         }
         Rejection::NotALearner { member } => args.member(RejectionText::NotALearner, *member),
         Rejection::NotAVoter { member } => args.member(RejectionText::NotAVoter, *member),
-        Rejection::TooManyLearners { learner } => args.member(RejectionText::TooManyLearners, *learner),
-        Rejection::LearnerNotReady { member } => args.member(RejectionText::LearnerNotReady, *member),
+        Rejection::TooManyLearners { learner } => {
+            args.member(RejectionText::TooManyLearners, *learner)
+        }
+        Rejection::LearnerNotReady { member } => {
+            args.member(RejectionText::LearnerNotReady, *member)
+        }
         Rejection::NotEnoughStartedMembers { started, quorum } => {
             args.count = u32::from(*started);
             number = quorum.to_string();
             RejectionText::NotEnoughStarted
         }
-        Rejection::UnhealthyCluster { unreachable: silent } => args.members(RejectionText::UnhealthyCluster, *silent),
+        Rejection::UnhealthyCluster {
+            unreachable: silent,
+        } => args.members(RejectionText::UnhealthyCluster, *silent),
         Rejection::NoSnapshot => RejectionText::NoSnapshot,
     };
     if !number.is_empty() {
@@ -221,7 +254,11 @@ pub fn placement_name(text: Preset, lang: Lang) -> &'static str {
 /// Lists the names of failure domains.
 #[must_use]
 pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
-    TemplateArgs { domains, ..TemplateArgs::default() }.fill("{domains}", world, lang)
+    TemplateArgs {
+        domains,
+        ..TemplateArgs::default()
+    }
+    .fill("{domains}", world, lang)
 }
 
 /// Describes a kind of Kubernetes activity.
@@ -246,7 +283,10 @@ pub fn work(work: ClusterFunction, lang: Lang) -> &'static str {
 pub fn single_points(world: &World, lang: Lang) -> Option<String> {
     let cuts = world.placement().minimal_cuts(world.failed(), 1);
     let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.union(cut));
-    let args = TemplateArgs { domains, ..TemplateArgs::default() };
+    let args = TemplateArgs {
+        domains,
+        ..TemplateArgs::default()
+    };
     (!domains.is_empty()).then(|| args.fill(StatusText::Single.text(lang), world, lang))
 }
 
@@ -254,15 +294,26 @@ pub fn single_points(world: &World, lang: Lang) -> Option<String> {
 #[must_use]
 pub fn advice(world: &World, lang: Lang) -> String {
     let placement = world.placement();
-    let kind = if placement.of_kind(DomainKind::Site).is_empty() { DomainKind::Host } else { DomainKind::Site };
+    let kind = if placement.of_kind(DomainKind::Site).is_empty() {
+        DomainKind::Host
+    } else {
+        DomainKind::Site
+    };
     change(world, kind, placement.recommend_change(kind), lang)
 }
 
 /// Describes the changes needed to survive the loss of any one failure domain of the given kind.
 #[must_use]
-pub fn change(world: &World, domain_kind: DomainKind, change: Option<PlacementChange>, lang: Lang) -> String {
+pub fn change(
+    world: &World,
+    domain_kind: DomainKind,
+    change: Option<PlacementChange>,
+    lang: Lang,
+) -> String {
     let kind = kind(domain_kind, lang);
-    let Some(change) = change else { return fill(Advice::Survives.text(lang), &[("kind", kind)]) };
+    let Some(change) = change else {
+        return fill(Advice::Survives.text(lang), &[("kind", kind)]);
+    };
     let parts = [
         (Advice::Move, change.moved),
         (Advice::Add, change.added),
@@ -272,11 +323,17 @@ pub fn change(world: &World, domain_kind: DomainKind, change: Option<PlacementCh
     let mut sentences = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
     for (advice, count) in parts {
         if count > 0 {
-            sentences.push(fill(advice.text(lang), &[("kind", kind), ("count", &count.to_string())]));
+            sentences.push(fill(
+                advice.text(lang),
+                &[("kind", kind), ("count", &count.to_string())],
+            ));
         }
     }
     if !change.transit_domains.is_empty() {
-        let args = TemplateArgs { domains: change.transit_domains, ..TemplateArgs::default() };
+        let args = TemplateArgs {
+            domains: change.transit_domains,
+            ..TemplateArgs::default()
+        };
         sentences.push(args.fill(Advice::Carrying.text(lang), world, lang));
     }
     sentences.join(StatusText::Space.text(lang))
@@ -305,17 +362,25 @@ impl<'e> TemplateArgs<'e> {
 
     fn fill(&self, template: &str, world: &World, lang: Lang) -> String {
         let placement = world.placement();
-        let member =
-            |id: Option<MemberId>| id.and_then(|id| placement.member(id)).map_or("?", |member| &member.name);
+        let member = |id: Option<MemberId>| {
+            id.and_then(|id| placement.member(id))
+                .map_or("?", |member| &member.name)
+        };
         let joined = |names: Vec<&str>| match names.is_empty() {
             true => String::from(StatusText::Nobody.text(lang)),
-            false => list(&names, StatusText::Comma.text(lang), StatusText::And.text(lang)),
+            false => list(
+                &names,
+                StatusText::Comma.text(lang),
+                StatusText::And.text(lang),
+            ),
         };
         let domains = self.domains.iter().filter_map(|id| placement.domain(id));
         let domains = joined(domains.map(|domain| &*domain.name).collect());
         let members = joined(self.members.iter().map(|id| member(Some(id))).collect());
-        let format_time =
-            |time: fn(Timing) -> Millis| self.timing.map_or(String::new(), |timing| seconds(time(timing)));
+        let format_time = |time: fn(Timing) -> Millis| {
+            self.timing
+                .map_or(String::new(), |timing| seconds(time(timing)))
+        };
         let step_down = world.settings().timers.step_down();
         fill(
             template,

@@ -59,9 +59,16 @@ texts! {
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let recreated = world.claims().count() > 1;
-    let (tone, sentence, reason) = match (DataLocation::from_world(world), current_claim(world).is_some()) {
-        (DataLocation::Claimed, _) if recreated => (Tone::Works, Sentence::Recovered, Reason::Recovered),
-        (DataLocation::Claimed, _) if current_pod(world).is_none() => (Tone::Works, Sentence::Unused, Reason::Unused),
+    let (tone, sentence, reason) = match (
+        DataLocation::from_world(world),
+        current_claim(world).is_some(),
+    ) {
+        (DataLocation::Claimed, _) if recreated => {
+            (Tone::Works, Sentence::Recovered, Reason::Recovered)
+        }
+        (DataLocation::Claimed, _) if current_pod(world).is_none() => {
+            (Tone::Works, Sentence::Unused, Reason::Unused)
+        }
         (DataLocation::Claimed, _) => (Tone::Works, Sentence::Used, Reason::Used),
         (DataLocation::Terminating, _) => (Tone::Plain, Sentence::Terminating, Reason::Terminating),
         (DataLocation::Deleted, false) => (Tone::Danger, Sentence::Deleted, Reason::Deleted),
@@ -69,7 +76,13 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         (DataLocation::Released, false) => (Tone::Plain, Sentence::Released, Reason::Released),
         (DataLocation::Released, true) => (Tone::Danger, Sentence::Recreated, Reason::Recreated),
         (DataLocation::Available, false) => (Tone::Plain, Sentence::Available, Reason::Available),
-        (DataLocation::Available, true) => (Tone::Plain, Sentence::Available, Reason::BoundElsewhere),
+        (DataLocation::Available, true) => {
+            (Tone::Plain, Sentence::Available, Reason::BoundElsewhere)
+        }
     };
-    Verdict { tone, sentence: sentence.text(lang).to_owned(), reason: reason.text(lang).to_owned() }
+    Verdict {
+        tone,
+        sentence: sentence.text(lang).to_owned(),
+        reason: reason.text(lang).to_owned(),
+    }
 }

@@ -6,7 +6,7 @@ pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{
-    MatchResult, Field, VolumeMatch, Outcome, Preference, Request, VOLUMES,
+    Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
 };
 use tsunagu_model::cluster::Rule;
 
@@ -159,7 +159,12 @@ enum Explanation {
 
 /// Returns the verdict after the last user action.
 #[must_use]
-pub fn verdict(request: &Request, answer: &MatchResult, last: Option<&UserAction>, lang: Lang) -> Verdict {
+pub fn verdict(
+    request: &Request,
+    answer: &MatchResult,
+    last: Option<&UserAction>,
+    lang: Lang,
+) -> Verdict {
     let asked = match last {
         // The lesson opens with a question about the first PV.
         None => Some(0),
@@ -170,11 +175,16 @@ pub fn verdict(request: &Request, answer: &MatchResult, last: Option<&UserAction
         Outcome::Bound(index) => Some(index),
         _ => None,
     };
-    let (tone, sentence, explanation) = match asked.and_then(|index| volume_verdict(answer.matches[index])) {
-        _ if last.is_none() => (Tone::Plain, Sentence::Question, Explanation::Text(Reason::Question)),
-        Some(volume_verdict) => volume_verdict,
-        None => claim_verdict(request, answer),
-    };
+    let (tone, sentence, explanation) =
+        match asked.and_then(|index| volume_verdict(answer.matches[index])) {
+            _ if last.is_none() => (
+                Tone::Plain,
+                Sentence::Question,
+                Explanation::Text(Reason::Question),
+            ),
+            Some(volume_verdict) => volume_verdict,
+            None => claim_verdict(request, answer),
+        };
     let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
     let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
@@ -187,21 +197,32 @@ pub fn verdict(request: &Request, answer: &MatchResult, last: Option<&UserAction
         ("node", request.value_of(Field::Node)),
         ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
         ("have", &bytes(volume.quantity().value())),
-        ("want", &bytes(request.quantity().ok().and_then(|size| size.value()))),
+        (
+            "want",
+            &bytes(request.quantity().ok().and_then(|size| size.value())),
+        ),
     ];
     let reason = match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
     };
-    Verdict { tone, sentence: fill(sentence.text(lang), &values), reason }
+    Verdict {
+        tone,
+        sentence: fill(sentence.text(lang), &values),
+        reason,
+    }
 }
 
 /// Returns the verdict on a PV that the reader asked about.
 fn volume_verdict(fit: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
     let (sentence, explanation) = match fit {
         VolumeMatch::NotChecked => return None,
-        VolumeMatch::Chosen => return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole))),
-        VolumeMatch::Outranked(first) => (Sentence::After, Explanation::Text(preference_reason(first))),
+        VolumeMatch::Chosen => {
+            return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole)));
+        }
+        VolumeMatch::Outranked(first) => {
+            (Sentence::After, Explanation::Text(preference_reason(first)))
+        }
         VolumeMatch::Mismatch(rule) => match rule {
             Rule::VolumeTooSmall => (Sentence::Small, Explanation::Text(Reason::Small)),
             Rule::StorageClassMismatch => (Sentence::Class, Explanation::Text(Reason::Class)),
@@ -218,16 +239,24 @@ fn volume_verdict(fit: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
 /// Returns the verdict on the PVC and the pod that uses it.
 fn claim_verdict(request: &Request, answer: &MatchResult) -> (Tone, Sentence, Explanation) {
     let (sentence, explanation) = match answer.outcome {
-        Outcome::Bound(_) if answer.pod.is_err() => (Sentence::Stuck, Explanation::Text(Reason::Stuck)),
+        Outcome::Bound(_) if answer.pod.is_err() => {
+            (Sentence::Stuck, Explanation::Text(Reason::Stuck))
+        }
         Outcome::Bound(index) => {
-            let exactly = request.quantity().is_ok_and(|size| size == VOLUMES[index].quantity());
+            let exactly = request
+                .quantity()
+                .is_ok_and(|size| size == VOLUMES[index].quantity());
             let reason = match (request.waits_for_consumer(), exactly) {
                 _ if !VOLUMES[index].claim.is_empty() => Reason::Reserved,
                 (true, _) => Reason::Waited,
                 (_, true) => Reason::Fits,
                 (_, false) => Reason::Whole,
             };
-            let sentence = if exactly { Sentence::GetsExactly } else { Sentence::Gets };
+            let sentence = if exactly {
+                Sentence::GetsExactly
+            } else {
+                Sentence::Gets
+            };
             return (Tone::Works, sentence, Explanation::Text(reason));
         }
         Outcome::Provisioned => {
@@ -235,12 +264,18 @@ fn claim_verdict(request: &Request, answer: &MatchResult) -> (Tone, Sentence, Ex
             return (
                 Tone::Works,
                 Sentence::Provisioned,
-                Explanation::Text(if default { Reason::Default } else { Reason::Driver }),
+                Explanation::Text(if default {
+                    Reason::Default
+                } else {
+                    Reason::Driver
+                }),
             );
         }
         Outcome::Pending(rule) => (Sentence::Pending, Explanation::Rule(rule)),
         Outcome::Invalid(rule) => (Sentence::Invalid, Explanation::Rule(rule)),
-        Outcome::InvalidQuantity(_) => (Sentence::Unreadable, Explanation::Text(Reason::Unreadable)),
+        Outcome::InvalidQuantity(_) => {
+            (Sentence::Unreadable, Explanation::Text(Reason::Unreadable))
+        }
     };
     (Tone::Plain, sentence, explanation)
 }

@@ -6,13 +6,16 @@ pub(crate) mod messages;
 use crate::template::{fill, join_events};
 use crate::{Lang, Tone};
 pub use guide::{Discrepancy, Label, Note, outcome, step};
-use messages::{ActorName, EventText, HarmText, FinalizerEffectText, PhaseName, Reason, RejectionText, BasisText, StatusText, Teardown};
+use messages::{
+    ActorName, BasisText, EventText, FinalizerEffectText, HarmText, PhaseName, Reason,
+    RejectionText, StatusText, Teardown,
+};
 use tsunagu_lessons::late_binding::latency::{Basis, Phase};
 use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    ObjectRefs, Actor, Agent, Cascade, ClaimId, ContainerState, Cwd, Event, Harm, ReadyLocation, PodId, Rejection, Rule, TamperAction,
-    MountTarget, Volume, VolumePhase, World,
+    Actor, Agent, Cascade, ClaimId, ContainerState, Cwd, Event, Harm, MountTarget, ObjectRefs,
+    PodId, ReadyLocation, Rejection, Rule, TamperAction, Volume, VolumePhase, World,
 };
 
 /// The name shown for a missing ID, or one that is not in this simulation.
@@ -21,10 +24,15 @@ const UNKNOWN_NAME: &str = "?";
 fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> String {
     let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_owned();
     let claim = refs.claim.and_then(|id| world.claims().get(id.index()));
-    let sandbox = refs.sandbox.and_then(|id| world.sandboxes().get(id.index()));
+    let sandbox = refs
+        .sandbox
+        .and_then(|id| world.sandboxes().get(id.index()));
     let pod = |id: Option<PodId>| {
         let pod = id.and_then(|id| world.pods().get(id.index()))?;
-        world.sandboxes().get(pod.sandbox.index()).map(|sandbox| &sandbox.name)
+        world
+            .sandboxes()
+            .get(pod.sandbox.index())
+            .map(|sandbox| &sandbox.name)
     };
     let volume = refs.volume.and_then(|id| world.volumes().get(id.index()));
     let node = refs.node.and_then(|id| world.nodes().get(id.index()));
@@ -40,7 +48,10 @@ fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> Stri
             ("name", &text(refs.name.as_ref())),
             ("pool", world.pool().name.as_str()),
             ("count", &refs.count.to_string()),
-            ("uid", &refs.pod.map_or(0, |pod| pod.index() + 1).to_string()),
+            (
+                "uid",
+                &refs.pod.map_or(0, |pod| pod.index() + 1).to_string(),
+            ),
             ("guard", guard),
         ],
     )
@@ -54,8 +65,12 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::GuardBypassChanged { bypass: false, .. } => EventText::GuardEnabled,
         Event::GuardBypassed { .. } => EventText::GuardBypassed,
         Event::NothingToDo => EventText::NothingToDo,
-        Event::TemplateEdited { makes_stale: true, .. } => EventText::TemplateRolls,
-        Event::TemplateEdited { makes_stale: false, .. } => EventText::TemplateEdited,
+        Event::TemplateEdited {
+            makes_stale: true, ..
+        } => EventText::TemplateRolls,
+        Event::TemplateEdited {
+            makes_stale: false, ..
+        } => EventText::TemplateEdited,
         Event::PoolEdited { .. } => EventText::PoolEdited,
         Event::PoolDeleted => EventText::PoolDeleted,
         Event::PoolMemberCreated { .. } => EventText::MemberCreated,
@@ -67,8 +82,14 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::SandboxAdopted { .. } => EventText::Adopted,
         Event::AdoptionConflict { .. } => EventText::AdoptionConflict,
         Event::ColdStarted { .. } => EventText::ColdStarted,
-        Event::ClaimTerminating { cascade: Cascade::Background, .. } => EventText::ClaimDeleting,
-        Event::ClaimTerminating { cascade: Cascade::Foreground, .. } => EventText::ClaimGoesLast,
+        Event::ClaimTerminating {
+            cascade: Cascade::Background,
+            ..
+        } => EventText::ClaimDeleting,
+        Event::ClaimTerminating {
+            cascade: Cascade::Foreground,
+            ..
+        } => EventText::ClaimGoesLast,
         Event::ClaimFinalizerRemoved { .. } => EventText::ClaimReleased,
         Event::ClaimDeleted { .. } => EventText::ClaimGone,
         Event::ClaimExpired { .. } => EventText::ClaimExpired,
@@ -86,8 +107,14 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::PodFinalizerRemoved { .. } => EventText::PodReleased,
         Event::PodTerminating { .. } => EventText::PodDeleting,
         Event::PodFailed { .. } => EventText::Failed,
-        Event::ContainerRestarted { private_mount: None, .. } => EventText::Restarted,
-        Event::ContainerRestarted { private_mount: Some(_), .. } => EventText::RestartedWithCopy,
+        Event::ContainerRestarted {
+            private_mount: None,
+            ..
+        } => EventText::Restarted,
+        Event::ContainerRestarted {
+            private_mount: Some(_),
+            ..
+        } => EventText::RestartedWithCopy,
         Event::ContainersStopped { .. } => EventText::Stopped,
         Event::PodDeleted { .. } => EventText::PodGone,
         Event::Mounted { mount, .. } => match mount.location {
@@ -99,12 +126,31 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::Chowned { files: 0, .. } => EventText::Chowned,
         Event::Chowned { .. } => EventText::ChownedFiles,
         Event::ChownDenied { .. } => EventText::ChownRefused,
-        Event::ReadySignaled { on_volume: None, mark: ReadyLocation::Directory, .. } => EventText::Signalled,
-        Event::ReadySignaled { on_volume: None, .. } => EventText::SignalledNowhere,
-        Event::ReadySignaled { on_volume: Some(_), .. } => EventText::SignalledOnto,
-        Event::AgentStarted { cwd: Cwd::Volume(..), delayed_by_cache: false, .. } => EventText::Woke,
-        Event::AgentStarted { cwd: Cwd::Volume(..), delayed_by_cache: true, .. } => EventText::WokeLate,
-        Event::AgentStarted { cwd: Cwd::Directory, .. } => EventText::WokeBeside,
+        Event::ReadySignaled {
+            on_volume: None,
+            mark: ReadyLocation::Directory,
+            ..
+        } => EventText::Signalled,
+        Event::ReadySignaled {
+            on_volume: None, ..
+        } => EventText::SignalledNowhere,
+        Event::ReadySignaled {
+            on_volume: Some(_), ..
+        } => EventText::SignalledOnto,
+        Event::AgentStarted {
+            cwd: Cwd::Volume(..),
+            delayed_by_cache: false,
+            ..
+        } => EventText::Woke,
+        Event::AgentStarted {
+            cwd: Cwd::Volume(..),
+            delayed_by_cache: true,
+            ..
+        } => EventText::WokeLate,
+        Event::AgentStarted {
+            cwd: Cwd::Directory,
+            ..
+        } => EventText::WokeBeside,
         Event::MountVerified { .. } => EventText::Verified,
         Event::AgentExited { .. } => EventText::AgentEnded,
         Event::Unmounted { lingers: true, .. } => EventText::UnmountedUnder,
@@ -115,9 +161,18 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::WroteLocally { .. } => EventText::WroteLocally,
         Event::WriteBlocked { .. } => EventText::Hangs,
         Event::FilesRemoved { .. } => EventText::FilesRemoved,
-        Event::Tampered { action: TamperAction::Symlink, .. } => EventText::Linked,
-        Event::Tampered { action: TamperAction::OwnDirectory, .. } => EventText::Owned,
-        Event::Tampered { action: TamperAction::Remove, .. } => EventText::RemovedMountPoint,
+        Event::Tampered {
+            action: TamperAction::Symlink,
+            ..
+        } => EventText::Linked,
+        Event::Tampered {
+            action: TamperAction::OwnDirectory,
+            ..
+        } => EventText::Owned,
+        Event::Tampered {
+            action: TamperAction::Remove,
+            ..
+        } => EventText::RemovedMountPoint,
         Event::MountLost { .. } => EventText::MountLost,
         Event::UnmountedInside { .. } => EventText::UnmountedInside,
         Event::Suspended { .. } => EventText::Suspended,
@@ -125,13 +180,19 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::SandboxExpired { .. } => EventText::SandboxExpired,
         Event::SandboxDeleted { .. } => EventText::SandboxGone,
         Event::EmptyDirRemovalStarted { volume: None, .. } => EventText::RemovalBegan,
-        Event::EmptyDirRemovalStarted { volume: Some(_), .. } => EventText::RemovalInside,
+        Event::EmptyDirRemovalStarted {
+            volume: Some(_), ..
+        } => EventText::RemovalInside,
         Event::VolumeWiped { .. } => EventText::Wiped,
         Event::VolumePartlyWiped { .. } => EventText::PartlyWiped,
         Event::VolumeSpared { .. } => EventText::Spared,
         Event::EmptyDirRemovalStuck { .. } => EventText::RemovalStuck,
-        Event::EmptyDirRemoved { work_lost: false, .. } => EventText::Removed,
-        Event::EmptyDirRemoved { work_lost: true, .. } => EventText::RemovedWithWork,
+        Event::EmptyDirRemoved {
+            work_lost: false, ..
+        } => EventText::Removed,
+        Event::EmptyDirRemoved {
+            work_lost: true, ..
+        } => EventText::RemovedWithWork,
         Event::NodePoweredOff { .. } => EventText::NodeDied,
         Event::NodeDisconnected { .. } => EventText::NodeCutOff,
         Event::NodeRestored { .. } => EventText::NodeRevived,
@@ -173,9 +234,12 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
             listed.push(event);
         }
     }
-    join_events(listed.len(), StatusText::Next.text(lang), EventText::More.text(lang), &|index| {
-        event(world, listed[index], lang)
-    })
+    join_events(
+        listed.len(),
+        StatusText::Next.text(lang),
+        EventText::More.text(lang),
+        &|index| event(world, listed[index], lang),
+    )
 }
 
 /// The longest list of events that keeps its routine events.
@@ -184,15 +248,31 @@ const MAX_UNFILTERED_EVENTS: usize = 3;
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
-    let choose = |has_name: bool, named: RejectionText, unnamed: RejectionText| if has_name { named } else { unnamed };
+    let choose = |has_name: bool, named: RejectionText, unnamed: RejectionText| {
+        if has_name { named } else { unnamed }
+    };
     let refs = &rejection.refs;
     let sentence = match rejection.rule {
-        Rule::UnknownClaim => choose(refs.claim.is_some(), RejectionText::UnknownClaim, RejectionText::NoClaim),
-        Rule::UnknownSandbox => {
-            choose(refs.sandbox.is_some(), RejectionText::UnknownSandbox, RejectionText::NoSandbox)
-        }
-        Rule::UnknownPod => choose(refs.pod.is_some(), RejectionText::UnknownPod, RejectionText::NoPod),
-        Rule::UnknownVolume => choose(refs.volume.is_some(), RejectionText::UnknownVolume, RejectionText::NoVolume),
+        Rule::UnknownClaim => choose(
+            refs.claim.is_some(),
+            RejectionText::UnknownClaim,
+            RejectionText::NoClaim,
+        ),
+        Rule::UnknownSandbox => choose(
+            refs.sandbox.is_some(),
+            RejectionText::UnknownSandbox,
+            RejectionText::NoSandbox,
+        ),
+        Rule::UnknownPod => choose(
+            refs.pod.is_some(),
+            RejectionText::UnknownPod,
+            RejectionText::NoPod,
+        ),
+        Rule::UnknownVolume => choose(
+            refs.volume.is_some(),
+            RejectionText::UnknownVolume,
+            RejectionText::NoVolume,
+        ),
         Rule::UnknownNode => RejectionText::UnknownNode,
         Rule::ClaimExists => RejectionText::ClaimExists,
         Rule::VolumeExists => RejectionText::VolumeExists,
@@ -204,19 +284,31 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::PvcNotBound => RejectionText::PvcNotBound,
         Rule::NodeUnreachable => RejectionText::NodeUnreachable,
         Rule::NodeStillReachable => RejectionText::NodeReachable,
-        Rule::NoDaemonOnNode => choose(refs.node.is_some(), RejectionText::NoDaemonOnNode, RejectionText::NoNodeYet),
+        Rule::NoDaemonOnNode => choose(
+            refs.node.is_some(),
+            RejectionText::NoDaemonOnNode,
+            RejectionText::NoNodeYet,
+        ),
         Rule::StorageUnreachable => RejectionText::StorageUnreachable,
         Rule::AgentNotRunning => RejectionText::AgentNotRunning,
         Rule::StaleHandle => RejectionText::StaleHandle,
         Rule::ReadOnly => RejectionText::ReadOnly,
-        Rule::PermissionDenied => {
-            choose(refs.volume.is_some(), RejectionText::NotItsFiles, RejectionText::PermissionDenied)
-        }
+        Rule::PermissionDenied => choose(
+            refs.volume.is_some(),
+            RejectionText::NotItsFiles,
+            RejectionText::PermissionDenied,
+        ),
         Rule::Busy => RejectionText::Busy,
-        Rule::NotVisible => choose(refs.volume.is_some(), RejectionText::NotVisible, RejectionText::NothingVisible),
-        Rule::ClaimFinalizer => {
-            choose(refs.claim.is_some(), RejectionText::NoFinalizerLeft, RejectionText::ClaimFinalizer)
-        }
+        Rule::NotVisible => choose(
+            refs.volume.is_some(),
+            RejectionText::NotVisible,
+            RejectionText::NothingVisible,
+        ),
+        Rule::ClaimFinalizer => choose(
+            refs.claim.is_some(),
+            RejectionText::NoFinalizerLeft,
+            RejectionText::ClaimFinalizer,
+        ),
         Rule::MountBeforeOwnership => RejectionText::MountBeforeOwnership,
         Rule::PodUnprotected => RejectionText::PodUnprotected,
         Rule::MountOnRoot => RejectionText::MountOnRoot,
@@ -297,7 +389,16 @@ pub fn harm(world: &World, harm: Harm, lang: Lang) -> String {
         Harm::WorkLost(pod) => (HarmText::WorkLost, Some(pod), None),
         Harm::EmptyDirStuck(pod) => (HarmText::Stuck, Some(pod), None),
     };
-    render(sentence.text(lang), world, &ObjectRefs { pod, volume, ..ObjectRefs::default() }, "")
+    render(
+        sentence.text(lang),
+        world,
+        &ObjectRefs {
+            pod,
+            volume,
+            ..ObjectRefs::default()
+        },
+        "",
+    )
 }
 
 /// Returns the name of the actor that performs an action in a real cluster.
@@ -408,8 +509,11 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     }
     let pod_state = pod.and_then(|pod| world.pods().get(pod.index()));
     let mounted = pod_state.is_some_and(|pod| !pod.mounts.is_empty());
-    let pending = claim_state.volume.and_then(|id| world.volumes().get(id.index()));
-    let kept = |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written_by.is_empty();
+    let pending = claim_state
+        .volume
+        .and_then(|id| world.volumes().get(id.index()));
+    let kept =
+        |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written_by.is_empty();
     let status = match (claim_state.deletion, pod_state) {
         _ if claim_state.removed && !mounted && pending.is_some_and(kept) => StatusText::OverKept,
         _ if claim_state.removed => StatusText::Over,
@@ -424,18 +528,29 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
             Agent::Working(Cwd::Volume(..)) => StatusText::Working,
             _ if mounted && pod.signaled => StatusText::Signalled,
             _ if mounted => StatusText::Mounted,
-            _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => StatusText::Pending,
+            _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => {
+                StatusText::Pending
+            }
             _ if pod.finalizer => StatusText::Protected,
             _ => StatusText::Assigned,
         },
     };
-    let tone = if status == StatusText::Working { Tone::Works } else { Tone::Plain };
+    let tone = if status == StatusText::Working {
+        Tone::Works
+    } else {
+        Tone::Plain
+    };
     // Name the volume that the pod actually uses or has mounted, even if it is not the intended
     // one.
     let volume = pod_state.and_then(|pod| match pod.agent {
         Agent::Working(Cwd::Volume(volume, _)) => Some(volume),
         _ => pod.mounts.last().map(|mount| mount.volume),
     });
-    let refs = ObjectRefs { claim: Some(claim), pod, volume: volume.or(claim_state.volume), ..ObjectRefs::default() };
+    let refs = ObjectRefs {
+        claim: Some(claim),
+        pod,
+        volume: volume.or(claim_state.volume),
+        ..ObjectRefs::default()
+    };
     (tone, render(status.text(lang), world, &refs, ""))
 }

@@ -21,7 +21,11 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
 
 /// Like `fill`, for a fixed set of names. This avoids generating code to build the name-value pairs
 /// at each call site.
-pub(crate) fn fill_in<const N: usize>(template: &str, names: &[&str; N], values: [&str; N]) -> String {
+pub(crate) fn fill_in<const N: usize>(
+    template: &str,
+    names: &[&str; N],
+    values: [&str; N],
+) -> String {
     let pairs: [(&str, &str); N] = std::array::from_fn(|index| (names[index], values[index]));
     fill(template, &pairs)
 }
@@ -38,14 +42,23 @@ pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator
 const MAX_LISTED_EVENTS: usize = 6;
 
 /// Joins the events of one command into a line. Events beyond the limit are summarized as a count.
-pub(crate) fn join_events(events: usize, separator: &str, more: &str, event: &dyn Fn(usize) -> String) -> String {
+pub(crate) fn join_events(
+    events: usize,
+    separator: &str,
+    more: &str,
+    event: &dyn Fn(usize) -> String,
+) -> String {
     let mut line = String::new();
     for index in 0..events {
         if index > 0 {
             line += separator;
         }
         if index == MAX_LISTED_EVENTS {
-            return line + &fill(more, &[("count", &(events - MAX_LISTED_EVENTS).to_string())]);
+            return line
+                + &fill(
+                    more,
+                    &[("count", &(events - MAX_LISTED_EVENTS).to_string())],
+                );
         }
         line += &event(index);
     }

@@ -48,4 +48,7 @@ pub trait Labelled: Copy {
     fn text(self, lang: Lang) -> &'static str;
 }
 
-const _: () = assert!(Lang::Ja as usize == 0 && Lang::En as usize == 1, "`texts!` indexes translations in this order");
+const _: () = assert!(
+    Lang::Ja as usize == 0 && Lang::En as usize == 1,
+    "`texts!` indexes translations in this order"
+);

@@ -1,16 +1,16 @@
 //! Messages for [`tsunagu_model::volume`].
 
 mod label;
-mod named;
 pub(crate) mod messages;
+mod named;
 mod state;
 
 use crate::template::{fill, join_events};
 use crate::texts::texts;
 use crate::{Lang, Tone};
 pub use label::{Label, StoryLabel};
+use messages::{ActorName, Changed, EventText, Punctuation, Reason, RejectionText};
 use named::TemplateArgs;
-use messages::{Changed, EventText, Punctuation, Reason, RejectionText, ActorName};
 use state::State;
 use tsunagu_model::Step;
 use tsunagu_model::place::{Name, Zone};
@@ -67,7 +67,12 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         | Event::ForceDetached { volume, node } => {
             (args.volume, args.node) = (Some(*volume), Some(*node));
         }
-        Event::Mounted { volume, node, pod, other_pods: beside } => {
+        Event::Mounted {
+            volume,
+            node,
+            pod,
+            other_pods: beside,
+        } => {
             (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
             args.count = beside + 1;
         }
@@ -77,7 +82,11 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         | Event::PodUnconfirmed { volume, node, pod } => {
             (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
         }
-        Event::ConcurrentWritersPossible { volume, pod, conflicts: rivals } => {
+        Event::ConcurrentWritersPossible {
+            volume,
+            pod,
+            conflicts: rivals,
+        } => {
             (args.volume, args.pod, args.count) = (Some(*volume), pod.as_str(), *rivals);
         }
         Event::NothingAttached { volume }
@@ -91,9 +100,12 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
 /// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    join_events(events.len(), Punctuation::Next.text(lang), EventText::More.text(lang), &|index| {
-        event(world, &events[index], lang)
-    })
+    join_events(
+        events.len(),
+        Punctuation::Next.text(lang),
+        EventText::More.text(lang),
+        &|index| event(world, &events[index], lang),
+    )
 }
 
 /// Explains why a command was rejected, with the names and counts involved.
@@ -113,8 +125,14 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rejection::NotProvisioned { .. } => RejectionText::NotProvisioned,
         Rejection::ZoneMismatch { .. } => RejectionText::ZoneMismatch,
         Rejection::AttachedElsewhere { .. } => RejectionText::AttachedElsewhere,
-        Rejection::NotAttachedToNode { attached_node: Some(_), .. } => RejectionText::AttachedThere,
-        Rejection::NotAttachedToNode { attached_node: None, .. } => RejectionText::AttachedNowhere,
+        Rejection::NotAttachedToNode {
+            attached_node: Some(_),
+            ..
+        } => RejectionText::AttachedThere,
+        Rejection::NotAttachedToNode {
+            attached_node: None,
+            ..
+        } => RejectionText::AttachedNowhere,
         Rejection::ReadWriteOncePodConflict { .. } => RejectionText::SinglePodOnly,
         Rejection::StillMounted { pods: 1, .. } => RejectionText::MountedByOne,
         Rejection::StillMounted { .. } => RejectionText::MountedByMany,
@@ -126,24 +144,41 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rejection::InvalidSize { claim } => args.other = claim.as_str(),
         Rejection::UnknownClaim { claim: name }
         | Rejection::UnknownNode { node: name }
-        | Rejection::UnknownVolume { volume: name } => args.other = name.as_ref().map_or("", Name::as_str),
+        | Rejection::UnknownVolume { volume: name } => {
+            args.other = name.as_ref().map_or("", Name::as_str)
+        }
         Rejection::ClaimExists { claim }
         | Rejection::ClaimTerminating { claim }
         | Rejection::NotProvisioned { claim } => args.claim = Some(*claim),
-        Rejection::ZoneMismatch { volume, zone, node, node_zone } => {
+        Rejection::ZoneMismatch {
+            volume,
+            zone,
+            node,
+            node_zone,
+        } => {
             (args.volume, args.node) = (Some(*volume), Some(*node));
             (args.zone, args.other) = (zone.as_str(), node_zone.as_str());
         }
-        Rejection::AttachedElsewhere { volume, attached_node: holder, node } => {
+        Rejection::AttachedElsewhere {
+            volume,
+            attached_node: holder,
+            node,
+        } => {
             (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), Some(*holder));
         }
-        Rejection::NotAttachedToNode { volume, node, attached_node: holder } => {
+        Rejection::NotAttachedToNode {
+            volume,
+            node,
+            attached_node: holder,
+        } => {
             (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), *holder);
         }
         Rejection::ReadWriteOncePodConflict { volume, user, pod } => {
             (args.volume, args.pod, args.other) = (Some(*volume), pod.as_str(), user.as_str());
         }
-        Rejection::StillMounted { volume, pods } => (args.volume, args.count) = (Some(*volume), *pods),
+        Rejection::StillMounted { volume, pods } => {
+            (args.volume, args.count) = (Some(*volume), *pods)
+        }
         Rejection::NotReleased { volume } => args.volume = Some(*volume),
     }
     args.fill(sentence.text(lang), world)
@@ -197,7 +232,11 @@ impl Verdict {
     /// Returns the sentence followed by its reason.
     #[must_use]
     pub fn full_text(&self, lang: Lang) -> String {
-        let space = if self.reason.is_empty() { "" } else { Punctuation::Space.text(lang) };
+        let space = if self.reason.is_empty() {
+            ""
+        } else {
+            Punctuation::Space.text(lang)
+        };
         [&self.sentence, space, &self.reason].concat()
     }
 }
@@ -206,7 +245,11 @@ impl Verdict {
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     let state = State::new(world, claim);
-    Verdict { tone: state.tone, sentence: state.render(state.sentence, lang), reason: state.reason(lang) }
+    Verdict {
+        tone: state.tone,
+        sentence: state.render(state.sentence, lang),
+        reason: state.reason(lang),
+    }
 }
 
 /// Compares the same actions under two settings. `steps` holds the first step whose outcome
@@ -220,13 +263,20 @@ pub fn changed(
 ) -> Verdict {
     let (sentence, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
         None => (Changed::Same, String::new()),
-        Some((Err(_), Ok(now))) => (Changed::Allowed, events(world, now, lang) + Punctuation::End.text(lang)),
+        Some((Err(_), Ok(now))) => (
+            Changed::Allowed,
+            events(world, now, lang) + Punctuation::End.text(lang),
+        ),
         Some((Ok(_), Err(now))) => (Changed::Rejected, rejection(world, now, lang)),
         Some((_, Err(now))) => (Changed::OtherRule, rejection(world, now, lang)),
         Some((_, Ok(_))) => (Changed::Same, String::new()),
     };
     let sentence = fill(sentence.text(lang), &[("before", before), ("after", after)]);
-    Verdict { tone: Tone::Plain, sentence, reason }
+    Verdict {
+        tone: Tone::Plain,
+        sentence,
+        reason,
+    }
 }
 
 /// Returns a short status badge: the volume and the nodes that it is attached to.

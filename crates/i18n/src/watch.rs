@@ -102,7 +102,9 @@ pub fn forecast(later: &str, lang: Lang) -> String {
 #[must_use]
 pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
     match lang {
-        Lang::Ja => format!("{since} からクラスターに接続できません（{reason}）。再接続しています。"),
+        Lang::Ja => {
+            format!("{since} からクラスターに接続できません（{reason}）。再接続しています。")
+        }
         Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
     }
 }
@@ -122,10 +124,14 @@ pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
     let names = namespaces.join(", ");
     match lang {
         Lang::Ja => {
-            format!("入力に含まれる Namespace: {names}。ほかの Namespace の Pod は考慮していません。")
+            format!(
+                "入力に含まれる Namespace: {names}。ほかの Namespace の Pod は考慮していません。"
+            )
         }
         Lang::En => {
-            format!("Namespaces in the input: {names}. Pods in any other namespace were not considered.")
+            format!(
+                "Namespaces in the input: {names}. Pods in any other namespace were not considered."
+            )
         }
     }
 }

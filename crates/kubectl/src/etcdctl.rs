@@ -30,7 +30,11 @@ impl From<MemberRow> for Member {
     fn from(row: MemberRow) -> Member {
         Member {
             started: row.has_started(),
-            name: if row.name.is_empty() { format!("{:x}", row.id) } else { row.name },
+            name: if row.name.is_empty() {
+                format!("{:x}", row.id)
+            } else {
+                row.name
+            },
             endpoints: row.client_urls,
             learner: row.is_learner == Some(true),
             line: row.line,
@@ -78,19 +82,40 @@ pub enum Symptom {
 const SYMPTOMS: &[(Symptom, &str)] = &[
     (Symptom::ClusterIdMismatch, "cluster id mismatch"),
     (Symptom::ClusterIdMismatch, "cluster-id mismatch"),
-    (Symptom::MemberRemoved, "the member has been permanently removed from the cluster"),
-    (Symptom::MemberRemoved, "member has been removed from the cluster"),
-    (Symptom::RaftLogLost, "was the raft log corrupted, truncated, or lost"),
+    (
+        Symptom::MemberRemoved,
+        "the member has been permanently removed from the cluster",
+    ),
+    (
+        Symptom::MemberRemoved,
+        "member has been removed from the cluster",
+    ),
+    (
+        Symptom::RaftLogLost,
+        "was the raft log corrupted, truncated, or lost",
+    ),
     (Symptom::MemberListMismatch, "member count is unequal"),
     (Symptom::MemberListMismatch, "has already been bootstrapped"),
     (Symptom::MemberListMismatch, "could not match member"),
-    (Symptom::ReconfigurationRejected, "re-configuration failed due to not enough started members"),
-    (Symptom::ReconfigurationRejected, "etcdserver: unhealthy cluster"),
+    (
+        Symptom::ReconfigurationRejected,
+        "re-configuration failed due to not enough started members",
+    ),
+    (
+        Symptom::ReconfigurationRejected,
+        "etcdserver: unhealthy cluster",
+    ),
     (Symptom::Unavailable, "etcdserver: no leader"),
     (Symptom::Unavailable, "etcdserver: request timed out"),
     (Symptom::Unavailable, "error: context deadline exceeded"),
-    (Symptom::Unavailable, "error: rpc error: code = unknown desc = context deadline exceeded"),
-    (Symptom::Unavailable, "lost the tcp streaming connection with peer"),
+    (
+        Symptom::Unavailable,
+        "error: rpc error: code = unknown desc = context deadline exceeded",
+    ),
+    (
+        Symptom::Unavailable,
+        "lost the tcp streaming connection with peer",
+    ),
     (Symptom::Unavailable, "is starting a new election at term"),
 ];
 
@@ -144,18 +169,31 @@ impl Etcd {
 
     /// Counts the `--endpoints` of an etcdctl command line.
     pub(crate) fn read_command(&mut self, command: &str) {
-        let Some((_, rest)) = command.split_once("--endpoints").filter(|_| command.contains("etcdctl"))
+        let Some((_, rest)) = command
+            .split_once("--endpoints")
+            .filter(|_| command.contains("etcdctl"))
         else {
             return;
         };
-        let list =
-            rest.trim_start_matches(['=', ' ', '"', '\'']).split([' ', '"', '\'']).next().unwrap_or_default();
-        self.requested_endpoints = list.split(',').filter(|address| !address.is_empty()).count();
+        let list = rest
+            .trim_start_matches(['=', ' ', '"', '\''])
+            .split([' ', '"', '\''])
+            .next()
+            .unwrap_or_default();
+        self.requested_endpoints = list
+            .split(',')
+            .filter(|address| !address.is_empty())
+            .count();
     }
 
     /// Reads the [`Output`] at the start of `lines`. Returns its number of lines, or 0 if there is none.
     pub(crate) fn read_output(&mut self, lines: &[Line<'_>]) -> usize {
-        let Some(first) = lines.first().filter(|line| output::starts_output(&line.text)) else { return 0 };
+        let Some(first) = lines
+            .first()
+            .filter(|line| output::starts_output(&line.text))
+        else {
+            return 0;
+        };
         // `-w fields` separates its records by blank lines.
         let is_field = |line: &Line<'_>| line.trimmed().starts_with('"');
         let belongs = |&index: &usize| {
@@ -164,13 +202,18 @@ impl Etcd {
         };
         let length = (0..lines.len()).take_while(belongs).count();
         match output::parse_lines(&lines[..length]) {
-            Ok(Output::Members(rows)) => self.members = rows.into_iter().map(Member::from).collect(),
+            Ok(Output::Members(rows)) => {
+                self.members = rows.into_iter().map(Member::from).collect()
+            }
             Ok(Output::Status { rows, unreachable }) => {
-                unreachable.iter().for_each(|row| self.add_health(&row.endpoint, false, row.line));
+                unreachable
+                    .iter()
+                    .for_each(|row| self.add_health(&row.endpoint, false, row.line));
                 self.add_statuses(rows, first.number);
             }
             Ok(Output::Health(rows)) => {
-                rows.iter().for_each(|row| self.add_health(&row.endpoint, row.healthy, row.line));
+                rows.iter()
+                    .for_each(|row| self.add_health(&row.endpoint, row.healthy, row.line));
             }
             Err(_) => return 0,
         }
@@ -182,9 +225,15 @@ impl Etcd {
         let text = text.trim();
         // `endpoint health -w json`
         if text.starts_with("[{\"endpoint\":") {
-            let Ok(rows) = parse_json(text, line) else { return false };
-            let result =
-                |row: &Node<'_>| Some((row.text_at(&["endpoint"])?.to_owned(), row.parsed_at(&["health"])?));
+            let Ok(rows) = parse_json(text, line) else {
+                return false;
+            };
+            let result = |row: &Node<'_>| {
+                Some((
+                    row.text_at(&["endpoint"])?.to_owned(),
+                    row.parsed_at(&["health"])?,
+                ))
+            };
             for (address, healthy) in rows.list().iter().filter_map(result) {
                 self.add_health(&address, healthy, line);
             }
@@ -200,12 +249,18 @@ impl Etcd {
             self.add_health(address, false, line);
             return true;
         }
-        let is_log = text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
+        let is_log =
+            text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
         if is_log {
             self.add_mentioned_members(text);
         }
-        let symptom = SYMPTOM_PHRASES.matches(text).first().and_then(|index| SYMPTOMS.get(*index));
-        let Some((symptom, _)) = symptom else { return is_log };
+        let symptom = SYMPTOM_PHRASES
+            .matches(text)
+            .first()
+            .and_then(|index| SYMPTOMS.get(*index));
+        let Some((symptom, _)) = symptom else {
+            return is_log;
+        };
         if !self.symptoms.iter().any(|(known, _)| known == symptom) {
             self.symptoms.push((*symptom, line));
         }
@@ -216,7 +271,8 @@ impl Etcd {
         let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
             self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
-            self.mentioned_members.extend(leaders.iter().map(|leader| leader.endpoint.clone()));
+            self.mentioned_members
+                .extend(leaders.iter().map(|leader| leader.endpoint.clone()));
         }
         for row in rows {
             self.add_endpoint(Endpoint {
@@ -243,13 +299,16 @@ impl Etcd {
 
     fn add_endpoint(&mut self, mut endpoint: Endpoint) {
         endpoint.address = redact(&endpoint.address);
-        self.endpoints.retain(|earlier| earlier.address != endpoint.address);
+        self.endpoints
+            .retain(|earlier| earlier.address != endpoint.address);
         self.endpoints.push(endpoint);
     }
 
     fn add_mentioned_members(&mut self, text: &str) {
         for prefix in MEMBER_PREFIXES {
-            let Some((_, rest)) = text.split_once(prefix) else { continue };
+            let Some((_, rest)) = text.split_once(prefix) else {
+                continue;
+            };
             let name: String = rest
                 .chars()
                 .take_while(|next| next.is_ascii_alphanumeric() || matches!(next, '-' | '.' | '_'))

@@ -25,14 +25,28 @@ const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
 
 /// Returns the longest literal in a pattern. A text that does not contain it cannot match.
 fn longest_literal(pattern: &'static str) -> &'static str {
-    let literal = pattern.split('{').map(|part| part.split_once('}').map_or(part, |(_, literal)| literal));
-    literal.max_by_key(|literal| literal.len()).unwrap_or_default()
+    let literal = pattern
+        .split('{')
+        .map(|part| part.split_once('}').map_or(part, |(_, literal)| literal));
+    literal
+        .max_by_key(|literal| literal.len())
+        .unwrap_or_default()
 }
 
-static MESSAGE_INDEX: LazyLock<Phrases> =
-    LazyLock::new(|| Phrases::new(MESSAGES.iter().map(|pattern| longest_literal(pattern.pattern))));
-static FAULT_INDEX: LazyLock<Phrases> =
-    LazyLock::new(|| Phrases::new(FAULTS.iter().map(|pattern| longest_literal(pattern.pattern))));
+static MESSAGE_INDEX: LazyLock<Phrases> = LazyLock::new(|| {
+    Phrases::new(
+        MESSAGES
+            .iter()
+            .map(|pattern| longest_literal(pattern.pattern)),
+    )
+});
+static FAULT_INDEX: LazyLock<Phrases> = LazyLock::new(|| {
+    Phrases::new(
+        FAULTS
+            .iter()
+            .map(|pattern| longest_literal(pattern.pattern)),
+    )
+});
 
 /// A parsed message: its meaning and the names that it mentions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,24 +66,45 @@ impl Message {
     /// credentials are redacted first.
     pub fn read(text: &str) -> Message {
         // Logs escape quotation marks with a backslash.
-        let plain =
-            if text.contains('\\') { text.replace("\\\"", "\"").replace("\\n", " ") } else { text.into() };
+        let plain = if text.contains('\\') {
+            text.replace("\\\"", "\"").replace("\\n", " ")
+        } else {
+            text.into()
+        };
         let text = redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
         let (messages, errors) = (MESSAGE_INDEX.matches(&text), FAULT_INDEX.matches(&text));
         if messages.is_empty() && errors.is_empty() {
-            return Message { text, ..Message::default() };
+            return Message {
+                text,
+                ..Message::default()
+            };
         }
         let lowercase = text.to_ascii_lowercase();
         let known = messages.into_iter().find_map(|index| {
-            MESSAGES.get(index).and_then(|pattern| Some((pattern.kind, match_pattern(pattern.pattern, &lowercase, &text)?)))
+            MESSAGES.get(index).and_then(|pattern| {
+                Some((
+                    pattern.kind,
+                    match_pattern(pattern.pattern, &lowercase, &text)?,
+                ))
+            })
         });
         let (kind, mut captures) = known.unwrap_or_default();
-        let fault = errors
-            .into_iter()
-            .find_map(|index| FAULTS.get(index).and_then(|pattern| Some((pattern.kind, match_pattern(pattern.pattern, &lowercase, &text)?))));
+        let fault = errors.into_iter().find_map(|index| {
+            FAULTS.get(index).and_then(|pattern| {
+                Some((
+                    pattern.kind,
+                    match_pattern(pattern.pattern, &lowercase, &text)?,
+                ))
+            })
+        });
         let (fault, more) = fault.unwrap_or_default();
         captures.extend(more);
-        Message { kind, fault, text, captures }
+        Message {
+            kind,
+            fault,
+            text,
+            captures,
+        }
     }
 
     /// Parses the message of an event. If it is only a driver error, as in external-provisioner 6.0
@@ -77,8 +112,11 @@ impl Message {
     pub(crate) fn from_event(reason: &str, text: &str) -> Message {
         let mut message = Message::read(text);
         if message.kind == MessageKind::Other
-            && let Some(known) = EVENT_REASONS.iter().find(|known| known.pattern.eq_ignore_ascii_case(reason))
-            && let Some(captures) = match_pattern(RPC_ERROR, &message.text.to_ascii_lowercase(), &message.text)
+            && let Some(known) = EVENT_REASONS
+                .iter()
+                .find(|known| known.pattern.eq_ignore_ascii_case(reason))
+            && let Some(captures) =
+                match_pattern(RPC_ERROR, &message.text.to_ascii_lowercase(), &message.text)
         {
             message.kind = known.kind;
             message.captures.extend(captures);
@@ -97,7 +135,10 @@ impl Message {
     /// Returns the pods that a Multi-Attach error names, without the namespace prefix that logs
     /// add.
     pub fn pods(&self) -> Vec<&str> {
-        let tokens = self.get("pods").unwrap_or_default().split([',', ' ', '|', '`']);
+        let tokens = self
+            .get("pods")
+            .unwrap_or_default()
+            .split([',', ' ', '|', '`']);
         tokens
             .take_while(|word| *word != "and")
             .filter_map(|name| name.rsplit('/').next())
@@ -108,11 +149,18 @@ impl Message {
     /// Returns the kind and name of the Secret or ConfigMap that a pod is missing.
     pub fn missing_object(&self) -> Option<(&'static str, &str)> {
         let missing = self.kind == MessageKind::ConfigMissing
-            || self.kind == MessageKind::MountFailed && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
-        let name =
-            ["secret", "configmap", "name"].iter().find_map(|key| self.get(key)).filter(|_| missing)?;
+            || self.kind == MessageKind::MountFailed
+                && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
+        let name = ["secret", "configmap", "name"]
+            .iter()
+            .find_map(|key| self.get(key))
+            .filter(|_| missing)?;
         Some((
-            if self.text.to_ascii_lowercase().contains("configmap") { "ConfigMap" } else { "Secret" },
+            if self.text.to_ascii_lowercase().contains("configmap") {
+                "ConfigMap"
+            } else {
+                "Secret"
+            },
             name,
         ))
     }
@@ -126,7 +174,11 @@ impl Message {
         let lowercase = self.text.to_ascii_lowercase();
         let restate = |pattern: &'static str, error: &str| {
             let captures = match_pattern(pattern, &lowercase, &self.text)?;
-            let original_case = |literal: &str| lowercase.find(literal).map_or("", |index| &self.text[index..index + literal.len()]);
+            let original_case = |literal: &str| {
+                lowercase
+                    .find(literal)
+                    .map_or("", |index| &self.text[index..index + literal.len()])
+            };
             let mut parts = pattern.split('{');
             let mut text = original_case(parts.next()?).to_owned();
             for (part, (name, value)) in parts.zip(captures) {
@@ -140,11 +192,19 @@ impl Message {
             }
             Some(text.split_ascii_whitespace().collect::<Vec<_>>().join(" "))
         };
-        let fault =
-            FAULTS.iter().filter(|pattern| pattern.kind == self.fault).find_map(|pattern| restate(pattern.pattern, ""));
+        let fault = FAULTS
+            .iter()
+            .filter(|pattern| pattern.kind == self.fault)
+            .find_map(|pattern| restate(pattern.pattern, ""));
         let fault = fault.unwrap_or_default();
-        let own = MESSAGES.iter().filter(|pattern| pattern.kind == self.kind).map(|pattern| pattern.pattern);
-        let bare = EVENT_REASONS.iter().any(|reason| reason.kind == self.kind).then_some(RPC_ERROR);
+        let own = MESSAGES
+            .iter()
+            .filter(|pattern| pattern.kind == self.kind)
+            .map(|pattern| pattern.pattern);
+        let bare = EVENT_REASONS
+            .iter()
+            .any(|reason| reason.kind == self.kind)
+            .then_some(RPC_ERROR);
         own.chain(bare).find_map(|pattern| restate(pattern, &fault))
     }
 
@@ -169,11 +229,17 @@ impl Message {
 /// Returns the description in `rpc error: code = … desc = …`. Any other error is returned
 /// unchanged.
 pub(crate) fn rpc_description(error: &str) -> &str {
-    error.rsplit_once("desc = ").map_or(error, |(_, inner)| inner)
+    error
+        .rsplit_once("desc = ")
+        .map_or(error, |(_, inner)| inner)
 }
 
 /// Matches a text against a pattern, and returns the values of the placeholders.
-fn match_pattern(pattern: &'static str, lowercase: &str, text: &str) -> Option<Vec<(&'static str, String)>> {
+fn match_pattern(
+    pattern: &'static str,
+    lowercase: &str,
+    text: &str,
+) -> Option<Vec<(&'static str, String)>> {
     let mut captures = Vec::new();
     let mut rest = pattern;
     let mut offset = 0;
@@ -198,7 +264,11 @@ fn match_pattern(pattern: &'static str, lowercase: &str, text: &str) -> Option<V
                 let value = &text[begin..found];
                 captures.push((
                     name,
-                    if literal.starts_with('"') && name != "_" { value.replace(' ', "") } else { value.into() },
+                    if literal.starts_with('"') && name != "_" {
+                        value.replace(' ', "")
+                    } else {
+                        value.into()
+                    },
                 ));
             }
             offset = found + literal.len();

@@ -14,7 +14,7 @@ mod yaml;
 pub use format::{age, table};
 
 use events::{EventRow, to_event_rows};
-use tsunagu_model::cluster::observed::{Node, Pod, ClusterSnapshot};
+use tsunagu_model::cluster::observed::{ClusterSnapshot, Node, Pod};
 use tsunagu_model::cluster::{EVENT_TTL, Event, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -33,12 +33,26 @@ impl Kubectl {
     #[must_use]
     pub fn new(world: &World, history: &[Event]) -> Kubectl {
         let recent = |item: &EventRow| item.at + EVENT_TTL > world.now();
-        let events = history.iter().flat_map(|event| to_event_rows(world, event)).filter(recent).collect();
-        let pending = world.pods().filter(|(_, pod)| !pod.removed && !pod.unschedulable.is_empty());
+        let events = history
+            .iter()
+            .flat_map(|event| to_event_rows(world, event))
+            .filter(recent)
+            .collect();
+        let pending = world
+            .pods()
+            .filter(|(_, pod)| !pod.removed && !pod.unschedulable.is_empty());
         let unschedulable = pending.map(|(id, pod)| {
-            (pod.spec.namespace.clone(), pod.name.clone(), events::unschedulable_message(world, id, &pod.unschedulable))
+            (
+                pod.spec.namespace.clone(),
+                pod.name.clone(),
+                events::unschedulable_message(world, id, &pod.unschedulable),
+            )
         });
-        Kubectl { unschedulable: unschedulable.collect(), snapshot: world.observe(), events }
+        Kubectl {
+            unschedulable: unschedulable.collect(),
+            snapshot: world.observe(),
+            events,
+        }
     }
 
     fn pods(&self) -> impl Iterator<Item = &Pod> {
@@ -46,7 +60,10 @@ impl Kubectl {
     }
 
     fn nodes(&self) -> impl Iterator<Item = &Node> {
-        self.snapshot.nodes.iter().filter(|node| node.removed.is_none())
+        self.snapshot
+            .nodes
+            .iter()
+            .filter(|node| node.removed.is_none())
     }
 
     /// Returns the time of an object's first event, as an approximation of its creation time.
@@ -58,20 +75,32 @@ impl Kubectl {
     }
 
     fn driver_of(&self, volume: &Name) -> String {
-        let found = self.snapshot.volumes.iter().find(|item| item.spec.name == *volume);
-        found.map(|item| item.spec.driver.to_string()).unwrap_or_default()
+        let found = self
+            .snapshot
+            .volumes
+            .iter()
+            .find(|item| item.spec.name == *volume);
+        found
+            .map(|item| item.spec.driver.to_string())
+            .unwrap_or_default()
     }
 
     fn owner(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let owner = pod.owner.as_ref()?;
         let is_owner = |item: &&tsunagu_model::cluster::observed::Workload| {
-            item.spec.template.name == owner.workload && item.spec.template.namespace == pod.spec.namespace
+            item.spec.template.name == owner.workload
+                && item.spec.template.namespace == pod.spec.namespace
         };
         let stateful = tsunagu_model::cluster::WorkloadKind::StatefulSet;
-        Some(match self.snapshot.workloads.iter().find(is_owner)?.spec.kind == stateful {
-            true => ("StatefulSet", owner.workload.to_string()),
-            // The name of a ReplicaSet includes the hash of its pod template.
-            false => ("ReplicaSet", format!("{}-5d7fd556{:02}", owner.workload, owner.revision)),
-        })
+        Some(
+            match self.snapshot.workloads.iter().find(is_owner)?.spec.kind == stateful {
+                true => ("StatefulSet", owner.workload.to_string()),
+                // The name of a ReplicaSet includes the hash of its pod template.
+                false => (
+                    "ReplicaSet",
+                    format!("{}-5d7fd556{:02}", owner.workload, owner.revision),
+                ),
+            },
+        )
     }
 }

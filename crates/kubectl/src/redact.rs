@@ -21,15 +21,25 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 pub fn redact(text: &str) -> String {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
     let (mut redacted, mut copied, mut position) = (String::new(), 0, 0);
-    while let Some(start) = text[position..].find(is_name).map(|offset| position + offset) {
-        position = text[start..].find(|c| !is_name(c)).map_or(text.len(), |length| start + length);
-        let (word, rest) = (&text[start..position], &text[position..text.floor_char_boundary(position + MAX_VALUE)]);
+    while let Some(start) = text[position..]
+        .find(is_name)
+        .map(|offset| position + offset)
+    {
+        position = text[start..]
+            .find(|c| !is_name(c))
+            .map_or(text.len(), |length| start + length);
+        let (word, rest) = (
+            &text[start..position],
+            &text[position..text.floor_char_boundary(position + MAX_VALUE)],
+        );
         let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_VALUE))..start];
-        let found = bare_token(&text[start..], word).map(|length| start..start + length).or_else(|| {
-            let range =
-                unnamed_credential(before, word, rest).or_else(|| named_credential(before, word, rest))?;
-            Some(position + range.start..position + range.end)
-        });
+        let found = bare_token(&text[start..], word)
+            .map(|length| start..start + length)
+            .or_else(|| {
+                let range = unnamed_credential(before, word, rest)
+                    .or_else(|| named_credential(before, word, rest))?;
+                Some(position + range.start..position + range.end)
+            });
         if let Some(range) =
             found.filter(|range| !range.is_empty() && !text[range.start..].starts_with(REDACTED))
         {
@@ -54,7 +64,9 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
 fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     let after = |delimiters: &[char], start| {
         let range = value(rest, start, false);
-        rest[range.clone()].find(delimiters).map(|offset| range.start + offset + 1..range.end)
+        rest[range.clone()]
+            .find(delimiters)
+            .map(|offset| range.start + offset + 1..range.end)
     };
     match word {
         _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
@@ -64,10 +76,14 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
         "-----BEGIN" => {
             let (label, body) = rest.split_once("-----")?;
             let start = rest.len() - body.len();
-            label.ends_with("PRIVATE KEY").then(|| start..start + body.find("-----END").unwrap_or(body.len()))
+            label
+                .ends_with("PRIVATE KEY")
+                .then(|| start..start + body.find("-----END").unwrap_or(body.len()))
         }
         // mount.cifs, smbclient and curl take the password together with the user name.
-        _ if ["user", "username"].iter().any(|name| word.eq_ignore_ascii_case(name))
+        _ if ["user", "username"]
+            .iter()
+            .any(|name| word.eq_ignore_ascii_case(name))
             && let Some(separator) = separator(word, rest) =>
         {
             after(&['%'], separator.len())
@@ -75,16 +91,26 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
         "-U" | "-u" | "--user" if rest.starts_with([' ', '=']) => {
             after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
         }
-        "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => Some(value(rest, 1, false)),
+        "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => {
+            Some(value(rest, 1, false))
+        }
         // The password file of s3fs has `ACCESS_KEY_ID:SECRET`.
         _ if word.len() == 20 && word.starts_with("AKIA") && rest.starts_with(':') => {
             Some(value(rest, 1, false))
         }
         // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
         _ => {
-            let (password, host) = rest.strip_prefix(':')?.split(' ').next()?.rsplit_once('@')?;
-            let marked = before.trim_end_matches(char::is_alphanumeric).ends_with("//")
-                || ["tcp(", "unix(", "("].iter().any(|prefix| host.starts_with(prefix));
+            let (password, host) = rest
+                .strip_prefix(':')?
+                .split(' ')
+                .next()?
+                .rsplit_once('@')?;
+            let marked = before
+                .trim_end_matches(char::is_alphanumeric)
+                .ends_with("//")
+                || ["tcp(", "unix(", "("]
+                    .iter()
+                    .any(|prefix| host.starts_with(prefix));
             (marked && !password.contains('/')).then(|| 1..1 + password.len())
         }
     }
@@ -93,31 +119,50 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
 /// Returns the position in `rest` of the value of the parameter `name`, if that is a credential.
 fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
     let separator = separator(name, rest)?;
-    let unescaped =
-        ESCAPES.iter().find_map(|escape| name.strip_prefix(escape).filter(|_| before.ends_with('\\')));
+    let unescaped = ESCAPES
+        .iter()
+        .find_map(|escape| name.strip_prefix(escape).filter(|_| before.ends_with('\\')));
     let last_part = unescaped.unwrap_or(name).rsplit(['_', '-', '.']).next()?;
     // A line break, which has become a space, may have split the name of a mount option.
-    let fragment =
-        before.strip_suffix(' ').and_then(|before| before.rsplit(' ').next()?.rsplit_once(',')).unzip().1;
-    let plain =
-        [fragment.unwrap_or_default(), name].concat().to_ascii_lowercase().replace(['_', '-', '.'], "");
+    let fragment = before
+        .strip_suffix(' ')
+        .and_then(|before| before.rsplit(' ').next()?.rsplit_once(','))
+        .unzip()
+        .1;
+    let plain = [fragment.unwrap_or_default(), name]
+        .concat()
+        .to_ascii_lowercase()
+        .replace(['_', '-', '.'], "");
     let unnumbered = plain.trim_end_matches(|c: char| c.is_ascii_digit());
-    let certain = CREDENTIAL_SUFFIXES.split(' ').any(|suffix| unnumbered.ends_with(suffix))
-        || ["pass", "sig"].iter().any(|part| last_part.eq_ignore_ascii_case(part));
+    let certain = CREDENTIAL_SUFFIXES
+        .split(' ')
+        .any(|suffix| unnumbered.ends_with(suffix))
+        || ["pass", "sig"]
+            .iter()
+            .any(|part| last_part.eq_ignore_ascii_case(part));
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
     if !(certain || plain.ends_with("secret") || plain.ends_with("key")) {
         return None;
     }
-    let range =
-        value(rest, separator.len(), before.ends_with(',') || fragment.is_some_and(|text| !text.is_empty()));
+    let range = value(
+        rest,
+        separator.len(),
+        before.ends_with(',') || fragment.is_some_and(|text| !text.is_empty()),
+    );
     let (value, quoted) = (&rest[range.clone()], range.start > separator.len());
-    let taint = value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {");
+    let taint = value.ends_with("NoSchedule")
+        || value.ends_with("NoExecute")
+        || before.ends_with("taint {");
     let marked = if separator.contains(':') {
         // A colon also follows object names, image names and the clauses of a Go error.
-        let in_map =
-            separator == ":" && before.rfind(['[', ']']).is_some_and(|offset| before[..=offset].ends_with("map["));
+        let in_map = separator == ":"
+            && before
+                .rfind(['[', ']'])
+                .is_some_and(|offset| before[..=offset].ends_with("map["));
         let may_be_field = !name.contains('-') || name.starts_with("X-") || in_map;
-        certain && (quoted || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
+        certain
+            && (quoted
+                || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
     } else {
         certain
             || name.starts_with("--")
@@ -132,17 +177,24 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
 fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
     // iscsiadm takes `-n name -v value`, and a protobuf map prints as `key:"name" value:"value"`.
-    let value = (["=", " = ", " -v ", " --value "].iter().find_map(|separator| rest.strip_prefix(separator)))
-        .or_else(|| unquoted.strip_prefix(':').or(unquoted.strip_prefix(" value:")).map(str::trim_start))
-        .or_else(|| {
-            let next = unquoted
-                .strip_prefix(' ')
-                .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))
-                .map(str::trim_start);
-            next.filter(|value| {
-                name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
-            })
-        })?;
+    let value = (["=", " = ", " -v ", " --value "]
+        .iter()
+        .find_map(|separator| rest.strip_prefix(separator)))
+    .or_else(|| {
+        unquoted
+            .strip_prefix(':')
+            .or(unquoted.strip_prefix(" value:"))
+            .map(str::trim_start)
+    })
+    .or_else(|| {
+        let next = unquoted
+            .strip_prefix(' ')
+            .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))
+            .map(str::trim_start);
+        next.filter(|value| {
+            name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
+        })
+    })?;
     Some(&rest[..rest.len() - value.len()])
 }
 
@@ -152,9 +204,15 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     let text = &text[start..];
     for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
         if let Some(inner) = text.strip_prefix(open) {
-            let end = inner.match_indices(close).find(|(offset, _)| !inner[..*offset].ends_with('\\'));
+            let end = inner
+                .match_indices(close)
+                .find(|(offset, _)| !inner[..*offset].ends_with('\\'));
             // A password can begin with braces too.
-            if open == "{" && end.is_some_and(|(offset, _)| inner[offset + 1..].starts_with(char::is_alphanumeric)) {
+            if open == "{"
+                && end.is_some_and(|(offset, _)| {
+                    inner[offset + 1..].starts_with(char::is_alphanumeric)
+                })
+            {
                 break;
             }
             let start = start + open.len();
@@ -163,11 +221,13 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     }
     // A password may contain a delimiter, so only one that starts another `name=` ends it.
     let next_option = |text: &str, delimiters: &[char]| {
-        text.match_indices(delimiters).map(|(offset, _)| offset).find(|offset| {
-            text[offset + 1..]
-                .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
-                .starts_with('=')
-        })
+        text.match_indices(delimiters)
+            .map(|(offset, _)| offset)
+            .find(|offset| {
+                text[offset + 1..]
+                    .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
+                    .starts_with('=')
+            })
     };
     let options = [" /", " -", ": ", "; "]
         .iter()
@@ -175,9 +235,14 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
         .min()
         .map_or(text, |end| &text[..end]);
     let word = text.split(char::is_whitespace).next().unwrap_or_default();
-    let length = (mount_options.then(|| next_option(options, &[','])).flatten())
-        .or_else(|| next_option(word, &[',', ';', '&']))
-        .unwrap_or(word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':']).len());
+    let length = (mount_options
+        .then(|| next_option(options, &[',']))
+        .flatten())
+    .or_else(|| next_option(word, &[',', ';', '&']))
+    .unwrap_or(
+        word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':'])
+            .len(),
+    );
     start..start + length
 }
 
@@ -186,14 +251,21 @@ fn user_info(url: &str) -> Option<usize> {
     let (info, host) = url.split([' ', '\n', '"', '\'']).next()?.rsplit_once('@')?;
     // Unescaped secret keys contain slashes, but so does `host:port/path@revision`.
     let in_path = info.split_once('/').is_some_and(|(authority, _)| {
-        authority.split_once(':').is_none_or(|(_, port)| port.parse::<u16>().is_ok())
+        authority
+            .split_once(':')
+            .is_none_or(|(_, port)| port.parse::<u16>().is_ok())
     });
     (!in_path && !host.starts_with("sha256:")).then_some(info.len())
 }
 
 /// Whether a word reads as part of a sentence, or as a status code.
 fn is_prose(word: &str) -> bool {
-    word.len() <= 3 || word.trim_end_matches('.').chars().skip(1).all(|c| c.is_ascii_lowercase())
+    word.len() <= 3
+        || word
+            .trim_end_matches('.')
+            .chars()
+            .skip(1)
+            .all(|c| c.is_ascii_lowercase())
 }
 
 /// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment variable.
@@ -246,7 +318,12 @@ mod tests {
             "-o username=bob,pass word=§,vers=3.0",
         ];
         for template in templates {
-            for secret in ["hunter2", "p@ss,,w;rd&!x", "wJalr/K7MDENG+bPx==", "pässwört1"] {
+            for secret in [
+                "hunter2",
+                "p@ss,,w;rd&!x",
+                "wJalr/K7MDENG+bPx==",
+                "pässwört1",
+            ] {
                 let expected = template.replace('§', REDACTED);
                 assert_eq!(redact(&template.replace('§', secret)), expected);
                 assert_eq!(redact(&expected), expected);
@@ -256,19 +333,34 @@ mod tests {
             ("redis://§@cache:6379/1", ":p@ss"),
             ("s3://§@bucket/path", "AKIA:wJalr/K7"),
             ("password='§' refused", "two words"),
-            ("-o username=bob,password=§,vers=3.0 //files/share", "two words;x=1"),
-            ("token = {§} expired", r#""access_token": "a", "refresh_token": "b""#),
+            (
+                "-o username=bob,password=§,vers=3.0 //files/share",
+                "two words;x=1",
+            ),
+            (
+                "token = {§} expired",
+                r#""access_token": "a", "refresh_token": "b""#,
+            ),
             ("open root:§@tcp(mysql:3306)/jfs", "p@ss"),
             ("//józef:§@files/share", "hunter2"),
             ("USER=bob%§ smbclient", "hunter2"),
             ("username: bob%§", "hunter2"),
             ("password=§,vers=3.0", "{x7}Kp9zzQ"),
-            ("-o user=bob,password=§ failed: Permission denied; tried vers=3.0,sec=ntlm", "hunter2"),
+            (
+                "-o user=bob,password=§ failed: Permission denied; tried vers=3.0,sec=ntlm",
+                "hunter2",
+            ),
             ("rejected § as expired", "eyJhbGciOiJ.eyJzdWIi.c2ln"),
-            ("auth with § failed", "AQBm3ldf/AAAABAAk9+7Qx0pZ1c2Vy3Rlc3Qxw=="),
+            (
+                "auth with § failed",
+                "AQBm3ldf/AAAABAAk9+7Qx0pZ1c2Vy3Rlc3Qxw==",
+            ),
             ("using key: §", "9f86d081884c7d659a2feaa0c55ad015"),
         ] {
-            assert_eq!(redact(&template.replace('§', secret)), template.replace('§', REDACTED));
+            assert_eq!(
+                redact(&template.replace('§', secret)),
+                template.replace('§', REDACTED)
+            );
         }
     }
 

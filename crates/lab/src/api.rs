@@ -1,9 +1,15 @@
 //! Writes to the API server. Objects are plain JSON, so that the code reads like a manifest.
 
-use k8s_openapi::api::{apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage};
-use k8s_openapi::api::{batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass};
+use k8s_openapi::api::{
+    apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage,
+};
+use k8s_openapi::api::{
+    batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass,
+};
 use k8s_openapi::jiff::Timestamp;
-use kube::api::{ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams};
+use kube::api::{
+    ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams,
+};
 use kube::{Client, ResourceExt};
 use serde_json::{Value, json};
 
@@ -66,11 +72,19 @@ impl Kind {
     }
 
     pub(crate) fn namespaced(self, namespace: &str, name: &str) -> Key {
-        Key { kind: self, namespace: namespace.to_owned(), name: name.to_owned() }
+        Key {
+            kind: self,
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+        }
     }
 
     pub(crate) fn key_of(self, object: &DynamicObject) -> Key {
-        Key { kind: self, namespace: object.namespace().unwrap_or_default(), name: object.name_any() }
+        Key {
+            kind: self,
+            namespace: object.namespace().unwrap_or_default(),
+            name: object.name_any(),
+        }
     }
 }
 
@@ -89,17 +103,24 @@ impl Api {
     fn api_for(&self, key: &Key) -> kube::Api<DynamicObject> {
         match key.namespace.as_str() {
             "" => kube::Api::all_with(self.0.clone(), &key.kind.resource()),
-            namespace => kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource()),
+            namespace => {
+                kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource())
+            }
         }
     }
 
     /// Creates an object. The API version, kind and name are added to `body`.
     pub(crate) async fn create(&self, key: &Key, mut body: Value) -> kube::Result<()> {
-        let ApiResource { api_version, kind, .. } = key.kind.resource();
+        let ApiResource {
+            api_version, kind, ..
+        } = key.kind.resource();
         (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
         body["metadata"]["name"] = key.name.as_str().into();
         let object = serde_json::from_value(body).map_err(kube::Error::SerdeError)?;
-        self.api_for(key).create(&PostParams::default(), &object).await.map(drop)
+        self.api_for(key)
+            .create(&PostParams::default(), &object)
+            .await
+            .map(drop)
     }
 
     /// Creates the object unless it already exists.
@@ -117,7 +138,10 @@ impl Api {
 
     /// Applies a strategic merge patch, as `kubectl patch` does.
     pub(crate) async fn patch(&self, key: &Key, patch: Value) -> kube::Result<()> {
-        self.api_for(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
+        self.api_for(key)
+            .patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch))
+            .await
+            .map(drop)
     }
 
     pub(crate) async fn patch_status(&self, key: &Key, patch: Value) -> kube::Result<()> {
@@ -134,14 +158,22 @@ impl Api {
     /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace period.
     pub(crate) async fn delete_all(&self, kind: Kind, namespace: &str) -> kube::Result<()> {
         let params = DeleteParams::background().grace_period(0);
-        self.api_for(&kind.namespaced(namespace, "")).delete_collection(&params, &ListParams::default()).await.map(drop)
+        self.api_for(&kind.namespaced(namespace, ""))
+            .delete_collection(&params, &ListParams::default())
+            .await
+            .map(drop)
     }
 
     /// Lists a kind in `namespace` (empty for all), as the items of `kubectl get -o json`.
     pub(crate) async fn list(&self, kind: Kind, namespace: &str) -> kube::Result<Vec<Value>> {
-        let objects = self.api_for(&kind.namespaced(namespace, "")).list(&ListParams::default()).await?;
+        let objects = self
+            .api_for(&kind.namespaced(namespace, ""))
+            .list(&ListParams::default())
+            .await?;
         let item = |mut object: DynamicObject| {
-            let ApiResource { api_version, kind, .. } = kind.resource();
+            let ApiResource {
+                api_version, kind, ..
+            } = kind.resource();
             object.types = Some(kube::api::TypeMeta { api_version, kind });
             object.metadata.managed_fields = None;
             json!(object)
@@ -150,7 +182,8 @@ impl Api {
     }
 
     pub(crate) async fn add_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
-        self.patch(key, json!({"metadata": {"finalizers": [finalizer]}})).await
+        self.patch(key, json!({"metadata": {"finalizers": [finalizer]}}))
+            .await
     }
 
     pub(crate) async fn remove_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
@@ -184,6 +217,8 @@ impl JsonExt for Value {
     }
 
     fn items(&self) -> std::slice::Iter<'_, Value> {
-        self.as_array().map(|items| items.iter()).unwrap_or_default()
+        self.as_array()
+            .map(|items| items.iter())
+            .unwrap_or_default()
     }
 }

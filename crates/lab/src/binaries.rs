@@ -8,7 +8,13 @@ use std::{env, fmt};
 /// The Kubernetes versions that the model is tested against. The first is the default.
 pub const VERSIONS: [&str; 2] = ["1.34.3", "1.33.4"];
 const ETCD_VERSION: &str = "3.4.16";
-const REQUIRED: [&str; 5] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"];
+const REQUIRED: [&str; 5] = [
+    "etcd",
+    "kube-apiserver",
+    "kube-controller-manager",
+    "kube-scheduler",
+    "kubectl",
+];
 
 /// The etcd, `kubectl` and control plane binaries of one Kubernetes version.
 #[derive(Clone, Debug)]
@@ -42,7 +48,10 @@ impl Binaries {
     /// If the binaries are not present and cannot be installed.
     pub fn for_version(version: &str) -> Result<Binaries, MissingBinaries> {
         if !version.split('.').all(|part| part.parse::<u16>().is_ok()) {
-            return Err(MissingBinaries(format!("invalid version `{version}`: expected a version such as {}", VERSIONS[0])));
+            return Err(MissingBinaries(format!(
+                "invalid version `{version}`: expected a version such as {}",
+                VERSIONS[0]
+            )));
         }
         let existing = Binaries::on_path().filter(|binaries| binaries.version == version);
         existing.map_or_else(|| install(version), Ok).map_err(|reason| {
@@ -68,26 +77,45 @@ impl Binaries {
     }
 
     fn in_dirs(dirs: Vec<PathBuf>) -> Option<Binaries> {
-        REQUIRED.iter().try_for_each(|binary| lookup(&dirs, binary).map(drop))?;
+        REQUIRED
+            .iter()
+            .try_for_each(|binary| lookup(&dirs, binary).map(drop))?;
         let version_of = |binary| {
-            let stdout = Command::new(lookup(&dirs, binary)?).arg("--version").output().ok()?.stdout;
+            let stdout = Command::new(lookup(&dirs, binary)?)
+                .arg("--version")
+                .output()
+                .ok()?
+                .stdout;
             let stdout = String::from_utf8(stdout).ok()?;
-            Some(stdout.trim().strip_prefix("Kubernetes v")?.split(['-', '+']).next()?.to_owned())
+            Some(
+                stdout
+                    .trim()
+                    .strip_prefix("Kubernetes v")?
+                    .split(['-', '+'])
+                    .next()?
+                    .to_owned(),
+            )
         };
         let version = version_of("kube-apiserver")?;
-        let same = version_of("kube-controller-manager")? == version && version_of("kube-scheduler")? == version;
+        let same = version_of("kube-controller-manager")? == version
+            && version_of("kube-scheduler")? == version;
         same.then_some(Binaries { dirs, version })
     }
 }
 
 fn lookup(dirs: &[PathBuf], binary: &str) -> Option<PathBuf> {
-    let found = dirs.iter().map(|dir| dir.join(binary)).find(|path| path.is_file())?;
+    let found = dirs
+        .iter()
+        .map(|dir| dir.join(binary))
+        .find(|path| path.is_file())?;
     std::path::absolute(found).ok()
 }
 
 fn install(version: &str) -> Result<Binaries, String> {
     let configured = env::var_os("TSUNAGU_CACHE").map(PathBuf::from);
-    let cache = configured.or_else(|| Some(env::home_dir()?.join(".cache/tsunagu"))).ok_or("no home directory")?;
+    let cache = configured
+        .or_else(|| Some(env::home_dir()?.join(".cache/tsunagu")))
+        .ok_or("no home directory")?;
     // The lock keeps concurrent tests from installing twice.
     let _lock = lock(&cache).map_err(|error| format!("{}: {error}", cache.display()))?;
     let prefix = cache.join(format!("kubernetes-{version}"));
@@ -95,18 +123,43 @@ fn install(version: &str) -> Result<Binaries, String> {
     if let Some(binaries) = installed() {
         return Ok(binaries);
     }
-    Command::new("micromamba").arg("--version").output().map_err(|_| "micromamba not found")?;
-    eprintln!("Installing Kubernetes {version} into {} (first run only)", prefix.display());
+    Command::new("micromamba")
+        .arg("--version")
+        .output()
+        .map_err(|_| "micromamba not found")?;
+    eprintln!(
+        "Installing Kubernetes {version} into {} (first run only)",
+        prefix.display()
+    );
     let output = Command::new("micromamba")
-        .args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"])
+        .args([
+            "create",
+            "--yes",
+            "--quiet",
+            "--override-channels",
+            "--channel",
+            "conda-forge",
+            "--prefix",
+        ])
         .arg(&prefix)
-        .args(["kubernetes-server", "kubernetes-client"].map(|package| format!("{package}={version}")))
+        .args(
+            ["kubernetes-server", "kubernetes-client"]
+                .map(|package| format!("{package}={version}")),
+        )
         .arg(format!("etcd={ETCD_VERSION}"))
         .output()
         .map_err(|error| format!("micromamba: {error}"))?;
     let stderr = String::from_utf8_lossy(&output.stderr);
-    installed()
-        .ok_or_else(|| format!("micromamba: {}", stderr.trim().lines().last().unwrap_or("nothing was installed")))
+    installed().ok_or_else(|| {
+        format!(
+            "micromamba: {}",
+            stderr
+                .trim()
+                .lines()
+                .last()
+                .unwrap_or("nothing was installed")
+        )
+    })
 }
 
 fn lock(cache: &Path) -> std::io::Result<File> {

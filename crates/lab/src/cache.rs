@@ -50,7 +50,11 @@ impl Object {
     }
 
     pub(crate) fn annotation(&self, key: &str) -> Option<&str> {
-        self.metadata.annotations.as_ref()?.get(key).map(String::as_str)
+        self.metadata
+            .annotations
+            .as_ref()?
+            .get(key)
+            .map(String::as_str)
     }
 
     pub(crate) fn label(&self, key: &str) -> Option<&str> {
@@ -58,12 +62,19 @@ impl Object {
     }
 
     pub(crate) fn has_finalizer(&self, finalizer: &str) -> bool {
-        self.metadata.finalizers.iter().flatten().any(|name| name == finalizer)
+        self.metadata
+            .finalizers
+            .iter()
+            .flatten()
+            .any(|name| name == finalizer)
     }
 
     /// Returns the condition of type `kind`, or null if there is none.
     pub(crate) fn condition(&self, kind: &str) -> &Value {
-        self.status["conditions"].items().find(|condition| condition["type"] == kind).unwrap_or(&Value::Null)
+        self.status["conditions"]
+            .items()
+            .find(|condition| condition["type"] == kind)
+            .unwrap_or(&Value::Null)
     }
 
     pub(crate) fn has_condition(&self, condition: &str) -> bool {
@@ -77,13 +88,21 @@ impl Object {
 
     /// Whether an owner reference is of this kind.
     pub(crate) fn owned_by(&self, kind: &str) -> bool {
-        self.metadata.owner_references.iter().flatten().any(|owner| owner.kind == kind)
+        self.metadata
+            .owner_references
+            .iter()
+            .flatten()
+            .any(|owner| owner.kind == kind)
     }
 
     /// Returns the name of this PV in a node's `volumesInUse` and `volumesAttached`.
     pub(crate) fn unique_name(&self) -> String {
         let csi = &self.spec["csi"];
-        format!("kubernetes.io/csi/{}^{}", csi["driver"].text(), csi["volumeHandle"].text())
+        format!(
+            "kubernetes.io/csi/{}^{}",
+            csi["driver"].text(),
+            csi["volumeHandle"].text()
+        )
     }
 }
 
@@ -109,19 +128,33 @@ impl Cache {
 
     pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = Arc<Object>> + use<> {
         let objects = self.0.borrow();
-        let of_kind = objects.range(kind.named("")..).take_while(|(key, _)| key.kind == kind);
-        of_kind.map(|(_, object)| object.clone()).collect::<Vec<_>>().into_iter()
+        let of_kind = objects
+            .range(kind.named("")..)
+            .take_while(|(key, _)| key.kind == kind);
+        of_kind
+            .map(|(_, object)| object.clone())
+            .collect::<Vec<_>>()
+            .into_iter()
     }
 
-    pub(crate) fn attachments_of<'v>(&self, volume: &'v str) -> impl Iterator<Item = Arc<Object>> + use<'v> {
-        self.all(Kind::Attachment).filter(move |attachment| attachment.spec["source"]["persistentVolumeName"] == volume)
+    pub(crate) fn attachments_of<'v>(
+        &self,
+        volume: &'v str,
+    ) -> impl Iterator<Item = Arc<Object>> + use<'v> {
+        self.all(Kind::Attachment)
+            .filter(move |attachment| attachment.spec["source"]["persistentVolumeName"] == volume)
     }
 
     /// Waits until the next reconciliation is due: one second, or less if an object changes.
     /// Returns whether anything changed.
     pub(crate) async fn tick(&mut self) -> bool {
         sleep(self.1.limit(Duration::from_millis(250), 100)).await;
-        timeout(self.1.limit(Duration::from_millis(750), 200), self.0.changed()).await.is_ok()
+        timeout(
+            self.1.limit(Duration::from_millis(750), 200),
+            self.0.changed(),
+        )
+        .await
+        .is_ok()
     }
 }
 
@@ -140,10 +173,14 @@ async fn watch_kind(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
                 objects.send_modify(|all| insert_object(all, kind, object));
             }
             Ok(Event::InitDone) => {
-                objects.send_modify(|all| all.retain(|key, _| key.kind != kind || listed.contains(key)));
+                objects.send_modify(|all| {
+                    all.retain(|key, _| key.kind != kind || listed.contains(key))
+                });
             }
             Ok(Event::Apply(object)) => objects.send_modify(|all| insert_object(all, kind, object)),
-            Ok(Event::Delete(object)) => objects.send_modify(|all| drop(all.remove(&kind.key_of(&object)))),
+            Ok(Event::Delete(object)) => {
+                objects.send_modify(|all| drop(all.remove(&kind.key_of(&object))))
+            }
             Err(_) => sleep(Duration::from_secs(1)).await,
         }
     }
@@ -151,10 +188,27 @@ async fn watch_kind(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
 
 fn insert_object(all: &mut Objects, kind: Kind, object: DynamicObject) {
     let key = kind.key_of(&object);
-    let DynamicObject { metadata, data: mut rest, .. } = object;
+    let DynamicObject {
+        metadata,
+        data: mut rest,
+        ..
+    } = object;
     let uid = metadata.uid.clone().unwrap_or_default();
-    let first_seen =
-        all.get(&key).filter(|old| old.uid == uid).map_or_else(Instant::now, |old| old.first_seen);
+    let first_seen = all
+        .get(&key)
+        .filter(|old| old.uid == uid)
+        .map_or_else(Instant::now, |old| old.first_seen);
     let (spec, status) = (rest["spec"].take(), rest["status"].take());
-    all.insert(key.clone(), Arc::new(Object { key, uid, metadata, spec, status, rest, first_seen }));
+    all.insert(
+        key.clone(),
+        Arc::new(Object {
+            key,
+            uid,
+            metadata,
+            spec,
+            status,
+            rest,
+            first_seen,
+        }),
+    );
 }

@@ -104,10 +104,20 @@ impl ControlPlane {
     pub(crate) fn new(binaries: &Binaries, flags: Flags) -> Result<ControlPlane> {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         let dir = std::env::temp_dir().join(format!("tsunagu-lab-{}", random_hex::<4>()?));
-        DirBuilder::new().mode(0o700).create(&dir).with_context(|| dir.display().to_string())?;
+        DirBuilder::new()
+            .mode(0o700)
+            .create(&dir)
+            .with_context(|| dir.display().to_string())?;
         let mut cleanup = Command::new("sh");
-        cleanup.args(["-c", CLEANUP_SCRIPT]).arg(&dir).process_group(0);
-        let cleanup = cleanup.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
+        cleanup
+            .args(["-c", CLEANUP_SCRIPT])
+            .arg(&dir)
+            .process_group(0);
+        let cleanup = cleanup
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()?;
         let control_plane = ControlPlane {
             dir,
             binaries: binaries.clone(),
@@ -119,15 +129,29 @@ impl ControlPlane {
 
         let keys = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
         fs::write(control_plane.dir.join("tls.crt"), keys.cert.pem())?;
-        fs::write(control_plane.dir.join("tls.key"), keys.signing_key.serialize_pem())?;
-        fs::write(control_plane.dir.join("scheduler.yaml"), ACCELERATED_SCHEDULER)?;
+        fs::write(
+            control_plane.dir.join("tls.key"),
+            keys.signing_key.serialize_pem(),
+        )?;
+        fs::write(
+            control_plane.dir.join("scheduler.yaml"),
+            ACCELERATED_SCHEDULER,
+        )?;
         let token = random_hex::<16>()?;
-        fs::write(control_plane.dir.join("tokens.csv"), format!("{token},admin,admin,system:masters\n"))?;
+        fs::write(
+            control_plane.dir.join("tokens.csv"),
+            format!("{token},admin,admin,system:masters\n"),
+        )?;
         control_plane.write_kubeconfig("admin", &token, "default")?;
         Ok(control_plane)
     }
 
-    pub(crate) fn write_kubeconfig(&self, user: &str, token: &str, namespace: &str) -> Result<PathBuf> {
+    pub(crate) fn write_kubeconfig(
+        &self,
+        user: &str,
+        token: &str,
+        namespace: &str,
+    ) -> Result<PathBuf> {
         let server = format!("https://127.0.0.1:{}", self.port);
         let cluster =
             json!({"server": server, "certificate-authority": self.dir.join("tls.crt").to_str()});
@@ -147,8 +171,13 @@ impl ControlPlane {
     /// Returns the arguments of `binary`. Paths of files and sockets are relative to the directory,
     /// which is the working directory of each process.
     fn arguments(&self, binary: &str) -> String {
-        let Flags { leader_elect, disable_force_detach, .. } = self.flags;
-        let client = format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
+        let Flags {
+            leader_elect,
+            disable_force_detach,
+            ..
+        } = self.flags;
+        let client =
+            format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
         match binary {
             ETCD => "--data-dir=etcd --unsafe-no-fsync --log-level=warn
                 --listen-client-urls=unix://client:0 --advertise-client-urls=unix://client:0
@@ -175,7 +204,10 @@ impl ControlPlane {
     /// Starts a binary, first killing it if it is already running.
     pub(crate) fn start(&mut self, binary: &'static str) -> Result<()> {
         self.running.remove(binary).into_iter().for_each(kill);
-        let log = File::options().create(true).append(true).open(self.log(binary))?;
+        let log = File::options()
+            .create(true)
+            .append(true)
+            .open(self.log(binary))?;
         let child = Command::new(self.binaries.path(binary))
             .args(self.arguments(binary).split_whitespace())
             .args(self.flags.speed.arguments(binary).split_whitespace())
@@ -194,21 +226,31 @@ impl ControlPlane {
 
     /// Returns the name of a process that has exited on its own, if any.
     pub(crate) fn exited_process(&mut self) -> Option<&'static str> {
-        self.running.iter_mut().find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
+        self.running
+            .iter_mut()
+            .find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
     }
 
     /// Fails if a process has exited. The error contains the last line of its log.
     pub(crate) fn check(&mut self) -> Result<()> {
-        let Some(binary) = self.exited_process() else { return Ok(()) };
+        let Some(binary) = self.exited_process() else {
+            return Ok(());
+        };
         let log = fs::read_to_string(self.log(binary))?;
-        bail!("{binary} exited: {}", log.trim().lines().last().unwrap_or("no log output"))
+        bail!(
+            "{binary} exited: {}",
+            log.trim().lines().last().unwrap_or("no log output")
+        )
     }
 
     /// Suspends or resumes etcd. To its clients, a suspended etcd looks like a lost quorum.
     pub(crate) fn freeze_etcd(&self, frozen: bool) -> Result<()> {
         let pid = self.running.get(ETCD).context("etcd is not running")?.id();
         let line = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
-        ensure!(Command::new("sh").args(["-c", &line]).status()?.success(), "`{line}` failed");
+        ensure!(
+            Command::new("sh").args(["-c", &line]).status()?.success(),
+            "`{line}` failed"
+        );
         Ok(())
     }
 
@@ -217,14 +259,27 @@ impl ControlPlane {
     }
 
     fn send_pids_to_cleanup(&mut self) -> Result<()> {
-        let pids: Vec<String> = self.running.values().map(|child| child.id().to_string()).collect();
-        Ok(writeln!(self.cleanup.stdin.as_ref().context("the cleanup process has exited")?, "{}", pids.join(" "))?)
+        let pids: Vec<String> = self
+            .running
+            .values()
+            .map(|child| child.id().to_string())
+            .collect();
+        Ok(writeln!(
+            self.cleanup
+                .stdin
+                .as_ref()
+                .context("the cleanup process has exited")?,
+            "{}",
+            pids.join(" ")
+        )?)
     }
 }
 
 impl Drop for ControlPlane {
     fn drop(&mut self) {
-        std::mem::take(&mut self.running).into_values().for_each(kill);
+        std::mem::take(&mut self.running)
+            .into_values()
+            .for_each(kill);
         let _ = self.send_pids_to_cleanup();
         // `wait` closes the script's stdin, which triggers the cleanup.
         let _ = self.cleanup.wait();

@@ -17,7 +17,7 @@ mod why;
 pub use report::{Finding, Report};
 
 use crate::fake::locked;
-use crate::{Lab, Binaries};
+use crate::{Binaries, Lab};
 use anyhow::{Context, Result, ensure};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -60,13 +60,21 @@ fn parse_seeds(text: &str) -> Result<Range<u32>> {
 /// # Errors
 /// If the binary does not exist. An error within a seed is counted as [`Finding::SetupError`].
 pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
-    let binary = options.binary.clone().unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
+    let binary = options
+        .binary
+        .clone()
+        .unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
     let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
     let seeds: std::collections::BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
     let (seeds, report) = (Mutex::new(seeds), Mutex::new(Report::default()));
     let next_seed = || locked(&seeds).pop_first();
     let work = || {
-        let mut worker = Worker { binaries, options, binary: binary.clone(), lab: None };
+        let mut worker = Worker {
+            binaries,
+            options,
+            binary: binary.clone(),
+            lab: None,
+        };
         while let Some(seed) = next_seed() {
             let start = Instant::now();
             let outcome = worker.run(seed);
@@ -90,13 +98,18 @@ struct Worker<'a> {
 impl Worker<'_> {
     /// Retries a setup error once, on a new control plane. A mismatch is never retried.
     fn run(&mut self, seed: u32) -> Outcome {
-        let first = self.attempt(seed).inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
+        let first = self
+            .attempt(seed)
+            .inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
         let last = first.or_else(|_| self.attempt(seed));
         last.unwrap_or_else(|error| Outcome::new(Finding::SetupError, format!("{error:#}")))
     }
 
     fn attempt(&mut self, seed: u32) -> Result<Outcome> {
-        let lab = self.lab.take().map_or_else(|| cluster::start(self.binaries), Ok)?;
+        let lab = self
+            .lab
+            .take()
+            .map_or_else(|| cluster::start(self.binaries), Ok)?;
         let directory = self.options.artifacts.join(format!("seed-{seed}"));
         let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
         let outcome = trial.run();

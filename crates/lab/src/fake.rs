@@ -5,16 +5,16 @@
 //! agree with it.
 
 mod attacher;
+mod faults;
 mod kubelet;
 mod pod_worker;
 mod provisioner;
 mod resizer;
-mod faults;
 
 pub(crate) use attacher::finalizer as attacher_finalizer;
-pub(crate) use provisioner::SELECTED_NODE;
 pub(crate) use faults::EXIT_CODE;
 pub use faults::{Call, Power};
+pub(crate) use provisioner::SELECTED_NODE;
 
 use crate::api::{Api, JsonExt, Kind, now};
 use crate::cache::{Cache, Object};
@@ -71,7 +71,9 @@ impl Machine {
     }
 
     fn has_driver(&self, driver: &str) -> bool {
-        self.drivers.iter().any(|installed| installed.name.as_str() == driver)
+        self.drivers
+            .iter()
+            .any(|installed| installed.name.as_str() == driver)
     }
 }
 
@@ -81,35 +83,57 @@ type Job = (String, BoxFuture<'static, Result<()>>);
 impl Fakes {
     /// Starts the fakes, which run until the current runtime shuts down.
     pub(crate) fn start(api: Api, speed: Speed) -> Arc<Fakes> {
-        let fakes =
-            Arc::new(Fakes { cache: Cache::start(&api, speed), api, speed, backend: Mutex::default() });
+        let fakes = Arc::new(Fakes {
+            cache: Cache::start(&api, speed),
+            api,
+            speed,
+            backend: Mutex::default(),
+        });
         tokio::spawn(fakes.clone().run_sidecars());
         fakes
     }
 
     pub(crate) async fn add_driver(&self, driver: &CsiDriver) -> kube::Result<()> {
-        self.backend().drivers.insert(driver.name.to_string(), driver.clone());
+        self.backend()
+            .drivers
+            .insert(driver.name.to_string(), driver.clone());
         let body = json!({"spec": {"attachRequired": driver.attach_required}});
-        self.api.create(&Kind::CsiDriver.named(driver.name.as_str()), body).await
+        self.api
+            .create(&Kind::CsiDriver.named(driver.name.as_str()), body)
+            .await
     }
 
     /// Registers a new machine. It permanently replaces any earlier machine with the same name.
-    pub(crate) async fn add_node(self: &Arc<Self>, spec: NodeSpec, drivers: Vec<CsiDriver>) -> kube::Result<()> {
-        let machine = Arc::new(Machine { spec, drivers, power: Mutex::new((Power::On, 0)) });
+    pub(crate) async fn add_node(
+        self: &Arc<Self>,
+        spec: NodeSpec,
+        drivers: Vec<CsiDriver>,
+    ) -> kube::Result<()> {
+        let machine = Arc::new(Machine {
+            spec,
+            drivers,
+            power: Mutex::new((Power::On, 0)),
+        });
         kubelet::register(self, &machine).await?;
-        self.backend().machines.insert(machine.name().to_owned(), machine.clone());
+        self.backend()
+            .machines
+            .insert(machine.name().to_owned(), machine.clone());
         tokio::spawn(kubelet::run(self.clone(), machine));
         Ok(())
     }
 
     pub(crate) fn set_power(&self, node: &str, state: Power) -> Result<()> {
-        self.machine(node).with_context(|| format!("no such machine: `{node}`"))?.set_power(state);
+        self.machine(node)
+            .with_context(|| format!("no such machine: `{node}`"))?
+            .set_power(state);
         Ok(())
     }
 
     /// Detaches a disk from a machine, as the driver or an operator in the cloud console would.
     pub(crate) fn detach_disk(&self, volume: &str, node: &str) {
-        self.backend().disks.retain(|(disk, machine)| disk != volume || machine.name() != node);
+        self.backend()
+            .disks
+            .retain(|(disk, machine)| disk != volume || machine.name() != node);
     }
 
     /// The power state of a node, or `None` if there is no such machine.
@@ -142,11 +166,17 @@ impl Fakes {
     }
 
     fn is_replaced(&self, machine: &Arc<Machine>) -> bool {
-        self.machine(machine.name()).is_none_or(|current| !Arc::ptr_eq(&current, machine))
+        self.machine(machine.name())
+            .is_none_or(|current| !Arc::ptr_eq(&current, machine))
     }
 
     fn attached_machines(&self, volume: &str) -> Vec<Arc<Machine>> {
-        self.backend().disks.iter().filter(|(disk, _)| disk == volume).map(|(_, machine)| machine.clone()).collect()
+        self.backend()
+            .disks
+            .iter()
+            .filter(|(disk, _)| disk == volume)
+            .map(|(_, machine)| machine.clone())
+            .collect()
     }
 
     async fn run_sidecars(self: Arc<Self>) {
@@ -154,7 +184,10 @@ impl Fakes {
         loop {
             cache.tick().await;
             let job_sources = [provisioner::jobs, attacher::jobs, resizer::jobs];
-            job_sources.iter().flat_map(|jobs| jobs(&self)).for_each(|job| self.spawn_job(job));
+            job_sources
+                .iter()
+                .flat_map(|jobs| jobs(&self))
+                .for_each(|job| self.spawn_job(job));
         }
     }
 
@@ -163,12 +196,22 @@ impl Fakes {
     fn spawn_job(self: &Arc<Self>, (name, job): Job) {
         let max_delay = self.speed.limit(Duration::from_secs(300), 1000);
         let new_backoff = move || Backoff::up_to(max_delay);
-        let due =
-            self.backend().jobs.entry(name.clone()).or_insert(Some(new_backoff())).take_if(|backoff| backoff.is_due());
-        let (Some(backoff), fakes) = (due, self.clone()) else { return };
+        let due = self
+            .backend()
+            .jobs
+            .entry(name.clone())
+            .or_insert(Some(new_backoff()))
+            .take_if(|backoff| backoff.is_due());
+        let (Some(backoff), fakes) = (due, self.clone()) else {
+            return;
+        };
         tokio::spawn(async move {
             // Wait one second even after a success, so that the cache can catch up.
-            let mut backoff = if job.await.is_ok() { new_backoff() } else { backoff };
+            let mut backoff = if job.await.is_ok() {
+                new_backoff()
+            } else {
+                backoff
+            };
             backoff.advance();
             fakes.backend().jobs.insert(name, Some(backoff));
         });
@@ -177,7 +220,8 @@ impl Fakes {
     /// Records an event, or increments the count of an identical one. As with the real event
     /// recorder, delivery is best effort.
     async fn record_event(&self, object: &Object, source: &str, reason: &str, message: &str) {
-        let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one((&object.uid, reason, message));
+        let hash =
+            BuildHasherDefault::<DefaultHasher>::default().hash_one((&object.uid, reason, message));
         let name = format!("{}.{hash:016x}", object.name());
         let (first, count) = self
             .backend()
@@ -201,8 +245,11 @@ impl Fakes {
             "count": count,
         });
         let key = Kind::Event.namespaced(namespace.unwrap_or("default"), &name);
-        let _ =
-            if count == 1 { self.api.create(&key, record_event).await } else { self.api.upsert(&key, record_event).await };
+        let _ = if count == 1 {
+            self.api.create(&key, record_event).await
+        } else {
+            self.api.upsert(&key, record_event).await
+        };
     }
 }
 
@@ -215,7 +262,11 @@ struct Backoff {
 
 impl Backoff {
     fn up_to(max_delay: Duration) -> Backoff {
-        Backoff { until: Instant::now(), next: Duration::from_secs(1), max_delay }
+        Backoff {
+            until: Instant::now(),
+            next: Duration::from_secs(1),
+            max_delay,
+        }
     }
 
     fn is_due(&self) -> bool {
@@ -223,7 +274,10 @@ impl Backoff {
     }
 
     fn advance(&mut self) {
-        (self.until, self.next) = (Instant::now() + self.next, self.max_delay.min(self.next * 2));
+        (self.until, self.next) = (
+            Instant::now() + self.next,
+            self.max_delay.min(self.next * 2),
+        );
     }
 }
 

@@ -1,9 +1,11 @@
 //! A running lab: the real control plane together with the fakes.
 
 use crate::api::{Api, JsonExt, Kind};
-use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed};
-use crate::fake::{Call, Fakes, Power, locked};
 use crate::binaries::Binaries;
+use crate::control_plane::{
+    API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed,
+};
+use crate::fake::{Call, Fakes, Power, locked};
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
 use kube::config::{KubeConfigOptions, Kubeconfig};
@@ -15,7 +17,7 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant};
 use tokio::runtime::{self, Runtime};
-use tsunagu_model::cluster::{CsiDriver, VolumeLimit, NodeSpec};
+use tsunagu_model::cluster::{CsiDriver, NodeSpec, VolumeLimit};
 use tsunagu_model::place::{Name, Zone};
 
 /// The timeout for all waits. It is far longer than any of them should take, even on a busy
@@ -49,7 +51,11 @@ impl Lab {
             lab.block_on(lab.fakes().add_driver(&driver))?;
         }
         lab.apply(include_str!("classes.yaml"))?;
-        for (node, zone) in [("node-a", "zone-1"), ("node-b", "zone-1"), ("node-c", "zone-2")] {
+        for (node, zone) in [
+            ("node-a", "zone-1"),
+            ("node-b", "zone-1"),
+            ("node-c", "zone-2"),
+        ] {
             lab.add_node(node, zone)?;
         }
         Ok(lab)
@@ -66,7 +72,10 @@ impl Lab {
         control_plane.start(ETCD)?;
         control_plane.start(API_SERVER)?;
         let kubeconfig = control_plane.dir.join("admin.kubeconfig");
-        let runtime = runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+        let runtime = runtime::Builder::new_multi_thread()
+            .worker_threads(2)
+            .enable_all()
+            .build()?;
         let api = runtime.block_on(connect(&kubeconfig))?;
         let kubectl = binaries.path("kubectl");
         let lab = Lab {
@@ -78,7 +87,9 @@ impl Lab {
             kubectl,
             speed: flags.speed,
         };
-        lab.retry(|| Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?))?;
+        lab.retry(|| {
+            Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?)
+        })?;
         lab.wait_for("get --raw /readyz", "ok")?;
         Ok(lab)
     }
@@ -90,18 +101,29 @@ impl Lab {
         lab.control_plane().start(SCHEDULER)?;
         // The controllers have no health port. A pod that the controller manager creates and the
         // scheduler rejects shows that both are running.
-        let (probe, labels) = (Kind::Deployment.namespaced("kube-system", "probe"), json!({"app": "probe"}));
+        let (probe, labels) = (
+            Kind::Deployment.namespaced("kube-system", "probe"),
+            json!({"app": "probe"}),
+        );
         let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": "app"}]}});
-        lab.block_on(
-            lab.api
-                .create(&probe, json!({"spec": {"selector": {"matchLabels": labels}, "template": template}})),
-        )?;
+        lab.block_on(lab.api.create(
+            &probe,
+            json!({"spec": {"selector": {"matchLabels": labels}, "template": template}}),
+        ))?;
         let pods = || lab.fakes().cache.all(Kind::Pod);
         lab.retry(|| {
-            pods().find(|pod| !pod.condition("PodScheduled").is_null()).context("the scheduler has not processed the probe pod")
+            pods()
+                .find(|pod| !pod.condition("PodScheduled").is_null())
+                .context("the scheduler has not processed the probe pod")
         })?;
         lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
-        lab.retry(|| pods().next().is_none().then_some(()).context("the probe pod has not been garbage collected"))?;
+        lab.retry(|| {
+            pods()
+                .next()
+                .is_none()
+                .then_some(())
+                .context("the probe pod has not been garbage collected")
+        })?;
         Ok(lab)
     }
 
@@ -115,7 +137,10 @@ impl Lab {
     /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed. Does
     /// not work with [`Lab::api_server`].
     pub fn namespaced_kubeconfig(&self, namespace: &str) -> Result<PathBuf> {
-        self.block_on(self.api.ensure(&Kind::Namespace.named(namespace), json!({})))?;
+        self.block_on(
+            self.api
+                .ensure(&Kind::Namespace.named(namespace), json!({})),
+        )?;
         let metadata = json!({"namespace": namespace, "name": "developer"});
         let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
         let binding = json!({
@@ -128,8 +153,14 @@ impl Lab {
             &format!("auth can-i list pods -n {namespace} --as system:serviceaccount:{namespace}:developer"),
             "yes",
         )?;
-        let token = self.kubectl(&format!("create token developer -n {namespace} --duration 240h"))?;
-        self.control_plane().write_kubeconfig(&format!("developer-of-{namespace}"), token.trim(), namespace)
+        let token = self.kubectl(&format!(
+            "create token developer -n {namespace} --duration 240h"
+        ))?;
+        self.control_plane().write_kubeconfig(
+            &format!("developer-of-{namespace}"),
+            token.trim(),
+            namespace,
+        )
     }
 
     /// Returns the path of the `kubectl` binary.
@@ -147,9 +178,17 @@ impl Lab {
     pub fn apply(&self, manifests: &str) -> Result<()> {
         // Validation would make the API server build its OpenAPI document, which takes seconds.
         let args = "apply --server-side --force-conflicts --validate=false -f -";
-        let mut child =
-            self.command(args).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
-        let written = child.stdin.take().context("kubectl has no stdin")?.write_all(manifests.as_bytes());
+        let mut child = self
+            .command(args)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()?;
+        let written = child
+            .stdin
+            .take()
+            .context("kubectl has no stdin")?
+            .write_all(manifests.as_bytes());
         check_output(args, child.wait_with_output()?)?;
         Ok(written?)
     }
@@ -159,7 +198,10 @@ impl Lab {
     pub fn wait_for(&self, args: &str, text: &str) -> Result<String> {
         self.retry(|| {
             let output = self.kubectl(args)?;
-            ensure!(output.contains(text), "the output of `kubectl {args}` does not contain `{text}`:\n{output}");
+            ensure!(
+                output.contains(text),
+                "the output of `kubectl {args}` does not contain `{text}`:\n{output}"
+            );
             Ok(output)
         })
     }
@@ -167,11 +209,25 @@ impl Lab {
     /// Adds a node with 16 cores, 16 GiB of memory and all drivers, and waits until it is
     /// schedulable.
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
-        let limit =
-            |(driver, reported): (CsiDriver, _)| (VolumeLimit { driver: driver.name.clone(), advertised: reported, actual: None }, driver);
+        let limit = |(driver, reported): (CsiDriver, _)| {
+            (
+                VolumeLimit {
+                    driver: driver.name.clone(),
+                    advertised: reported,
+                    actual: None,
+                },
+                driver,
+            )
+        };
         let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
-        let zone = Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
-        let spec = NodeSpec { zone: Some(zone), capacity: 16, limits, ..NodeSpec::new(parse_name(name)?) };
+        let zone =
+            Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
+        let spec = NodeSpec {
+            zone: Some(zone),
+            capacity: 16,
+            limits,
+            ..NodeSpec::new(parse_name(name)?)
+        };
         self.block_on(self.fakes().add_node(spec, drivers))?;
         self.wait_until_untainted(name)
     }
@@ -187,12 +243,19 @@ impl Lab {
     /// `NotFound: no such disk`.
     pub fn fail(&self, call: Call, object: &str, error: &str) -> Result<()> {
         let args = format!("annotate --overwrite {object}");
-        check_output(&args, self.command(&args).arg(format!("{}={error}", call.annotation())).output()?).map(drop)
+        check_output(
+            &args,
+            self.command(&args)
+                .arg(format!("{}={error}", call.annotation()))
+                .output()?,
+        )
+        .map(drop)
     }
 
     /// Undoes [`Lab::fail`]. A sidecar notices on its next retry.
     pub fn clear_failure(&self, call: Call, object: &str) -> Result<()> {
-        self.kubectl(&format!("annotate {object} {}-", call.annotation())).map(drop)
+        self.kubectl(&format!("annotate {object} {}-", call.annotation()))
+            .map(drop)
     }
 
     /// Fails if one of the control plane processes has exited.
@@ -205,12 +268,17 @@ impl Lab {
     pub(crate) fn wait_until_untainted(&self, name: &str) -> Result<()> {
         let node = || self.fakes().cache.get(&Kind::Node.named(name));
         let untainted = || node().filter(|node| node.spec["taints"].items().len() == 0);
-        self.retry(|| untainted().map(drop).with_context(|| format!("{name} is not schedulable")))
+        self.retry(|| {
+            untainted()
+                .map(drop)
+                .with_context(|| format!("{name} is not schedulable"))
+        })
     }
 
     pub(crate) fn fakes(&self) -> &Arc<Fakes> {
         let _guard = self.runtime.enter();
-        self.fakes.get_or_init(|| Fakes::start(self.api.clone(), self.speed))
+        self.fakes
+            .get_or_init(|| Fakes::start(self.api.clone(), self.speed))
     }
 
     pub(crate) fn control_plane(&self) -> MutexGuard<'_, ControlPlane> {
@@ -228,10 +296,14 @@ impl Lab {
             match attempt() {
                 Err(_) if start.elapsed() < WAIT_TIMEOUT => {
                     thread::sleep(
-                        (start.elapsed() / 4).clamp(Duration::from_millis(100), Duration::from_secs(2)),
+                        (start.elapsed() / 4)
+                            .clamp(Duration::from_millis(100), Duration::from_secs(2)),
                     );
                 }
-                result => return result.with_context(|| format!("timed out after {} s", WAIT_TIMEOUT.as_secs())),
+                result => {
+                    return result
+                        .with_context(|| format!("timed out after {} s", WAIT_TIMEOUT.as_secs()));
+                }
             }
         }
     }
@@ -248,14 +320,19 @@ impl Lab {
 
 async fn connect(kubeconfig: &Path) -> Result<Api> {
     let file = Kubeconfig::read_from(kubeconfig)?;
-    let mut config = kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
+    let mut config =
+        kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
     // A proxy from the environment cannot reach the loopback address.
     config.proxy_url = None;
     Ok(Api(config.try_into()?))
 }
 
 fn check_output(args: &str, output: Output) -> Result<String> {
-    ensure!(output.status.success(), "kubectl {args}: {}", String::from_utf8_lossy(&output.stderr).trim());
+    ensure!(
+        output.status.success(),
+        "kubectl {args}: {}",
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
     Ok(String::from_utf8(output.stdout)?)
 }
 

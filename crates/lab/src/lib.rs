@@ -22,14 +22,14 @@
 //! `cargo xtask test cluster` runs them or reports why they are skipped.
 
 mod api;
+mod binaries;
 mod cache;
 mod control_plane;
 pub mod differential;
-mod lab;
 mod fake;
-mod binaries;
+mod lab;
 pub mod stories;
 
-pub use lab::Lab;
+pub use binaries::{Binaries, MissingBinaries, VERSIONS};
 pub use fake::{Call, Power};
-pub use binaries::{MissingBinaries, Binaries, VERSIONS};
+pub use lab::Lab;

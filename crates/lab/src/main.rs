@@ -6,7 +6,7 @@ use clap::Parser;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::{env, fs, path::Path, thread, time::Duration};
 use tsunagu_lab::stories::{self, DEFAULT_MAX_DURATION, Recording, Script};
-use tsunagu_lab::{Lab, Binaries, VERSIONS, differential};
+use tsunagu_lab::{Binaries, Lab, VERSIONS, differential};
 use tsunagu_story::Story;
 
 const STORIES: &str = "tests/stories";
@@ -22,10 +22,15 @@ fn main() -> Result<()> {
         ["diff", ..] => diff(&differential::Options::parse_from(&args)),
         // For `cargo xtask test`: prints the reason to skip, if there is one.
         ["missing"] => {
-            Binaries::find().err().inspect(|missing| println!("{missing}"));
+            Binaries::find()
+                .err()
+                .inspect(|missing| println!("{missing}"));
             Ok(())
         }
-        _ => bail!("`cluster {}` is not a command; see `cargo xtask help`", args.join(" ")),
+        _ => bail!(
+            "`cluster {}` is not a command; see `cargo xtask help`",
+            args.join(" ")
+        ),
     }
 }
 
@@ -33,7 +38,10 @@ fn diff(options: &differential::Options) -> Result<()> {
     let report = differential::run(&Binaries::find()?, options)?;
     println!("\n{report}");
     if !report.passes() {
-        eprintln!("A threshold was missed; see {}", options.artifacts.display());
+        eprintln!(
+            "A threshold was missed; see {}",
+            options.artifacts.display()
+        );
         std::process::exit(1);
     }
     Ok(())
@@ -45,7 +53,9 @@ fn serve() -> Result<()> {
     let lab = Lab::start(&binaries)?;
     eprintln!("The cluster is running. In another terminal, run:\n");
     println!("export KUBECONFIG='{}'", lab.kubeconfig().display());
-    lab.kubectl_path().parent().inspect(|dir| println!("export PATH=\"$PATH:{}\"", dir.display()));
+    lab.kubectl_path()
+        .parent()
+        .inspect(|dir| println!("export PATH=\"$PATH:{}\"", dir.display()));
     eprintln!("{USAGE_HINTS}");
     loop {
         lab.check()?;
@@ -58,35 +68,67 @@ fn serve() -> Result<()> {
 fn record(paths: &[&str]) -> Result<()> {
     let mut scripts = Vec::new();
     for path in paths.iter().map(Path::new) {
-        for file in if path.is_dir() { tsunagu_story::files(path)? } else { vec![path.to_owned()] } {
+        for file in if path.is_dir() {
+            tsunagu_story::files(path)?
+        } else {
+            vec![path.to_owned()]
+        } {
             let name = file.display().to_string();
             ensure!(name.starts_with(STORIES), "{name} is not under {STORIES}");
             let story = Story::read(&name, &fs::read(&file).context(name.clone())?)?;
             // A story that is named explicitly runs however long it takes.
-            match Script::from_story(&story, if path.is_dir() { DEFAULT_MAX_DURATION } else { Duration::MAX }) {
+            match Script::from_story(
+                &story,
+                if path.is_dir() {
+                    DEFAULT_MAX_DURATION
+                } else {
+                    Duration::MAX
+                },
+            ) {
                 Ok(script) => scripts.push(script),
                 Err(reason) => ensure!(path.is_dir(), "{name}: {reason}"),
             }
         }
     }
-    let minutes = scripts.iter().map(Script::duration).max().unwrap_or_default().as_secs() / 60 + 1;
+    let minutes = scripts
+        .iter()
+        .map(Script::duration)
+        .max()
+        .unwrap_or_default()
+        .as_secs()
+        / 60
+        + 1;
     eprintln!(
         "Running {} stories on Kubernetes {}; the longest takes {minutes} min",
         scripts.len(),
         VERSIONS.join(" and ")
     );
-    let versions = VERSIONS.into_iter().map(Binaries::for_version).collect::<Result<Vec<_>, _>>()?;
+    let versions = VERSIONS
+        .into_iter()
+        .map(Binaries::for_version)
+        .collect::<Result<Vec<_>, _>>()?;
     let failed = AtomicBool::new(false);
     let run_version = |binaries: &Binaries| {
         stories::run(binaries, &scripts, |script, recording| {
-            let saved = recording.and_then(|recording| save_recording(binaries.version(), script, &recording));
+            let saved = recording
+                .and_then(|recording| save_recording(binaries.version(), script, &recording));
             failed.fetch_or(saved.is_err(), Ordering::Relaxed);
-            let summary = saved.map_or_else(|error| format!("{error:#}"), |count| format!("discrepancies: {count}"));
+            let summary = saved.map_or_else(
+                |error| format!("{error:#}"),
+                |count| format!("discrepancies: {count}"),
+            );
             eprintln!("{} {}: {summary}", binaries.version(), script.file);
         });
     };
-    thread::scope(|scope| versions.iter().for_each(|binaries| drop(scope.spawn(|| run_version(binaries)))));
-    ensure!(!failed.into_inner(), "some stories did not run to completion");
+    thread::scope(|scope| {
+        versions
+            .iter()
+            .for_each(|binaries| drop(scope.spawn(|| run_version(binaries))))
+    });
+    ensure!(
+        !failed.into_inner(),
+        "some stories did not run to completion"
+    );
     Ok(())
 }
 
@@ -94,11 +136,22 @@ fn record(paths: &[&str]) -> Result<()> {
 /// the number of discrepancies.
 fn save_recording(version: &str, script: &Script, recording: &Recording) -> Result<usize> {
     let path = format!("tests/vectors/kubernetes-{version}.jsonl");
-    let file = fs::File::options().create(true).append(true).open(&path).context(path.clone())?;
+    let file = fs::File::options()
+        .create(true)
+        .append(true)
+        .open(&path)
+        .context(path.clone())?;
     file.lock()?;
-    let (old, new) = (fs::read_to_string(&path)?, serde_json::to_string(&(&script.file, recording))?);
+    let (old, new) = (
+        fs::read_to_string(&path)?,
+        serde_json::to_string(&(&script.file, recording))?,
+    );
     let prefix = format!("[{:?},", script.file);
-    let mut lines: Vec<&str> = old.lines().filter(|line| !line.starts_with(&prefix)).chain([&*new]).collect();
+    let mut lines: Vec<&str> = old
+        .lines()
+        .filter(|line| !line.starts_with(&prefix))
+        .chain([&*new])
+        .collect();
     lines.sort_unstable();
     fs::write(&path, lines.join("\n") + "\n")?;
     Ok(script.compare(recording)?.all_discrepancies().count())

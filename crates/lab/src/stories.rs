@@ -5,20 +5,20 @@
 //! what the cluster did. [`Script::compare`] checks a recording against the model, immediately or
 //! at any later time.
 
+mod actions;
 mod compare;
 mod manifest;
-mod actions;
 mod names;
 mod observe;
 mod recording;
-mod script;
 mod runner;
+mod script;
 
 pub use compare::{Comparison, Discrepancy, Timing};
 pub use recording::Recording;
 pub use script::{Script, Unsupported};
 
-use crate::{Lab, Binaries};
+use crate::{Binaries, Lab};
 use anyhow::{Result, anyhow};
 use script::Isolation;
 use std::sync::Arc;
@@ -59,7 +59,8 @@ pub fn run<'s>(
             }
             running.push(Arc::downgrade(&lab));
             drop(lab);
-            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= MAX_CONTROL_PLANES {
+            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= MAX_CONTROL_PLANES
+            {
                 thread::sleep(START_INTERVAL);
             }
         }
@@ -76,10 +77,15 @@ fn group_into_batches(scripts: &[Script]) -> Vec<Vec<&Script>> {
         let is_compatible = |other: &&Script| {
             !matches!(
                 (script.isolation, other.isolation),
-                (Isolation::Exclusive, _) | (_, Isolation::Exclusive) | (Isolation::Classless, Isolation::Classless)
+                (Isolation::Exclusive, _)
+                    | (_, Isolation::Exclusive)
+                    | (Isolation::Classless, Isolation::Classless)
             )
         };
-        match batches.iter_mut().find(|batch| batch.len() < MAX_BATCH_SIZE && batch.iter().all(is_compatible)) {
+        match batches
+            .iter_mut()
+            .find(|batch| batch.len() < MAX_BATCH_SIZE && batch.iter().all(is_compatible))
+        {
             Some(batch) => batch.push(script),
             None => batches.push(vec![script]),
         }

@@ -8,11 +8,12 @@ use std::process::{Command, Stdio};
 use std::sync::{LazyLock, mpsc};
 use std::time::Duration;
 use tsunagu_lab::stories::{self, Script};
-use tsunagu_lab::{Call, Lab, Power, Binaries};
+use tsunagu_lab::{Binaries, Call, Lab, Power};
 use tsunagu_story::Story;
 
-static LAB: LazyLock<Lab> =
-    LazyLock::new(|| Lab::start(&Binaries::find().expect("the binaries are available")).expect("the cluster starts"));
+static LAB: LazyLock<Lab> = LazyLock::new(|| {
+    Lab::start(&Binaries::find().expect("the binaries are available")).expect("the cluster starts")
+});
 
 fn create_pod_with_claim(namespace: &str, node: &str) -> Result<()> {
     LAB.apply(&format!(
@@ -37,7 +38,9 @@ spec:
 fn each_csi_call_fails_until_the_fault_is_cleared() -> Result<()> {
     use Call::{Attach, Delete, Detach, Expand, Mount, Provision, Stage, Unmount};
     LAB.kubectl("create namespace calls")?;
-    for call in [Provision, Attach, Stage, Mount, Expand, Unmount, Detach, Delete] {
+    for call in [
+        Provision, Attach, Stage, Mount, Expand, Unmount, Detach, Delete,
+    ] {
         LAB.fail(call, "namespace/calls", &format!("Aborted: no {call:?}"))?;
     }
     let expect_error_then_clear = |call, line| {
@@ -45,14 +48,22 @@ fn each_csi_call_fails_until_the_fault_is_cleared() -> Result<()> {
         LAB.clear_failure(call, "namespace/calls")
     };
     create_pod_with_claim("calls", "node-a")?;
-    [Provision, Attach, Stage, Mount].into_iter().try_for_each(|call| expect_error_then_clear(call, "get events -n calls"))?;
+    [Provision, Attach, Stage, Mount]
+        .into_iter()
+        .try_for_each(|call| expect_error_then_clear(call, "get events -n calls"))?;
     LAB.wait_for("get pod web -n calls", "Running")?;
-    LAB.kubectl(r#"patch pvc data -n calls -p {"spec":{"resources":{"requests":{"storage":"2Gi"}}}}"#)?;
+    LAB.kubectl(
+        r#"patch pvc data -n calls -p {"spec":{"resources":{"requests":{"storage":"2Gi"}}}}"#,
+    )?;
     expect_error_then_clear(Expand, "get events -n calls")?;
 
     LAB.kubectl("delete pod web -n calls --wait=false")?;
     LAB.wait_for("get pod web -n calls -o yaml", "phase: Succeeded")?;
-    assert!(LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s").is_err(), "the failing unmount blocks the deletion");
+    assert!(
+        LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s")
+            .is_err(),
+        "the failing unmount blocks the deletion"
+    );
     LAB.clear_failure(Unmount, "namespace/calls")?;
     expect_error_then_clear(Detach, "get volumeattachments -o json")?;
     LAB.kubectl("delete pvc data -n calls")?;
@@ -69,19 +80,34 @@ fn powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
     LAB.wait_for("get node node-d", "NotReady")?;
     LAB.set_power("node-d", Power::On)?;
     LAB.wait_for("get node node-d", " Ready")?;
-    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m").map(drop)
+    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m")
+        .map(drop)
 }
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn namespaced_kubeconfig_is_limited_to_its_namespace() -> Result<()> {
     let kubeconfig = LAB.namespaced_kubeconfig("shop")?;
-    for (resources, allowed) in
-        [("pods,pvc,events", true), ("pods -n default", false), ("nodes", false), ("pv", false)]
-    {
+    for (resources, allowed) in [
+        ("pods,pvc,events", true),
+        ("pods -n default", false),
+        ("nodes", false),
+        ("pv", false),
+    ] {
         let mut kubectl = Command::new(LAB.kubectl_path());
-        kubectl.env("KUBECONFIG", &kubeconfig).env("KUBECACHEDIR", kubeconfig.with_file_name("cache"));
-        assert_eq!(kubectl.arg("get").args(resources.split(' ')).output()?.status.success(), allowed, "{resources}");
+        kubectl
+            .env("KUBECONFIG", &kubeconfig)
+            .env("KUBECACHEDIR", kubeconfig.with_file_name("cache"));
+        assert_eq!(
+            kubectl
+                .arg("get")
+                .args(resources.split(' '))
+                .output()?
+                .status
+                .success(),
+            allowed,
+            "{resources}"
+        );
     }
     Ok(())
 }
@@ -95,12 +121,18 @@ fn cleans_up_after_sigkill() -> Result<()> {
         .spawn()?;
     let mut lines = BufReader::new(lab.stdout.take().context("stdout is piped")?).lines();
     let line = lines.next().context("the lab did not start")??;
-    let dir = line.split('\'').nth(1).and_then(|file| Path::new(file).parent()).context("no kubeconfig path in the output")?;
+    let dir = line
+        .split('\'')
+        .nth(1)
+        .and_then(|file| Path::new(file).parent())
+        .context("no kubeconfig path in the output")?;
     // Without /proc, only the directory is checked.
     let processes = || {
         let all = std::fs::read_dir("/proc").into_iter().flatten().flatten();
         let working_dirs = all.filter_map(|process| process.path().join("cwd").read_link().ok());
-        working_dirs.filter(|cwd| cwd.to_string_lossy().starts_with(&*dir.to_string_lossy())).count()
+        working_dirs
+            .filter(|cwd| cwd.to_string_lossy().starts_with(&*dir.to_string_lossy()))
+            .count()
     };
     let before = processes();
     lab.kill()?;
@@ -120,8 +152,14 @@ fn cleans_up_after_sigkill() -> Result<()> {
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn short_stories_match_the_model() -> Result<()> {
     let script = |name| {
-        let file = format!("{}/../../tests/stories/cluster/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
-        Ok(Script::from_story(&Story::read(name, &std::fs::read(file)?)?, Duration::from_secs(120))?)
+        let file = format!(
+            "{}/../../tests/stories/cluster/{name}.yaml",
+            env!("CARGO_MANIFEST_DIR")
+        );
+        Ok(Script::from_story(
+            &Story::read(name, &std::fs::read(file)?)?,
+            Duration::from_secs(120),
+        )?)
     };
     let names = [
         "R01-rollout-deadlock",
@@ -132,7 +170,9 @@ fn short_stories_match_the_model() -> Result<()> {
     ];
     let scripts = names.into_iter().map(script).collect::<Result<Vec<_>>>()?;
     let (done, results) = mpsc::channel();
-    stories::run(&Binaries::find()?, &scripts, |script, recording| drop(done.send((script, recording))));
+    stories::run(&Binaries::find()?, &scripts, |script, recording| {
+        drop(done.send((script, recording)))
+    });
     for _ in names {
         let (script, recording) = results.try_recv()?;
         let comparison = script.compare(&recording?)?;

@@ -32,10 +32,10 @@
 //! lead where they can write: that a lost one led, and another takes over 17 s later, is not told.
 
 mod advice;
-mod report;
 mod example;
 mod layout;
 mod nesting;
+mod report;
 mod rule;
 mod service;
 mod sessions;
@@ -44,10 +44,13 @@ pub mod state;
 mod world;
 
 pub use advice::RunbookStep;
-pub use report::{OutageReport, WorkloadReport, Recovery, LoadBalancerReport, ModelEvent, TimedEvent, Checkpoint, Risk, SessionReport, AtCheckpoints, VolumeReport};
 pub use example::Example;
-pub use layout::{InvalidLayout, Layout, Machine, MachineRole, AppSpec};
+pub use layout::{AppSpec, InvalidLayout, Layout, Machine, MachineRole};
+pub use report::{
+    AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery, Risk,
+    SessionReport, TimedEvent, VolumeReport, WorkloadReport,
+};
 pub use rule::{Rejection, Rule};
-pub use service::{Outcome, Availability};
+pub use service::{Availability, Outcome};
 pub use sessions::SessionStatus;
 pub use world::{Command, Outage, World};

@@ -18,8 +18,8 @@ use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::presets::{self, POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
-    Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, ReadyLocation, MountMode, PodId, Rule, MountTarget, VolumeSpec,
-    World,
+    Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, MountMode, MountTarget, PodId,
+    ReadyLocation, Rule, VolumeSpec, World,
 };
 use tsunagu_model::variants;
 
@@ -92,7 +92,10 @@ impl Variation {
     /// Returns all variations, starting with the correct run.
     pub fn all() -> impl Iterator<Item = Variation> {
         let skipped = GuideStep::ALL.into_iter().map(Variation::Skipped);
-        [Variation::None].into_iter().chain(skipped).chain([Variation::Drained])
+        [Variation::None]
+            .into_iter()
+            .chain(skipped)
+            .chain([Variation::Drained])
     }
 
     /// Returns a link to the run with this change.
@@ -176,10 +179,16 @@ impl GuideRun {
     /// Simulates a run.
     #[must_use]
     pub fn new(variation: Variation) -> GuideRun {
-        let mut runner = Runner { world: presets::warm_world(), events: Vec::new() };
+        let mut runner = Runner {
+            world: presets::warm_world(),
+            events: Vec::new(),
+        };
         // An orchestrator that skips a step does not check the guards either.
         for &guard in Rule::GUARDS {
-            let _ = runner.world.apply(&Command::BypassGuard { guard, bypass: true });
+            let _ = runner.world.apply(&Command::BypassGuard {
+                guard,
+                bypass: true,
+            });
         }
         let mut frames = Vec::new();
         for step in GuideStep::ALL {
@@ -202,7 +211,11 @@ impl GuideRun {
     #[must_use]
     pub fn next_pod(&self) -> PodId {
         let world = self.final_state();
-        world.claim_ids().last().and_then(|claim| world.pod_of(claim)).unwrap_or(POD)
+        world
+            .claim_ids()
+            .last()
+            .and_then(|claim| world.pod_of(claim))
+            .unwrap_or(POD)
     }
 
     /// Returns the most severe outcome of the run.
@@ -215,7 +228,9 @@ impl GuideRun {
             () if has_harm(Harm::FilesWiped(VOLUME)) => Outcome::FilesWiped,
             () if has_harm(Harm::ConcurrentWriters(VOLUME)) => Outcome::ConcurrentWriters,
             () if has_harm(Harm::WorkLost(POD)) => Outcome::WorkLost,
-            () if !self.final_state().volume(VOLUME).written_by.contains(&POD) => Outcome::NeverStarted,
+            () if !self.final_state().volume(VOLUME).written_by.contains(&POD) => {
+                Outcome::NeverStarted
+            }
             () if first.is_some_and(|claim| !claim.removed) => Outcome::NeverTerminates,
             () => Outcome::FilesKept,
         }
@@ -233,11 +248,18 @@ impl Model for GuideRun {
 
     fn apply(&mut self, variation: &Variation) -> Result<Vec<Event>, Infallible> {
         *self = GuideRun::new(*variation);
-        Ok(self.frames.iter().flat_map(|frame| &frame.events).cloned().collect())
+        Ok(self
+            .frames
+            .iter()
+            .flat_map(|frame| &frame.events)
+            .cloned()
+            .collect())
     }
 
     fn violated_invariant(&self) -> Option<&'static str> {
-        self.frames.iter().find_map(|frame| frame.world.violated_invariant())
+        self.frames
+            .iter()
+            .find_map(|frame| frame.world.violated_invariant())
     }
 
     fn slug(rejection: &Infallible) -> &'static str {
@@ -255,7 +277,8 @@ impl Runner {
     /// Applies a command. If it is rejected, the orchestrator just continues.
     fn try_apply(&mut self, command: &Command) {
         if let Ok(events) = self.world.apply(command) {
-            let is_reportable = |event: &Event| !matches!(event, Event::GuardBypassed { .. } | Event::NothingToDo);
+            let is_reportable =
+                |event: &Event| !matches!(event, Event::GuardBypassed { .. } | Event::NothingToDo);
             self.events.extend(events.into_iter().filter(is_reportable));
         }
     }
@@ -266,13 +289,21 @@ impl Runner {
             Command::StopContainers { pod } => matches!(world.pod(pod).agent, Agent::Working(_)),
             _ => false,
         };
-        while let Some(command) = self.world.due_actions().into_iter().find(|due| !in_grace_period(&self.world, due)) {
+        while let Some(command) = self
+            .world
+            .due_actions()
+            .into_iter()
+            .find(|due| !in_grace_period(&self.world, due))
+        {
             self.try_apply(&command);
         }
     }
 
     fn frame(&mut self) -> Frame {
-        Frame { world: self.world.clone(), events: core::mem::take(&mut self.events) }
+        Frame {
+            world: self.world.clone(),
+            events: core::mem::take(&mut self.events),
+        }
     }
 
     fn step(&mut self, step: GuideStep, variation: Variation) {
@@ -287,7 +318,10 @@ impl Runner {
                     // grace period.
                     self.try_apply(&Command::Settle);
                 }
-                self.try_apply(&Command::DeleteClaim { claim: SESSION, cascade: Cascade::Background });
+                self.try_apply(&Command::DeleteClaim {
+                    claim: SESSION,
+                    cascade: Cascade::Background,
+                });
                 self.run_due_actions();
             }
             _ => {}
@@ -298,7 +332,10 @@ impl Runner {
                 GuideStep::ClaimFinalizer => return,
                 GuideStep::PodFinalizer => Command::AddFinalizer { pod },
                 GuideStep::Mount => mount(pod),
-                GuideStep::Ready => Command::SignalReady { pod, mark: ReadyLocation::Directory },
+                GuideStep::Ready => Command::SignalReady {
+                    pod,
+                    mark: ReadyLocation::Directory,
+                },
                 GuideStep::StopAgent => Command::StopAgent { pod },
                 GuideStep::Unmount => Command::Unmount { pod, lazy: true },
                 GuideStep::Release => Command::RemoveFinalizers { claim: SESSION },
@@ -313,12 +350,23 @@ impl Runner {
     fn claim(&mut self, finalizer: bool) {
         let name = Name::numbered("session-", self.world.claims().len() + 1);
         let claim = ClaimId::from_index(self.world.claims().len() as u32);
-        self.try_apply(&Command::CreateClaim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name) } });
+        self.try_apply(&Command::CreateClaim {
+            spec: ClaimSpec {
+                finalizer,
+                ..ClaimSpec::new(name)
+            },
+        });
         if self.world.volumes().is_empty() {
-            let spec = VolumeSpec { files: INITIAL_FILES, ..VolumeSpec::new(Name::new_unchecked("data-1")) };
+            let spec = VolumeSpec {
+                files: INITIAL_FILES,
+                ..VolumeSpec::new(Name::new_unchecked("data-1"))
+            };
             self.try_apply(&Command::CreateVolume { spec });
         }
-        self.try_apply(&Command::SelectVolume { claim, volume: VOLUME });
+        self.try_apply(&Command::SelectVolume {
+            claim,
+            volume: VOLUME,
+        });
         self.run_due_actions();
     }
 
@@ -327,9 +375,14 @@ impl Runner {
         self.claim(true);
         let next = ClaimId::from_index(self.world.claims().len() as u32 - 1);
         if let Some(pod) = self.world.pod_of(next) {
-            for command in
-                [Command::AddFinalizer { pod }, mount(pod), Command::SignalReady { pod, mark: ReadyLocation::Directory }]
-            {
+            for command in [
+                Command::AddFinalizer { pod },
+                mount(pod),
+                Command::SignalReady {
+                    pod,
+                    mark: ReadyLocation::Directory,
+                },
+            ] {
                 self.try_apply(&command);
                 self.run_due_actions();
             }
@@ -338,7 +391,12 @@ impl Runner {
 }
 
 fn mount(pod: PodId) -> Command {
-    Command::BindMount { pod, volume: VOLUME, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory }
+    Command::BindMount {
+        pod,
+        volume: VOLUME,
+        mode: MountMode::ReadWrite,
+        target: MountTarget::Subdirectory,
+    }
 }
 
 #[cfg(test)]
@@ -347,7 +405,9 @@ mod tests {
 
     #[test]
     fn each_variation_has_the_expected_outcome() {
-        let outcomes = Variation::all().map(|variation| GuideRun::new(variation).outcome()).collect::<Vec<_>>();
+        let outcomes = Variation::all()
+            .map(|variation| GuideRun::new(variation).outcome())
+            .collect::<Vec<_>>();
         let expected = [
             Outcome::FilesKept,
             Outcome::FilesWiped,
@@ -373,9 +433,16 @@ mod tests {
                 Outcome::WorkLost | Outcome::NeverStarted => INITIAL_FILES,
                 _ => INITIAL_FILES + 1,
             };
-            assert_eq!(run.final_state().volume(VOLUME).files(), files, "{variation:?}");
+            assert_eq!(
+                run.final_state().volume(VOLUME).files(),
+                files,
+                "{variation:?}"
+            );
             let next = run.next_pod();
-            assert!(next != POD && run.final_state().pod(next).works_in(VOLUME), "{variation:?}");
+            assert!(
+                next != POD && run.final_state().pod(next).works_in(VOLUME),
+                "{variation:?}"
+            );
         }
     }
 

@@ -5,7 +5,7 @@ pub mod history;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
@@ -28,7 +28,10 @@ pub struct Saved {
 
 impl Default for Saved {
     fn default() -> Saved {
-        Saved { outage: Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait), guess: None }
+        Saved {
+            outage: Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait),
+            guess: None,
+        }
     }
 }
 
@@ -51,10 +54,12 @@ impl Saved {
     /// [`LinkError::InvalidState`] if the body is malformed, or the time or guess is out of range.
     pub fn read(body: &str) -> Result<Saved, LinkError> {
         let state: Saved = permalink::read(body)?;
-        let valid_time =
-            state.minute() <= LATEST && state.outage.fix_delay == Millis::minutes(state.minute().into());
+        let valid_time = state.minute() <= LATEST
+            && state.outage.fix_delay == Millis::minutes(state.minute().into());
         let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
-        (valid_time && valid_guess).then_some(state).ok_or(LinkError::InvalidState)
+        (valid_time && valid_guess)
+            .then_some(state)
+            .ok_or(LinkError::InvalidState)
     }
 }
 
@@ -71,7 +76,11 @@ mod tests {
                         [(0, false, None), (10, true, Some(3)), (12, false, Some(0))]
                     {
                         let acts = Millis::minutes(minute);
-                        let outage = Outage { shared, fix_delay: acts, ..Outage::new(workload, failure, remedy) };
+                        let outage = Outage {
+                            shared,
+                            fix_delay: acts,
+                            ..Outage::new(workload, failure, remedy)
+                        };
                         let saved = Saved { outage, guess };
                         let link = saved.link();
                         let (lesson, body) = permalink::decode(&link).expect("a link");
@@ -86,9 +95,26 @@ mod tests {
     fn values_out_of_range_are_rejected() {
         let read = |state: Saved| Saved::read(permalink::body(&state.link()));
         let valid = Saved::default();
-        assert_eq!(read(Saved { guess: Some(GUESSES.len()), ..valid }), Err(LinkError::InvalidState));
-        for acts in [Millis::minutes(13), Millis::minutes(256), Millis::secs(90), Millis(u64::MAX)] {
-            let state = Saved { outage: Outage { fix_delay: acts, ..valid.outage }, ..valid };
+        assert_eq!(
+            read(Saved {
+                guess: Some(GUESSES.len()),
+                ..valid
+            }),
+            Err(LinkError::InvalidState)
+        );
+        for acts in [
+            Millis::minutes(13),
+            Millis::minutes(256),
+            Millis::secs(90),
+            Millis(u64::MAX),
+        ] {
+            let state = Saved {
+                outage: Outage {
+                    fix_delay: acts,
+                    ..valid.outage
+                },
+                ..valid
+            };
             assert_eq!(read(state), Err(LinkError::InvalidState), "{acts:?}");
         }
     }

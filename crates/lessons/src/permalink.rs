@@ -57,7 +57,9 @@ pub fn create(lesson: &str, state: &impl Serialize) -> String {
 /// # Errors
 /// [`LinkError::InvalidState`] unless `body` is exactly what [`create`] writes for a `T`.
 pub fn read<T: Serialize + DeserializeOwned>(body: &str) -> Result<T, LinkError> {
-    let bytes = URL_SAFE_NO_PAD.decode(body).map_err(|_| LinkError::InvalidState)?;
+    let bytes = URL_SAFE_NO_PAD
+        .decode(body)
+        .map_err(|_| LinkError::InvalidState)?;
     let state = postcard::from_bytes(&bytes).map_err(|_| LinkError::InvalidState)?;
     // Postcard accepts trailing bytes and padded integers, but each state has only one link.
     if serialize(&state) != bytes {
@@ -83,9 +85,14 @@ pub fn encode(lesson: &str, body: &str) -> String {
 /// If the text is not a link, has an unsupported version, is too long or fails the checksum.
 pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
     let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
-    match prefix.strip_prefix('v').and_then(|number| number.parse().ok()) {
+    match prefix
+        .strip_prefix('v')
+        .and_then(|number| number.parse().ok())
+    {
         Some(VERSION) if prefix == format!("v{VERSION}") => {}
-        Some(version) if version > VERSION => return Err(LinkError::UnsupportedVersion { version }),
+        Some(version) if version > VERSION => {
+            return Err(LinkError::UnsupportedVersion { version });
+        }
         _ => return Err(LinkError::NotALink),
     }
     if link.len() > MAX_LEN {
@@ -119,7 +126,10 @@ mod tests {
     fn state_round_trips() {
         let link = create("volumes", &(7_u8, "繋ぐ"));
         let (lesson, body) = decode(&link).expect("a valid link");
-        assert_eq!((lesson, read(body)), ("volumes", Ok((7_u8, String::from("繋ぐ")))));
+        assert_eq!(
+            (lesson, read(body)),
+            ("volumes", Ok((7_u8, String::from("繋ぐ"))))
+        );
     }
 
     #[test]
@@ -140,10 +150,22 @@ mod tests {
         assert_eq!(decode("繋ぐ"), Err(LinkError::NotALink));
         assert_eq!(decode("v0.volumes.x.000000"), Err(LinkError::NotALink));
         assert_eq!(decode("v01.volumes.x.000000"), Err(LinkError::NotALink));
-        assert_eq!(decode("v9.anything"), Err(LinkError::UnsupportedVersion { version: 9 }));
-        assert_eq!(decode("v1.volumes.x.000000"), Err(LinkError::ChecksumMismatch));
-        assert_eq!(decode("v1.volumes.x.+00000"), Err(LinkError::ChecksumMismatch));
-        assert_eq!(decode(&encode("volumes", &"A".repeat(MAX_LEN))), Err(LinkError::TooLong));
+        assert_eq!(
+            decode("v9.anything"),
+            Err(LinkError::UnsupportedVersion { version: 9 })
+        );
+        assert_eq!(
+            decode("v1.volumes.x.000000"),
+            Err(LinkError::ChecksumMismatch)
+        );
+        assert_eq!(
+            decode("v1.volumes.x.+00000"),
+            Err(LinkError::ChecksumMismatch)
+        );
+        assert_eq!(
+            decode(&encode("volumes", &"A".repeat(MAX_LEN))),
+            Err(LinkError::TooLong)
+        );
     }
 
     #[test]
@@ -151,14 +173,25 @@ mod tests {
         let read_bytes = |bytes: &[u8]| read::<u32>(&URL_SAFE_NO_PAD.encode(bytes));
         assert_eq!(read_bytes(&[1]), Ok(1));
         assert_eq!(read_bytes(&[]), Err(LinkError::InvalidState));
-        assert_eq!(read_bytes(&[1, 0]), Err(LinkError::InvalidState), "trailing byte");
-        assert_eq!(read_bytes(&[0x81, 0]), Err(LinkError::InvalidState), "padded integer");
+        assert_eq!(
+            read_bytes(&[1, 0]),
+            Err(LinkError::InvalidState),
+            "trailing byte"
+        );
+        assert_eq!(
+            read_bytes(&[0x81, 0]),
+            Err(LinkError::InvalidState),
+            "padded integer"
+        );
         assert_eq!(read::<u32>("not base64"), Err(LinkError::InvalidState));
     }
 
     #[test]
     fn a_huge_length_prefix_allocates_nothing() {
         let link = create("volumes", &u32::MAX);
-        assert_eq!(read::<Vec<String>>(body(&link)), Err(LinkError::InvalidState));
+        assert_eq!(
+            read::<Vec<String>>(body(&link)),
+            Err(LinkError::InvalidState)
+        );
     }
 }

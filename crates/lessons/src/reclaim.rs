@@ -7,12 +7,12 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimSpec, StorageClass, Command, CsiDriver, Event, InitialState, NodeSpec, PodId, PodSpec, Quantity, VolumeId,
-    VolumePhase, World,
+    ClaimId, ClaimSpec, Command, CsiDriver, Event, InitialState, NodeSpec, PodId, PodSpec,
+    Quantity, StorageClass, VolumeId, VolumePhase, World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 /// The lesson's name in permalinks.
 pub const LESSON: &str = "reclaim";
@@ -62,10 +62,20 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         is_default: true,
         allowed_topologies: Vec::new(),
     };
-    let node = NodeSpec { capacity: 10, ..NodeSpec::new(Name::new_unchecked("node-a")) };
-    let disk = CsiDriver { topology_key: None, ..CsiDriver::disk(Name::new_unchecked("disk")) };
-    let initial_state =
-        InitialState { drivers: [disk].into(), classes: [class].into(), nodes: [node].into(), ..InitialState::default() };
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(Name::new_unchecked("node-a"))
+    };
+    let disk = CsiDriver {
+        topology_key: None,
+        ..CsiDriver::disk(Name::new_unchecked("disk"))
+    };
+    let initial_state = InitialState {
+        drivers: [disk].into(),
+        classes: [class].into(),
+        nodes: [node].into(),
+        ..InitialState::default()
+    };
     // This cannot fail, because there are no duplicate or unknown names.
     let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
     let write = Command::Write {
@@ -74,7 +84,12 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         record: Name::new_unchecked("photos"),
         sync: true,
     };
-    for command in [Command::CreateClaim(claim()), Command::CreatePod(pod()), Command::Settle(SETTLE_TIME), write] {
+    for command in [
+        Command::CreateClaim(claim()),
+        Command::CreatePod(pod()),
+        Command::Settle(SETTLE_TIME),
+        write,
+    ] {
         let _ = world.apply(&command);
     }
     world
@@ -97,13 +112,19 @@ fn claim() -> ClaimSpec {
 }
 
 fn pod() -> PodSpec {
-    PodSpec::new(Name::new_unchecked("web"), [Name::new_unchecked("data")].into())
+    PodSpec::new(
+        Name::new_unchecked("web"),
+        [Name::new_unchecked("data")].into(),
+    )
 }
 
 /// Returns the PVC that currently exists.
 #[must_use]
 pub fn current_claim(world: &World) -> Option<ClaimId> {
-    world.claims().find(|(_, claim)| !claim.removed).map(|(id, _)| id)
+    world
+        .claims()
+        .find(|(_, claim)| !claim.removed)
+        .map(|(id, _)| id)
 }
 
 /// Returns the pod that currently exists.
@@ -117,8 +138,12 @@ impl UserAction {
     /// events.
     pub fn apply(self, world: &mut World) -> Vec<Event> {
         let command = match self {
-            UserAction::ToggleClaim => current_claim(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim),
-            UserAction::TogglePod => current_pod(world).map_or(Command::CreatePod(pod()), Command::DeletePod),
+            UserAction::ToggleClaim => {
+                current_claim(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim)
+            }
+            UserAction::TogglePod => {
+                current_pod(world).map_or(Command::CreatePod(pod()), Command::DeletePod)
+            }
             UserAction::ClearClaimRef => Command::ClearClaimRef(ORIGINAL_VOLUME, false),
         };
         // A rejected command changes nothing, and the diagram still shows the current state.
@@ -137,7 +162,9 @@ impl DataLocation {
             None | Some(VolumePhase::Deleted) => DataLocation::Deleted,
             Some(VolumePhase::Available) => DataLocation::Available,
             Some(VolumePhase::Released | VolumePhase::Failed) => DataLocation::Released,
-            Some(VolumePhase::Bound) if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) => {
+            Some(VolumePhase::Bound)
+                if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) =>
+            {
                 DataLocation::Terminating
             }
             Some(VolumePhase::Bound) => DataLocation::Claimed,
@@ -161,7 +188,7 @@ pub fn parse_permalink(body: &str) -> Result<(ReclaimPolicy, Vec<UserAction>), L
 
 #[cfg(test)]
 mod tests {
-    use super::UserAction::{ToggleClaim, ClearClaimRef, TogglePod};
+    use super::UserAction::{ClearClaimRef, ToggleClaim, TogglePod};
     use super::*;
 
     fn run_actions(reclaim: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
@@ -175,16 +202,30 @@ mod tests {
 
     #[test]
     fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
-        assert_eq!(run_actions(ReclaimPolicy::Delete, &[]).1, DataLocation::Claimed);
-        assert_eq!(run_actions(ReclaimPolicy::Delete, &[ToggleClaim]).1, DataLocation::Terminating);
-        assert_eq!(run_actions(ReclaimPolicy::Delete, &[ToggleClaim, TogglePod]).1, DataLocation::Deleted);
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[]).1,
+            DataLocation::Claimed
+        );
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[ToggleClaim]).1,
+            DataLocation::Terminating
+        );
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[ToggleClaim, TogglePod]).1,
+            DataLocation::Deleted
+        );
     }
 
     #[test]
     fn released_pv_does_not_bind_to_a_recreated_pvc() {
-        let (world, data) = run_actions(ReclaimPolicy::Retain, &[ToggleClaim, TogglePod, ToggleClaim, TogglePod]);
+        let (world, data) = run_actions(
+            ReclaimPolicy::Retain,
+            &[ToggleClaim, TogglePod, ToggleClaim, TogglePod],
+        );
         assert_eq!(data, DataLocation::Released);
-        let claim = current_claim(&world).and_then(|id| world.claim(id)).expect("the PVC exists");
+        let claim = current_claim(&world)
+            .and_then(|id| world.claim(id))
+            .expect("the PVC exists");
         let volume = claim.volume.expect("the PVC is bound");
         assert_ne!(volume, ORIGINAL_VOLUME);
         assert!(world.contents(volume).is_empty());
@@ -193,21 +234,48 @@ mod tests {
 
     #[test]
     fn released_pv_binds_after_claim_ref_is_cleared() {
-        let (world, data) = run_actions(ReclaimPolicy::Retain, &[ToggleClaim, TogglePod, ClearClaimRef, ToggleClaim, TogglePod]);
+        let (world, data) = run_actions(
+            ReclaimPolicy::Retain,
+            &[
+                ToggleClaim,
+                TogglePod,
+                ClearClaimRef,
+                ToggleClaim,
+                TogglePod,
+            ],
+        );
         assert_eq!(data, DataLocation::Claimed);
         let pod = current_pod(&world).expect("the pod exists");
-        assert_eq!(world.visible_records(pod, &Name::new_unchecked("data")).map(|records| records.len()), Some(1));
+        assert_eq!(
+            world
+                .visible_records(pod, &Name::new_unchecked("data"))
+                .map(|records| records.len()),
+            Some(1)
+        );
     }
 
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
-        let actions = [UserAction::ToggleClaim, UserAction::TogglePod, UserAction::ClearClaimRef];
+        let actions = [
+            UserAction::ToggleClaim,
+            UserAction::TogglePod,
+            UserAction::ClearClaimRef,
+        ];
         let permalink_for = permalink_for(ReclaimPolicy::Retain, &actions);
         let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
-        assert_eq!((lesson, parse_permalink(body)), (LESSON, Ok((ReclaimPolicy::Retain, actions.into()))));
+        assert_eq!(
+            (lesson, parse_permalink(body)),
+            (LESSON, Ok((ReclaimPolicy::Retain, actions.into())))
+        );
         let unknown_policy = permalink::create(LESSON, &(2_u8, actions.as_slice()));
-        assert_eq!(parse_permalink(permalink::body(&unknown_policy)), Err(LinkError::InvalidState));
+        assert_eq!(
+            parse_permalink(permalink::body(&unknown_policy)),
+            Err(LinkError::InvalidState)
+        );
         let unknown_action = permalink::create(LESSON, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
-        assert_eq!(parse_permalink(permalink::body(&unknown_action)), Err(LinkError::InvalidState));
+        assert_eq!(
+            parse_permalink(permalink::body(&unknown_action)),
+            Err(LinkError::InvalidState)
+        );
     }
 }

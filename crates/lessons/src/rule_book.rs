@@ -36,7 +36,9 @@ impl Request {
             UserAction::Guess(_) => {}
             UserAction::SetSize(size) => self.size.clone_from(size),
             UserAction::SetAccessMode(index) => self.modes = AccessMode::ALL[*index].into(),
-            UserAction::SelectOption(field, index) => self.selected_options[*field as usize] = *index,
+            UserAction::SelectOption(field, index) => {
+                self.selected_options[*field as usize] = *index
+            }
         }
     }
 
@@ -75,7 +77,11 @@ pub fn permalink_for(actions: &[UserAction]) -> String {
 /// [`LinkError::InvalidState`] if the body is malformed or an action is out of range.
 pub fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
     let actions: Vec<UserAction> = permalink::read(body)?;
-    actions.iter().all(UserAction::is_valid).then_some(actions).ok_or(LinkError::InvalidState)
+    actions
+        .iter()
+        .all(UserAction::is_valid)
+        .then_some(actions)
+        .ok_or(LinkError::InvalidState)
 }
 
 #[cfg(test)]
@@ -85,25 +91,43 @@ mod tests {
 
     #[test]
     fn every_action_round_trips() {
-        let mut parse_actions = vec![UserAction::SetSize("1.5 Gi+繋".into()), UserAction::SetSize(String::new())];
+        let mut parse_actions = vec![
+            UserAction::SetSize("1.5 Gi+繋".into()),
+            UserAction::SetSize(String::new()),
+        ];
         parse_actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
         parse_actions.extend((0..4).map(UserAction::SetAccessMode));
         for field in Field::ALL {
-            parse_actions.extend((0..field.options().len()).map(|index| UserAction::SelectOption(field, index)));
+            parse_actions.extend(
+                (0..field.options().len()).map(|index| UserAction::SelectOption(field, index)),
+            );
         }
         for count in 0..=parse_actions.len() {
             let permalink_for = permalink_for(&parse_actions[..count]);
             let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
-            assert_eq!((lesson, parse_permalink(body)), (LESSON, Ok(parse_actions[..count].to_vec())), "{permalink_for}");
+            assert_eq!(
+                (lesson, parse_permalink(body)),
+                (LESSON, Ok(parse_actions[..count].to_vec())),
+                "{permalink_for}"
+            );
         }
     }
 
     #[test]
     fn actions_out_of_range_are_rejected() {
         let too_long = UserAction::SetSize("1".repeat(MAX_SIZE_LEN + 1));
-        for action in [UserAction::SetAccessMode(4), UserAction::Guess(5), UserAction::SelectOption(Field::Class, 4), too_long] {
+        for action in [
+            UserAction::SetAccessMode(4),
+            UserAction::Guess(5),
+            UserAction::SelectOption(Field::Class, 4),
+            too_long,
+        ] {
             let permalink_for = permalink_for(&[UserAction::Guess(0), action.clone()]);
-            assert_eq!(parse_permalink(permalink::body(&permalink_for)), Err(LinkError::InvalidState), "{action:?}");
+            assert_eq!(
+                parse_permalink(permalink::body(&permalink_for)),
+                Err(LinkError::InvalidState),
+                "{action:?}"
+            );
         }
     }
 }

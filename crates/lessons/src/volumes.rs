@@ -5,5 +5,5 @@ mod link;
 pub mod script;
 pub mod to_cluster;
 
-pub use demo::{NODE_A, NODE_B, UserAction, Settings, latest_claim};
+pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
 pub use link::{LESSON, LinkState};

@@ -44,25 +44,49 @@ impl Cluster {
     /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
         let explicit_context = context.is_some();
-        let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
-            Ok(file) => {
-                let context = context.map(String::from).or(file.current_context.clone());
-                let options = KubeConfigOptions { context: context.clone(), ..KubeConfigOptions::default() };
-                (Config::from_custom_kubeconfig(file, &options).await?, context.unwrap_or_default())
-            }
-            Err(error) => match Config::incluster() {
-                Ok(config) if kubeconfig.is_none() && context.is_none() => (config, "in-cluster".into()),
-                _ => bail!("{error}"),
-            },
-        };
+        let (config, context) =
+            match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
+                Ok(file) => {
+                    let context = context.map(String::from).or(file.current_context.clone());
+                    let options = KubeConfigOptions {
+                        context: context.clone(),
+                        ..KubeConfigOptions::default()
+                    };
+                    (
+                        Config::from_custom_kubeconfig(file, &options).await?,
+                        context.unwrap_or_default(),
+                    )
+                }
+                Err(error) => match Config::incluster() {
+                    Ok(config) if kubeconfig.is_none() && context.is_none() => {
+                        (config, "in-cluster".into())
+                    }
+                    _ => bail!("{error}"),
+                },
+            };
         let address = config.cluster_url.clone();
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
-        let source = Source { context, chosen: explicit_context, kubeconfig, ..Source::default() };
-        let mut cluster = Cluster { client: config.try_into()?, source, skew: 0 };
-        let date = cluster.ping().await.with_context(|| format!("cannot connect to {address}"))?;
+        let source = Source {
+            context,
+            chosen: explicit_context,
+            kubeconfig,
+            ..Source::default()
+        };
+        let mut cluster = Cluster {
+            client: config.try_into()?,
+            source,
+            skew: 0,
+        };
+        let date = cluster
+            .ping()
+            .await
+            .with_context(|| format!("cannot connect to {address}"))?;
         // Ignore a small skew: the `Date` header has a resolution of one second, and the response
         // took time to arrive.
-        cluster.skew = date.map(|date| date - cluster.now()).filter(|skew| skew.abs() > 3000).unwrap_or(0);
+        cluster.skew = date
+            .map(|date| date - cluster.now())
+            .filter(|skew| skew.abs() > 3000)
+            .unwrap_or(0);
         Ok(cluster)
     }
 
@@ -79,14 +103,23 @@ impl Cluster {
     /// Pings the API server and returns its time from the `Date` header, if present.
     async fn ping(&self) -> Result<Option<Time>> {
         let request = http::Request::get("/version").body(Vec::new().into())?;
-        let response = timeout(PING_TIMEOUT, self.client.send(request)).await?.map_err(root_cause)?;
-        let date = response.headers().get(http::header::DATE).and_then(|date| date.to_str().ok());
-        Ok(date.and_then(|date| httpdate::parse_http_date(date).ok()).map(millis))
+        let response = timeout(PING_TIMEOUT, self.client.send(request))
+            .await?
+            .map_err(root_cause)?;
+        let date = response
+            .headers()
+            .get(http::header::DATE)
+            .and_then(|date| date.to_str().ok());
+        Ok(date
+            .and_then(|date| httpdate::parse_http_date(date).ok())
+            .map(millis))
     }
 
     fn api(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<DynamicObject> {
         match namespace.filter(|_| kind.namespaced) {
-            Some(namespace) => Api::namespaced_with(self.client.clone(), namespace, &kind.resource()),
+            Some(namespace) => {
+                Api::namespaced_with(self.client.clone(), namespace, &kind.resource())
+            }
             None => Api::all_with(self.client.clone(), &kind.resource()),
         }
     }
@@ -105,18 +138,31 @@ impl Cluster {
                 Err(kube::Error::Api(status)) if status.code == 403 && kind.plural != "pods" => {
                     forbidden.push(kind.plural.into())
                 }
-                Err(error) => return Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
+                Err(error) => {
+                    return Err(root_cause(error).context(format!("cannot list {}", kind.plural)));
+                }
             }
         }
-        let source = Source { namespace: namespace.map(Into::into), forbidden, ..self.source.clone() };
+        let source = Source {
+            namespace: namespace.map(Into::into),
+            forbidden,
+            ..self.source.clone()
+        };
         Ok(Recording::new(source, self.now(), objects))
     }
 
     /// Lists all objects of a kind. The outer error is a timeout; the inner error is a failed
     /// request.
-    async fn list(&self, kind: &WatchedKind, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
-        let (api, mut params, mut objects) =
-            (self.api(kind, namespace), ListParams::default().limit(PAGE_SIZE), Vec::new());
+    async fn list(
+        &self,
+        kind: &WatchedKind,
+        namespace: Option<&str>,
+    ) -> Result<kube::Result<Vec<Object>>> {
+        let (api, mut params, mut objects) = (
+            self.api(kind, namespace),
+            ListParams::default().limit(PAGE_SIZE),
+            Vec::new(),
+        );
         loop {
             let page = match timeout(LIST_TIMEOUT, api.list(&params))
                 .await
@@ -135,7 +181,11 @@ impl Cluster {
 
     /// Calls `on_update` with a full list and then with each change until the connection is lost.
     /// Returns the error that ended the watch.
-    pub(crate) async fn watch(&self, source: &Source, on_update: impl FnMut(Update)) -> anyhow::Error {
+    pub(crate) async fn watch(
+        &self,
+        source: &Source,
+        on_update: impl FnMut(Update),
+    ) -> anyhow::Error {
         // Ping regularly, because a watch cannot distinguish a dead connection from an idle
         // cluster.
         let pings = async {
@@ -152,7 +202,11 @@ impl Cluster {
         }
     }
 
-    async fn updates(&self, source: &Source, mut on_update: impl FnMut(Update)) -> Result<Infallible> {
+    async fn updates(
+        &self,
+        source: &Source,
+        mut on_update: impl FnMut(Update),
+    ) -> Result<Infallible> {
         let mut events = stream::SelectAll::new();
         for kind in source.allowed() {
             let watch = watcher::watcher(
@@ -193,5 +247,6 @@ fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
 }
 
 fn millis(time: SystemTime) -> Time {
-    time.duration_since(UNIX_EPOCH).map_or(0, |elapsed| elapsed.as_millis() as Time)
+    time.duration_since(UNIX_EPOCH)
+        .map_or(0, |elapsed| elapsed.as_millis() as Time)
 }

@@ -13,7 +13,7 @@ mod transitions;
 pub use cluster::Cluster;
 pub use recording::{Recording, Source};
 pub use session::{Connection, Session, Snapshot, Status};
-pub use transitions::{TransitionKind, Transition};
+pub use transitions::{Transition, TransitionKind};
 
 /// Milliseconds since the Unix epoch, according to the cluster's clock.
 pub type Time = i64;

@@ -17,33 +17,116 @@ pub(crate) struct WatchedKind {
 const STORAGE: &str = "storage.k8s.io";
 
 pub(crate) static WATCHED: [WatchedKind; 17] = [
-    WatchedKind { group: "", name: "Pod", plural: "pods", namespaced: true },
-    WatchedKind { group: "", name: "PersistentVolumeClaim", plural: "persistentvolumeclaims", namespaced: true },
-    WatchedKind { group: "", name: "Event", plural: "events", namespaced: true },
-    WatchedKind { group: "apps", name: "Deployment", plural: "deployments", namespaced: true },
-    WatchedKind { group: "apps", name: "StatefulSet", plural: "statefulsets", namespaced: true },
-    WatchedKind { group: "apps", name: "ReplicaSet", plural: "replicasets", namespaced: true },
-    WatchedKind { group: "apps", name: "DaemonSet", plural: "daemonsets", namespaced: true },
-    WatchedKind { group: "batch", name: "Job", plural: "jobs", namespaced: true },
+    WatchedKind {
+        group: "",
+        name: "Pod",
+        plural: "pods",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "PersistentVolumeClaim",
+        plural: "persistentvolumeclaims",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "Event",
+        plural: "events",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "Deployment",
+        plural: "deployments",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "StatefulSet",
+        plural: "statefulsets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "ReplicaSet",
+        plural: "replicasets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "DaemonSet",
+        plural: "daemonsets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "batch",
+        name: "Job",
+        plural: "jobs",
+        namespaced: true,
+    },
     WatchedKind {
         group: "policy",
         name: "PodDisruptionBudget",
         plural: "poddisruptionbudgets",
         namespaced: true,
     },
-    WatchedKind { group: "", name: "ResourceQuota", plural: "resourcequotas", namespaced: true },
-    WatchedKind { group: "", name: "LimitRange", plural: "limitranges", namespaced: true },
-    WatchedKind { group: "", name: "Node", plural: "nodes", namespaced: false },
-    WatchedKind { group: "", name: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
-    WatchedKind { group: STORAGE, name: "VolumeAttachment", plural: "volumeattachments", namespaced: false },
-    WatchedKind { group: STORAGE, name: "StorageClass", plural: "storageclasses", namespaced: false },
-    WatchedKind { group: STORAGE, name: "CSINode", plural: "csinodes", namespaced: false },
-    WatchedKind { group: STORAGE, name: "CSIDriver", plural: "csidrivers", namespaced: false },
+    WatchedKind {
+        group: "",
+        name: "ResourceQuota",
+        plural: "resourcequotas",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "LimitRange",
+        plural: "limitranges",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "Node",
+        plural: "nodes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: "",
+        name: "PersistentVolume",
+        plural: "persistentvolumes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "VolumeAttachment",
+        plural: "volumeattachments",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "StorageClass",
+        plural: "storageclasses",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "CSINode",
+        plural: "csinodes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "CSIDriver",
+        plural: "csidrivers",
+        namespaced: false,
+    },
 ];
 
 impl WatchedKind {
     pub(crate) fn resource(&self) -> ApiResource {
-        ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk(self.group, "v1", self.name), self.plural)
+        ApiResource::from_gvk_with_plural(
+            &GroupVersionKind::gvk(self.group, "v1", self.name),
+            self.plural,
+        )
     }
 
     pub(crate) fn object(&self, mut object: DynamicObject) -> Option<Object> {
@@ -51,7 +134,10 @@ impl WatchedKind {
         let fields = object.data.as_object_mut()?;
         // List items do not include their kind.
         fields.insert("kind".into(), self.name.into());
-        fields.insert("metadata".into(), serde_json::to_value(object.metadata).ok()?);
+        fields.insert(
+            "metadata".into(),
+            serde_json::to_value(object.metadata).ok()?,
+        );
         Object::new(object.data)
     }
 }
@@ -75,9 +161,17 @@ impl Object {
         redact(&mut value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
         let namespace = text("/metadata/namespace").unwrap_or_default();
-        let key = (Kind::from_name(text("/kind")?), namespace.into(), text("/metadata/name")?.into());
+        let key = (
+            Kind::from_name(text("/kind")?),
+            namespace.into(),
+            text("/metadata/name")?.into(),
+        );
         let json = value.to_string();
-        Some(Object { key, facts: Resource::read(&json)?, json: json.into() })
+        Some(Object {
+            key,
+            facts: Resource::read(&json)?,
+            json: json.into(),
+        })
     }
 }
 
@@ -86,9 +180,16 @@ impl Object {
 /// are no change.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
-    for (path, names) in include_str!("fields.txt").lines().filter_map(|line| line.split_once(':')) {
-        let parent = path.split_whitespace().fold(&mut fields, |fields, name| &mut fields[name]);
-        names.split_whitespace().for_each(|name| parent[name] = true.into());
+    for (path, names) in include_str!("fields.txt")
+        .lines()
+        .filter_map(|line| line.split_once(':'))
+    {
+        let parent = path
+            .split_whitespace()
+            .fold(&mut fields, |fields, name| &mut fields[name]);
+        names
+            .split_whitespace()
+            .for_each(|name| parent[name] = true.into());
     }
     // These fields contain nested objects.
     let object = fields.clone();
@@ -99,7 +200,9 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
 
 fn retain_fields(value: &mut Value, fields: &Value) {
     match (value, fields) {
-        (Value::Array(items), _) => items.iter_mut().for_each(|item| retain_fields(item, fields)),
+        (Value::Array(items), _) => items
+            .iter_mut()
+            .for_each(|item| retain_fields(item, fields)),
         (Value::Object(map), Value::Object(fields)) => {
             map.retain(|name, _| fields.contains_key(name) || fields.contains_key("*"));
             for (name, value) in map {

@@ -38,7 +38,9 @@ pub struct Source {
 
 impl Source {
     pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static WatchedKind> {
-        WATCHED.iter().filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
+        WATCHED
+            .iter()
+            .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
     }
 }
 
@@ -89,9 +91,23 @@ impl Change<Arc<Object>> {
 
 impl Recording {
     pub(crate) fn new(source: Source, at: Time, objects: Vec<Object>) -> Recording {
-        let initial: Objects = objects.into_iter().map(|object| (object.key.clone(), object.into())).collect();
-        let header = Header { format: FORMAT.into(), source, from: at, to: at, transitions: Vec::new() };
-        Recording { header, current: initial.clone(), initial, changes: VecDeque::new() }
+        let initial: Objects = objects
+            .into_iter()
+            .map(|object| (object.key.clone(), object.into()))
+            .collect();
+        let header = Header {
+            format: FORMAT.into(),
+            source,
+            from: at,
+            to: at,
+            transitions: Vec::new(),
+        };
+        Recording {
+            header,
+            current: initial.clone(),
+            initial,
+            changes: VecDeque::new(),
+        }
     }
 
     /// Returns the cluster and scope that were recorded.
@@ -119,10 +135,18 @@ impl Recording {
             Update::Deleted(object) => self.push(at, Verb::Deleted, object.into()),
             Update::Listed(objects) => {
                 let keys: HashSet<&Key> = objects.iter().map(|object| &object.key).collect();
-                let missing: Vec<_> =
-                    self.current.values().filter(|object| !keys.contains(&object.key)).cloned().collect();
-                missing.into_iter().for_each(|object| _ = self.push(at, Verb::Missing, object));
-                objects.into_iter().for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
+                let missing: Vec<_> = self
+                    .current
+                    .values()
+                    .filter(|object| !keys.contains(&object.key))
+                    .cloned()
+                    .collect();
+                missing
+                    .into_iter()
+                    .for_each(|object| _ = self.push(at, Verb::Missing, object));
+                objects
+                    .into_iter()
+                    .for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
                 true
             }
         }
@@ -130,13 +154,20 @@ impl Recording {
 
     fn push(&mut self, at: Time, change: Verb, object: Arc<Object>) -> bool {
         if change == Verb::Applied
-            && self.current.get(&object.key).is_some_and(|known| known.json == object.json)
+            && self
+                .current
+                .get(&object.key)
+                .is_some_and(|known| known.json == object.json)
         {
             return false;
         }
         // The clock may go backwards.
         self.header.to = self.header.to.max(at);
-        let change = Change { at: self.header.to, change, object };
+        let change = Change {
+            at: self.header.to,
+            change,
+            object,
+        };
         change.apply(&mut self.current);
         self.changes.push_back(change);
         if self.changes.len() > MAX_CHANGES
@@ -158,11 +189,23 @@ impl Recording {
             past().for_each(|change| change.apply(&mut objects));
             objects
         });
-        let removed = past().filter(|change| change.change == Verb::Deleted && at - change.at < DELETION_RETENTION);
-        let listed: Vec<Kind> = self.source().allowed().map(|kind| Kind::from_name(kind.plural)).collect();
-        let objects = replayed.as_ref().unwrap_or(&self.current).values().map(|object| &object.facts);
+        let removed = past()
+            .filter(|change| change.change == Verb::Deleted && at - change.at < DELETION_RETENTION);
+        let listed: Vec<Kind> = self
+            .source()
+            .allowed()
+            .map(|kind| Kind::from_name(kind.plural))
+            .collect();
+        let objects = replayed
+            .as_ref()
+            .unwrap_or(&self.current)
+            .values()
+            .map(|object| &object.facts);
         let in_scope = objects.filter(|facts| {
-            self.source().namespace.as_ref().is_none_or(|namespace| facts.concerns(namespace))
+            self.source()
+                .namespace
+                .as_ref()
+                .is_none_or(|namespace| facts.concerns(namespace))
         });
         let mut state = ObservedState::from_resources(
             in_scope,
@@ -170,8 +213,10 @@ impl Recording {
             &listed,
             at / 1000,
         );
-        (state.context, state.kubeconfig) =
-            (source.chosen.then(|| source.context.clone()), source.kubeconfig.clone());
+        (state.context, state.kubeconfig) = (
+            source.chosen.then(|| source.context.clone()),
+            source.kubeconfig.clone(),
+        );
         state.scope.clone_from(&self.source().namespace);
         state
     }
@@ -186,11 +231,20 @@ impl Recording {
     #[must_use]
     pub fn save(&self) -> String {
         let mut text = serde_json::json!(self.header).to_string() + "\n";
-        let initial = self.initial.values().map(|object| (self.header.from, Verb::Applied, object));
-        for (at, verb, object) in
-            initial.chain(self.changes.iter().map(|change| (change.at, change.change, &change.object)))
-        {
-            let _ = writeln!(text, r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#, object.json);
+        let initial = self
+            .initial
+            .values()
+            .map(|object| (self.header.from, Verb::Applied, object));
+        for (at, verb, object) in initial.chain(
+            self.changes
+                .iter()
+                .map(|change| (change.at, change.change, &change.object)),
+        ) {
+            let _ = writeln!(
+                text,
+                r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#,
+                object.json
+            );
         }
         text
     }
@@ -198,7 +252,9 @@ impl Recording {
     /// Returns whether `text` starts like the output of [`Recording::save`].
     #[must_use]
     pub fn is_recording(text: &str) -> bool {
-        text.lines().next().is_some_and(|line| line.contains("\"tsunagu-recording/"))
+        text.lines()
+            .next()
+            .is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
     /// Parses the output of [`Recording::save`].
@@ -206,28 +262,49 @@ impl Recording {
     /// # Errors
     /// If a line is invalid. The error includes the line number.
     pub fn open(text: &str) -> Result<Recording> {
-        ensure!(Recording::is_recording(text), "line 1: not a recording saved by `tsunagu watch` ({FORMAT})");
+        ensure!(
+            Recording::is_recording(text),
+            "line 1: not a recording saved by `tsunagu watch` ({FORMAT})"
+        );
         let mut lines = text.lines();
-        let mut header: Header = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
-        ensure!(header.format == FORMAT, "line 1: expected format {FORMAT}, found {}", header.format);
+        let mut header: Header =
+            serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
+        ensure!(
+            header.format == FORMAT,
+            "line 1: expected format {FORMAT}, found {}",
+            header.format
+        );
         let times = header.from..=header.to;
         let valid_range = header.from >= 0 && !times.is_empty() && header.to < 1 << 47;
         ensure!(
-            valid_range && header.transitions.iter().all(|transition| (0..=header.to).contains(&transition.at)),
+            valid_range
+                && header
+                    .transitions
+                    .iter()
+                    .all(|transition| (0..=header.to).contains(&transition.at)),
             "line 1: invalid timestamps"
         );
         // Whoever opens the file may have a different current context.
         header.source.chosen = true;
         let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
-            let Change { at, change, object } =
-                serde_json::from_str::<Change<Value>>(line).with_context(|| format!("line {number}"))?;
-            ensure!(times.contains(&at), "line {number}: timestamp is outside the recorded period");
+            let Change { at, change, object } = serde_json::from_str::<Change<Value>>(line)
+                .with_context(|| format!("line {number}"))?;
+            ensure!(
+                times.contains(&at),
+                "line {number}: timestamp is outside the recorded period"
+            );
             if let Some(object) = Object::new(object) {
                 recording.push(at, change, object.into());
             }
         }
-        Ok(Recording { header: Header { from: recording.header.from, ..header }, ..recording })
+        Ok(Recording {
+            header: Header {
+                from: recording.header.from,
+                ..header
+            },
+            ..recording
+        })
     }
 }
 
@@ -238,9 +315,12 @@ mod tests {
     use tsunagu_i18n::Lang;
 
     fn pod(name: &str, version: usize) -> Object {
-        let container = json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});
-        let metadata = json!({"name": name, "labels": {"v": version}, "annotations": {"note": "hunter2"}});
-        let spec = json!({"containers": [container], "template": {"spec": {"containers": [container]}}});
+        let container =
+            json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});
+        let metadata =
+            json!({"name": name, "labels": {"v": version}, "annotations": {"note": "hunter2"}});
+        let spec =
+            json!({"containers": [container], "template": {"spec": {"containers": [container]}}});
         Object::new(
             json!({"kind": "Pod", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}),
         )
@@ -264,7 +344,10 @@ mod tests {
         recording.update(40, Update::Listed(vec![pod("c", 0)]));
         let text = recording.save();
         assert!(!text.contains("hunter2"), "{text}");
-        for candidate in [recording, Recording::open(&text).expect("a saved recording parses")] {
+        for candidate in [
+            recording,
+            Recording::open(&text).expect("a saved recording parses"),
+        ] {
             assert_eq!(
                 [19, 20, 39, 40].map(|at| stuck_objects(&candidate, at).join(" ")),
                 ["pod/a", "pod/a pod/b", "pod/b", "pod/c"]
@@ -276,16 +359,23 @@ mod tests {
 
     #[test]
     fn credentials_in_messages_and_volume_handles_are_not_saved() {
-        let error = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
+        let error =
+            "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
         let objects = [
             json!({"kind": "Event", "metadata": {"name": "e"}, "message": error}),
             json!({"kind": "VolumeAttachment", "metadata": {"name": "a"}, "status": {"attachError": {"message": error}}}),
             json!({"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}}}),
         ];
-        let text =
-            Recording::new(Source::default(), 0, objects.into_iter().filter_map(Object::new).collect())
-                .save();
-        assert!(!text.contains("hunter2") && text.matches("[REDACTED]").count() == 3, "{text}");
+        let text = Recording::new(
+            Source::default(),
+            0,
+            objects.into_iter().filter_map(Object::new).collect(),
+        )
+        .save();
+        assert!(
+            !text.contains("hunter2") && text.matches("[REDACTED]").count() == 3,
+            "{text}"
+        );
     }
 
     #[test]
@@ -293,9 +383,13 @@ mod tests {
         let mut recording = Recording::new(Source::default(), 0, Vec::new());
         recording.update(1, Update::Applied(pod("old", 0)));
         let versions = [0, 1].map(|version| Arc::new(pod("busy", version)));
-        (0..MAX_CHANGES)
-            .for_each(|at| _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone()));
-        assert_eq!((recording.changes.len(), recording.span().0), (MAX_CHANGES, 1));
+        (0..MAX_CHANGES).for_each(|at| {
+            _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone())
+        });
+        assert_eq!(
+            (recording.changes.len(), recording.span().0),
+            (MAX_CHANGES, 1)
+        );
         assert_eq!(stuck_objects(&recording, 1), ["pod/old"]);
     }
 }

@@ -10,8 +10,8 @@ use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
-use tsunagu_kubectl::ObservedState;
 use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_kubectl::ObservedState;
 
 /// The refresh interval. A diagnosis can change through the passage of time alone.
 const TICK: Duration = Duration::from_secs(2);
@@ -89,13 +89,23 @@ impl Session {
     #[must_use]
     pub fn new(recording: Recording, lang: Lang) -> Arc<Session> {
         let snapshot = Snapshot::new(recording.span().1, recording.latest(), lang);
-        let status = watch::Sender::new(Status { version: 0, connection: Connection::None, snapshot });
-        Arc::new(Session { lang, recording: recording.into(), status })
+        let status = watch::Sender::new(Status {
+            version: 0,
+            connection: Connection::None,
+            snapshot,
+        });
+        Arc::new(Session {
+            lang,
+            recording: recording.into(),
+            status,
+        })
     }
 
     /// Locks the recording. It does not grow while the guard is held.
     pub fn recording(&self) -> MutexGuard<'_, Recording> {
-        self.recording.lock().unwrap_or_else(PoisonError::into_inner)
+        self.recording
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Subscribes to the current status and its changes.
@@ -114,10 +124,17 @@ impl Session {
 
     /// Records changes in the cluster indefinitely and calls `on_transition` whenever an object
     /// gets stuck, changes diagnosis or recovers.
-    pub async fn follow(self: &Arc<Self>, cluster: &Cluster, on_transition: impl FnMut(&Transition)) {
+    pub async fn follow(
+        self: &Arc<Self>,
+        cluster: &Cluster,
+        on_transition: impl FnMut(&Transition),
+    ) {
         let changed = Notify::new();
         self.publish(|status| status.connection = Connection::Live);
-        tokio::join!(self.record(cluster, &changed), self.diagnose(cluster, &changed, on_transition));
+        tokio::join!(
+            self.record(cluster, &changed),
+            self.diagnose(cluster, &changed, on_transition)
+        );
     }
 
     fn publish(&self, change: impl FnOnce(&mut Status)) {
@@ -143,7 +160,11 @@ impl Session {
             };
             let error = cluster.watch(&source, on_update).await;
             self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            delay = if started.elapsed() > 4 * max_delay { RECONNECT_BACKOFF[0] } else { (delay * 2).min(max_delay) };
+            delay = if started.elapsed() > 4 * max_delay {
+                RECONNECT_BACKOFF[0]
+            } else {
+                (delay * 2).min(max_delay)
+            };
             sleep(delay).await;
         }
     }
@@ -170,13 +191,15 @@ impl Session {
             self.recording().header.to = now;
             let session = Arc::clone(self);
             // Propagate a panic: a frozen page that says "Live" would be worse than no page.
-            let snapshot =
-                spawn_blocking(move || session.snapshot_at(Time::MAX)).await.expect("diagnosis does not panic");
+            let snapshot = spawn_blocking(move || session.snapshot_at(Time::MAX))
+                .await
+                .expect("diagnosis does not panic");
             let transitions = tracker.observe(snapshot.at, &snapshot.diagnoses);
             transitions.iter().for_each(&mut on_transition);
             let head = &mut self.recording().header;
             head.transitions.extend(transitions);
-            head.transitions.retain(|transition| transition.at >= head.from);
+            head.transitions
+                .retain(|transition| transition.at >= head.from);
             head.transitions.sort_by_key(|transition| transition.at);
             self.publish(|status| status.snapshot = snapshot);
         }

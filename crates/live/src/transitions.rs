@@ -3,7 +3,7 @@
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{Cause, Resolution, LocalizedDiagnostic};
+use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution};
 
 /// How long a diagnosis must be stable before it is reported, in milliseconds. Every pod waits
 /// briefly at startup, and objects that change together arrive one at a time.
@@ -50,27 +50,57 @@ struct Tracked {
 }
 
 impl Tracker {
-    pub(crate) fn observe(&mut self, now: Time, diagnoses: &[LocalizedDiagnostic]) -> Vec<Transition> {
+    pub(crate) fn observe(
+        &mut self,
+        now: Time,
+        diagnoses: &[LocalizedDiagnostic],
+    ) -> Vec<Transition> {
         let mut before = std::mem::take(&mut self.0);
         let mut transitions = Vec::new();
         let mut emit = |at, step, (namespace, object), sentence| {
-            transitions.push(Transition { at, told: now, step, namespace, object, sentence })
+            transitions.push(Transition {
+                at,
+                told: now,
+                step,
+                namespace,
+                object,
+                sentence,
+            })
         };
         for item in diagnoses {
-            let (key, diagnosis) = ((item.namespace.clone(), item.object.clone()), (item.cause, item.ends));
-            let mut tracked = before.remove(&key).unwrap_or(Tracked { began: now, diagnosis, since: now, reported: None });
+            let (key, diagnosis) = (
+                (item.namespace.clone(), item.object.clone()),
+                (item.cause, item.ends),
+            );
+            let mut tracked = before.remove(&key).unwrap_or(Tracked {
+                began: now,
+                diagnosis,
+                since: now,
+                reported: None,
+            });
             if tracked.diagnosis != diagnosis {
                 (tracked.diagnosis, tracked.since) = (diagnosis, now);
             }
             if tracked.reported != Some(diagnosis) && now - tracked.since >= MIN_STABLE_TIME {
-                let (at, step) =
-                    if tracked.reported.is_none() { (tracked.began, TransitionKind::Began) } else { (tracked.since, TransitionKind::Changed) };
-                emit(at, step, key.clone(), format!("{} {}", item.sentence, item.outlook));
+                let (at, step) = if tracked.reported.is_none() {
+                    (tracked.began, TransitionKind::Began)
+                } else {
+                    (tracked.since, TransitionKind::Changed)
+                };
+                emit(
+                    at,
+                    step,
+                    key.clone(),
+                    format!("{} {}", item.sentence, item.outlook),
+                );
                 tracked.reported = Some(diagnosis);
             }
             self.0.insert(key, tracked);
         }
-        for (key, _) in before.into_iter().filter(|(_, tracked)| tracked.reported.is_some()) {
+        for (key, _) in before
+            .into_iter()
+            .filter(|(_, tracked)| tracked.reported.is_some())
+        {
             emit(now, TransitionKind::Ceased, key, String::new());
         }
         transitions
@@ -79,19 +109,37 @@ impl Tracker {
 
 #[cfg(test)]
 mod tests {
-    use super::{TransitionKind, Tracker};
+    use super::{Tracker, TransitionKind};
     use tsunagu_diagnose::diagnose_all;
     use tsunagu_kubectl::read;
 
     #[test]
     fn reports_a_lasting_wait_once_and_ignores_a_transient_one() {
-        let diagnoses = diagnose_all(&read("web-0   0/1   Pending   0   5m\n"), tsunagu_i18n::Lang::En).answers;
+        let diagnoses = diagnose_all(
+            &read("web-0   0/1   Pending   0   5m\n"),
+            tsunagu_i18n::Lang::En,
+        )
+        .answers;
         let mut tracker = Tracker::default();
-        let samples = [(0, 1), (1000, 0), (2000, 1), (5000, 1), (9000, 1), (9500, 0)];
-        let reported = samples.into_iter().flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));
+        let samples = [
+            (0, 1),
+            (1000, 0),
+            (2000, 1),
+            (5000, 1),
+            (9000, 1),
+            (9500, 0),
+        ];
+        let reported = samples
+            .into_iter()
+            .flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));
         assert_eq!(
-            reported.map(|item| (item.at, item.step)).collect::<Vec<_>>(),
-            [(2000, TransitionKind::Began), (9500, TransitionKind::Ceased)]
+            reported
+                .map(|item| (item.at, item.step))
+                .collect::<Vec<_>>(),
+            [
+                (2000, TransitionKind::Began),
+                (9500, TransitionKind::Ceased)
+            ]
         );
     }
 }

@@ -10,12 +10,12 @@
 use std::time::Instant;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, StorageClass, Command, CsiDriver, TaintEffect, InitialState, NodeSpec, PodSpec, Quantity, WorkloadId, WorkloadKind,
-    WorkloadSpec, World,
+    ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, PodSpec, Quantity, StorageClass,
+    TaintEffect, WorkloadId, WorkloadKind, WorkloadSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const NODES: u32 = 100;
 /// The time budget, in seconds.
@@ -28,20 +28,31 @@ fn main() {
         let (world, events) = simulate_day();
         times.push(started.elapsed().as_secs_f64());
         let running = world.pods().filter(|(_, pod)| pod.ready).count();
-        println!("{:.3} s: {events} events, {running} pods ready", times[times.len() - 1]);
+        println!(
+            "{:.3} s: {events} events, {running} pods ready",
+            times[times.len() - 1]
+        );
         assert_eq!(world.now(), Millis::hours(24));
         assert_eq!(world.violated_invariant(), None);
     }
     times.sort_by(f64::total_cmp);
-    let verdict = if times[2] <= BUDGET_SECS { "kept" } else { "MISSED" };
-    println!("one day with 1,000 pods on {NODES} nodes: median {:.3} s; budget {BUDGET_SECS} s: {verdict}", times[2]);
+    let verdict = if times[2] <= BUDGET_SECS {
+        "kept"
+    } else {
+        "MISSED"
+    };
+    println!(
+        "one day with 1,000 pods on {NODES} nodes: median {:.3} s; budget {BUDGET_SECS} s: {verdict}",
+        times[2]
+    );
 }
 
 /// Returns the state after one day, and the number of events emitted.
 fn simulate_day() -> (World, usize) {
     let mut world = initial_world();
     let mut events = 0;
-    let mut apply = |world: &mut World, command: Command| events += world.apply(&command).unwrap().len();
+    let mut apply =
+        |world: &mut World, command: Command| events += world.apply(&command).unwrap().len();
     for quarter in 0..24 * 4_u32 {
         let node = NodeId::from_index(quarter * 37 % NODES);
         if quarter % 2 == 0 {
@@ -50,7 +61,10 @@ fn simulate_day() -> (World, usize) {
             apply(&mut world, Command::Disconnect(node));
         }
         if quarter % 8 == 2 {
-            apply(&mut world, Command::TaintOutOfService(node, TaintEffect::NoExecute));
+            apply(
+                &mut world,
+                Command::TaintOutOfService(node, TaintEffect::NoExecute),
+            );
         }
         if let Some(earlier) = quarter.checked_sub(2) {
             let node = NodeId::from_index(earlier * 37 % NODES);
@@ -59,7 +73,10 @@ fn simulate_day() -> (World, usize) {
             apply(&mut world, Command::RemoveOutOfServiceTaint(node));
         }
         if quarter % 4 == 3 {
-            apply(&mut world, Command::Rollout(WorkloadId::from_index(20 + quarter / 4 % 20)));
+            apply(
+                &mut world,
+                Command::Rollout(WorkloadId::from_index(20 + quarter / 4 % 20)),
+            );
         }
         apply(&mut world, Command::Advance(Millis::minutes(15)));
     }
@@ -67,8 +84,13 @@ fn simulate_day() -> (World, usize) {
 }
 
 fn initial_world() -> World {
-    let zone = |index: u32| Zone::new(["zone-a", "zone-b", "zone-c", "zone-d"][index as usize % 4]).ok();
-    let node = |index: u32| NodeSpec { zone: zone(index), capacity: 20, ..NodeSpec::new(name(&format!("node-{index}"))) };
+    let zone =
+        |index: u32| Zone::new(["zone-a", "zone-b", "zone-c", "zone-d"][index as usize % 4]).ok();
+    let node = |index: u32| NodeSpec {
+        zone: zone(index),
+        capacity: 20,
+        ..NodeSpec::new(name(&format!("node-{index}")))
+    };
     let class = StorageClass {
         name: name("disk"),
         driver: name("disk"),
@@ -102,13 +124,20 @@ fn initial_world() -> World {
         let stateful = index < 20;
         let kind = match stateful {
             true => WorkloadKind::StatefulSet,
-            false => WorkloadKind::RollingUpdate { max_surge: 3, max_unavailable: 2 },
+            false => WorkloadKind::RollingUpdate {
+                max_surge: 3,
+                max_unavailable: 2,
+            },
         };
         let spec = WorkloadSpec {
             kind,
             replicas: if stateful { 40 } else { 10 },
             template: PodSpec::new(name(&format!("set-{index}")), Vec::new()),
-            claim_templates: if stateful { vec![claim.clone()] } else { Vec::new() },
+            claim_templates: if stateful {
+                vec![claim.clone()]
+            } else {
+                Vec::new()
+            },
             when_scaled: ReclaimPolicy::Retain,
             when_deleted: ReclaimPolicy::Retain,
             stateful_set_policy: Default::default(),

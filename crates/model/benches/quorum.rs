@@ -4,7 +4,8 @@
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 use tsunagu_model::quorum::{
-    Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, Dependencies, Numbered, Placement,
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, Numbered,
+    Placement,
 };
 use tsunagu_model::time::Millis;
 
@@ -21,11 +22,22 @@ fn large_placement() -> Placement {
         22..25 => DomainKind::Storage,
         _ => DomainKind::Link,
     };
-    let domains = (0..30).map(|index| Domain { name: format!("d{index}").into(), kind: kind(index) }).collect();
+    let domains = (0..30)
+        .map(|index| Domain {
+            name: format!("d{index}").into(),
+            kind: kind(index),
+        })
+        .collect();
     let voter = |index: usize| {
         let site = index % 3;
         let pair = |first: usize| single(first + 2 * site).with(domain(first + 2 * site + 1));
-        let dependencies = Dependencies(vec![single(site), single(3 + index), pair(10), pair(16), single(22 + site)]);
+        let dependencies = Dependencies(vec![
+            single(site),
+            single(3 + index),
+            pair(10),
+            pair(16),
+            single(22 + site),
+        ]);
         Member::voter(&format!("m{index}"), dependencies)
     };
     let link = |a: usize, b: usize, via: Dependencies| Link {
@@ -34,7 +46,11 @@ fn large_placement() -> Placement {
         round_trip: Millis(10),
     };
     let redundant = |index: usize| Dependencies(vec![single(index).with(domain(index + 1))]);
-    let links = vec![link(0, 1, redundant(25)), link(0, 2, redundant(27)), link(1, 2, Dependencies(vec![single(29)]))];
+    let links = vec![
+        link(0, 1, redundant(25)),
+        link(0, 2, redundant(27)),
+        link(1, 2, Dependencies(vec![single(29)])),
+    ];
     Placement::new(domains, (0..7).map(voter).collect(), links).expect("sound")
 }
 
@@ -48,6 +64,8 @@ fn main() {
             best = best.min(start.elapsed());
         }
         let cuts = placement.minimal_cuts(Domains::EMPTY, size).len();
-        println!("30 domains, 7 voting members, up to size {size}: {cuts} minimal cuts in {best:?}");
+        println!(
+            "30 domains, 7 voting members, up to size {size}: {cuts} minimal cuts in {best:?}"
+        );
     }
 }

@@ -22,7 +22,10 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, Node, ReclaimPolicy, World};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, VolumeBindingMode,
+    World,
+};
 
 const SMALL: usize = 100;
 const LARGE: usize = 1_000_000;
@@ -69,11 +72,17 @@ fn main() {
     };
     let [spread, in_turn, same] = rounds;
     for (kind, name) in COMMAND_KINDS.iter().enumerate() {
-        row(&format!("spread, {name}"), spread.each_ref().map(|costs| median(costs, |costs| costs[kind])));
+        row(
+            &format!("spread, {name}"),
+            spread
+                .each_ref()
+                .map(|costs| median(costs, |costs| costs[kind])),
+        );
     }
     let mean = |costs: &Costs| costs.iter().sum::<f64>() / COMMAND_KINDS.len() as f64;
     let patterns = [("spread", spread), ("in turn", in_turn), ("same", same)];
-    let patterns = patterns.map(|(name, costs)| (name, costs.each_ref().map(|costs| median(costs, mean))));
+    let patterns =
+        patterns.map(|(name, costs)| (name, costs.each_ref().map(|costs| median(costs, mean))));
     println!();
     patterns.iter().for_each(|(name, costs)| row(name, *costs));
     let [_, (_, [small, large]), _] = patterns;
@@ -91,8 +100,15 @@ struct Fixture {
 
 impl Fixture {
     fn new(volumes: usize) -> Fixture {
-        let class = StorageClass { name: name("disk"), binding_mode: VolumeBindingMode::Immediate, reclaim_policy: ReclaimPolicy::Delete };
-        let nodes = ["node-a", "node-b"].map(|text| Node { name: name(text), zone: None });
+        let class = StorageClass {
+            name: name("disk"),
+            binding_mode: VolumeBindingMode::Immediate,
+            reclaim_policy: ReclaimPolicy::Delete,
+        };
+        let nodes = ["node-a", "node-b"].map(|text| Node {
+            name: name(text),
+            zone: None,
+        });
         let mut fixture = Fixture {
             world: World::new([class], nodes).unwrap(),
             order: Vec::new(),
@@ -111,8 +127,12 @@ impl Fixture {
     fn shuffle(&mut self) {
         self.order.sort();
         let count = self.order.len();
-        let step = (count * 618 / 1000..).find(|&step| gcd(step, count) == 1).unwrap();
-        self.order = (0..count).map(|index| self.order[index * step % count]).collect();
+        let step = (count * 618 / 1000..)
+            .find(|&step| gcd(step, count) == 1)
+            .unwrap();
+        self.order = (0..count)
+            .map(|index| self.order[index * step % count])
+            .collect();
     }
 
     /// Applies each kind of command to the first `width` PVCs before moving on to the next kind.
@@ -123,7 +143,10 @@ impl Fixture {
             for (kind, cost) in costs.iter_mut().enumerate() {
                 for batch_start in (0..width).step_by(BATCH_SIZE) {
                     let indices = batch_start..width.min(batch_start + BATCH_SIZE);
-                    let commands: Vec<Command> = indices.clone().map(|index| self.command(kind, index)).collect();
+                    let commands: Vec<Command> = indices
+                        .clone()
+                        .map(|index| self.command(kind, index))
+                        .collect();
                     *cost += self.measure(&commands, indices).as_nanos() as f64;
                 }
             }
@@ -141,7 +164,10 @@ impl Fixture {
             for batch_start in (0..width).step_by(BATCH_SIZE) {
                 let indices = batch_start..width.min(batch_start + BATCH_SIZE);
                 let lifecycle = |index| (0..COMMAND_KINDS.len()).map(move |kind| (kind, index));
-                let commands = indices.clone().flat_map(lifecycle).map(|(kind, index)| self.command(kind, index));
+                let commands = indices
+                    .clone()
+                    .flat_map(lifecycle)
+                    .map(|(kind, index)| self.command(kind, index));
                 let commands: Vec<Command> = commands.collect();
                 time += self.measure(&commands, indices);
             }
@@ -172,9 +198,20 @@ impl Fixture {
         match kind {
             0 => Command::Attach { claim, node },
             1 => Command::Attach { claim, node: other },
-            2 | 3 => Command::Mount { claim, node, pod: pod(kind - 2) },
-            4 | 7 => Command::Detach { claim, node: Some(node) },
-            5 => Command::Unmount { claim, node, pod: pod(0) },
+            2 | 3 => Command::Mount {
+                claim,
+                node,
+                pod: pod(kind - 2),
+            },
+            4 | 7 => Command::Detach {
+                claim,
+                node: Some(node),
+            },
+            5 => Command::Unmount {
+                claim,
+                node,
+                pod: pod(0),
+            },
             6 => Command::UnmountAll { claim },
             8 => Command::DeleteClaim { claim },
             _ => self.request(number),
@@ -183,7 +220,12 @@ impl Fixture {
 
     fn request(&self, number: usize) -> Command {
         let claim = name(&format!("claim-{number}"));
-        Command::CreateClaim(ClaimSpec::new(claim, name("disk"), 20, AccessMode::ReadWriteOnce))
+        Command::CreateClaim(ClaimSpec::new(
+            claim,
+            name("disk"),
+            20,
+            AccessMode::ReadWriteOnce,
+        ))
     }
 }
 
@@ -198,5 +240,9 @@ fn median(costs: &[Costs], metric: impl Fn(&Costs) -> f64) -> f64 {
 }
 
 fn gcd(left: usize, right: usize) -> usize {
-    if right == 0 { left } else { gcd(right, left % right) }
+    if right == 0 {
+        left
+    } else {
+        gcd(right, left % right)
+    }
 }

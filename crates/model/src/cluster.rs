@@ -31,26 +31,27 @@
 mod analysis;
 mod api;
 mod controllers;
-mod simulation;
 pub mod examples;
+mod simulation;
 mod sorted_set;
 mod state;
 
-pub use analysis::chain::{Resolution, Blocker};
+pub use analysis::chain::{Blocker, Resolution};
 pub use analysis::data_loss::{DataLoss, LossKind};
-pub use analysis::forecast::{Forecast, HORIZON, Eta};
+pub use analysis::forecast::{Eta, Forecast, HORIZON};
 pub use analysis::goal::Goal;
 pub use analysis::impact::{Disruption, Impact, PodImpact};
 pub use api::access_modes::AccessModes;
 pub use api::command::{Actor, Command, ControllerAction};
-pub use api::event::{ObjectRefs, Event, EventKind};
+pub use api::event::{Event, EventKind, ObjectRefs};
 pub use api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 pub use api::object::{
-    VolumeAttachment, Claim, ResizeCondition, TaintEffect, Node, Owner, Pod, PodPhase, ReplicaSet, WriteSession, Volume,
-    VolumePhase, DriverCall, Workload,
+    Claim, DriverCall, Node, Owner, Pod, PodPhase, ReplicaSet, ResizeCondition, TaintEffect,
+    Volume, VolumeAttachment, VolumePhase, Workload, WriteSession,
 };
+pub use api::observed;
 pub use api::operation::Operation;
-pub use api::quantity::{ParseQuantityError, Format, Quantity};
+pub use api::quantity::{Format, ParseQuantityError, Quantity};
 pub use api::quota::{QuotaUsage, ResourceQuota};
 pub use api::resources::ResourceList;
 pub use api::rule::{Rejection, Rule};
@@ -58,12 +59,12 @@ pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
     POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
-pub use api::observed;
-pub use api::selector::{Operator, Requirement, NodeSelectorTerm, terms_for_any_label};
-pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, SnapshotContent};
+pub use api::selector::{NodeSelectorTerm, Operator, Requirement, terms_for_any_label};
+pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
 pub use api::spec::{
-    ClaimRef, ClaimSpec, StorageClass, CsiDriver, ExpansionSupport, HOSTNAME, Label, VolumeLimit, MultiNodeSupport, NodeSpec, PodSpec,
-    Source, StatefulSetPolicy, NoExecuteToleration, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    ClaimRef, ClaimSpec, CsiDriver, ExpansionSupport, HOSTNAME, Label, MultiNodeSupport,
+    NoExecuteToleration, NodeSpec, PodSpec, Source, StatefulSetPolicy, StorageClass, VolumeLimit,
+    VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
 pub use api::timings::{EVENT_TTL, Timings};
 pub use controllers::csi;
@@ -72,7 +73,7 @@ pub use controllers::scheduler::volume_restrictions::VolumeRestrictions;
 pub use controllers::scheduler::volume_zone::VolumeZones;
 pub use controllers::volume::matching::ClaimMatcher;
 pub use simulation::drain::{DisruptionBudget, DrainBlocker};
-pub use simulation::initial_state::{InvalidInitialState, InitialState};
+pub use simulation::initial_state::{InitialState, InvalidInitialState};
 pub use state::attach;
 pub use state::world::{CallFault, InFlightCall, World};
-pub use state::zones::{EvictionInterval, DisruptionChange, ZoneStatus, ZoneState, Zones};
+pub use state::zones::{DisruptionChange, EvictionInterval, ZoneState, ZoneStatus, Zones};

@@ -77,7 +77,9 @@ impl Name {
     #[must_use]
     pub fn first_unused(prefix: &str, start: usize, is_taken: impl Fn(&Name) -> bool) -> Name {
         let mut names = (start..).map(|number| Name::numbered(prefix, number));
-        names.find(|name| !is_taken(name)).unwrap_or_else(|| Name::new_unchecked(prefix))
+        names
+            .find(|name| !is_taken(name))
+            .unwrap_or_else(|| Name::new_unchecked(prefix))
     }
 
     /// Returns the name as a string slice.
@@ -97,7 +99,8 @@ impl Zone {
     /// # Errors
     /// Returns the first problem and its position.
     pub fn new(text: &str) -> Result<Zone, InvalidName> {
-        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
+        let is_allowed =
+            |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
         check(text, Zone::MAX, is_allowed)?;
         Ok(Zone(Name::new_unchecked(text)))
     }
@@ -124,7 +127,9 @@ fn check(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), Inval
         return Err(InvalidName::TooLong(max));
     }
     let is_edge = |index: usize| index == 0 || index + 1 == bytes.len();
-    let is_invalid = |index: usize| !is_allowed(bytes[index]) || (is_edge(index) && !bytes[index].is_ascii_alphanumeric());
+    let is_invalid = |index: usize| {
+        !is_allowed(bytes[index]) || (is_edge(index) && !bytes[index].is_ascii_alphanumeric())
+    };
     match (0..bytes.len()).find(|&index| is_invalid(index)) {
         Some(index) => Err(InvalidName::Character(index)),
         None => Ok(()),
@@ -133,7 +138,9 @@ fn check(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), Inval
 
 impl Ord for Name {
     fn cmp(&self, other: &Name) -> Ordering {
-        natural_sort_key(&self.0).cmp(natural_sort_key(&other.0)).then_with(|| self.0.cmp(&other.0))
+        natural_sort_key(&self.0)
+            .cmp(natural_sort_key(&other.0))
+            .then_with(|| self.0.cmp(&other.0))
     }
 }
 
@@ -153,7 +160,10 @@ fn natural_sort_key(text: &str) -> impl Iterator<Item = (u8, u64)> {
         if first.is_ascii_digit() {
             token = (b'0', u64::from(first - b'0'));
             while let [digit @ b'0'..=b'9', remaining @ ..] = tail {
-                token.1 = token.1.saturating_mul(10).saturating_add(u64::from(digit - b'0'));
+                token.1 = token
+                    .1
+                    .saturating_mul(10)
+                    .saturating_add(u64::from(digit - b'0'));
                 tail = remaining;
             }
         }
@@ -199,12 +209,18 @@ mod tests {
         let mut names: Vec<Name> = texts.iter().map(|text| Name::new_unchecked(text)).collect();
         names.sort();
         let sorted: Vec<&str> = names.iter().map(Name::as_str).collect();
-        assert_eq!(sorted, ["a", "pv", "pv-1", "pv-02", "pv-2", "pv-2b", "pv-10"]);
+        assert_eq!(
+            sorted,
+            ["a", "pv", "pv-1", "pv-02", "pv-2", "pv-2b", "pv-10"]
+        );
     }
 
     #[test]
     fn ordering_is_consistent_with_equality() {
-        assert_ne!(Name::new_unchecked("pv-02").cmp(&Name::new_unchecked("pv-2")), Ordering::Equal);
+        assert_ne!(
+            Name::new_unchecked("pv-02").cmp(&Name::new_unchecked("pv-2")),
+            Ordering::Equal
+        );
     }
 
     #[test]

@@ -30,14 +30,14 @@
 //! can be elected the first is, since whose timeout ends first is chance: `MoveLeader` shows another.
 
 mod advice;
+#[cfg(feature = "testing")]
+mod candidates;
 mod command;
 mod cuts;
 mod decide;
 mod election;
 mod event;
 mod evolve;
-#[cfg(feature = "testing")]
-mod candidates;
 mod placement;
 mod reach;
 mod rule;
@@ -49,15 +49,17 @@ mod world;
 
 pub use advice::PlacementChange;
 pub use command::{Actor, Command};
-pub use election::{InvalidTimers, LatencyMargin, WritePause, Timers};
+pub use election::{InvalidTimers, LatencyMargin, Timers, WritePause};
 pub use event::Event;
 pub use placement::{
-    InvalidPlacement, Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Placement,
-    ProcessState, Role,
+    Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, LinkEnds, Member,
+    MemberId, Members, Placement, ProcessState, Role,
 };
 pub use reach::{Reachability, VoteCount};
 pub use rule::{Rejection, Rule};
-pub use service::{ApiServerStatus, CACHED_READS, EndpointStatus, ClusterFunction};
-pub use set::{Numbered, BitSet};
-pub use tally::{VoteResult, blocking_failures, joint_vote_result, quorum, vote_result, fault_tolerance};
+pub use service::{ApiServerStatus, CACHED_READS, ClusterFunction, EndpointStatus};
+pub use set::{BitSet, Numbered};
+pub use tally::{
+    VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum, vote_result,
+};
 pub use world::{ApiServer, Settings, World};

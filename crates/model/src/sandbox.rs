@@ -54,13 +54,14 @@ mod state;
 pub use api::command::{Actor, Command};
 pub use api::event::Event;
 pub use api::object::{
-    Agent, SandboxOwner, Claim, ContainerState, Cwd, NodeHealth, SandboxPhase, Mount, MountPoint, Node, Pod, Pool, EmptyDirRemoval,
-    Sandbox, FileServer, Volume, VolumePhase, Wiped,
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileServer, Mount, MountPoint, Node,
+    NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
 };
 pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
 pub use api::spec::{
-    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, FileOwner, PodId, MountPropagation, Runtime, SandboxId, ShutdownPolicy,
-    UpdateStrategy, TamperAction, MountTarget, Template, VolumeId, VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget,
+    PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template,
+    UpdateStrategy, VolumeId, VolumeSpec,
 };
 pub use state::harm::{HARM_SLUGS, Harm};
 pub use state::visibility::MountView;

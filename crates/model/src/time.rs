@@ -11,7 +11,9 @@ use serde::{Deserialize, Serialize};
 use strum::VariantArray;
 
 /// A time since the start of the simulation, or a duration, in milliseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 pub struct Millis(pub u64);
 
 /// The range of durations of an operation in a real system.
@@ -94,13 +96,21 @@ impl Timing {
     /// Creates a timing that does not vary.
     #[must_use]
     pub const fn exact(time: Millis) -> Timing {
-        Timing { earliest: time, typical: time, latest: time }
+        Timing {
+            earliest: time,
+            typical: time,
+            latest: time,
+        }
     }
 
     /// Creates a timing from seconds, in ascending order.
     #[must_use]
     pub const fn secs(earliest: u64, typical: u64, latest: u64) -> Timing {
-        Timing { earliest: Millis::secs(earliest), typical: Millis::secs(typical), latest: Millis::secs(latest) }
+        Timing {
+            earliest: Millis::secs(earliest),
+            typical: Millis::secs(typical),
+            latest: Millis::secs(latest),
+        }
     }
 
     /// Returns the duration for the given pace.

@@ -76,7 +76,12 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
     /// Creates an empty timeline from anything that can build its initial state.
     #[must_use]
     pub fn from_start(start: S) -> Timeline<M, S> {
-        Timeline { now: start.initial_state(), start, steps: Vec::new(), cursor: 0 }
+        Timeline {
+            now: start.initial_state(),
+            start,
+            steps: Vec::new(),
+            cursor: 0,
+        }
     }
 
     /// Returns the source of the initial state.
@@ -128,7 +133,10 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
         }
         for recorded in &self.steps[self.cursor..step] {
             let replayed = self.now.apply(&recorded.command);
-            debug_assert!(replayed == recorded.outcome, "a replayed command must have the same outcome");
+            debug_assert!(
+                replayed == recorded.outcome,
+                "a replayed command must have the same outcome"
+            );
         }
         self.cursor = step;
     }

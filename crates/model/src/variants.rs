@@ -9,5 +9,7 @@ use strum::VariantArray;
 /// If `T` does not have exactly `N` variants. In a constant, this is a compile error.
 #[must_use]
 pub const fn variants<T: VariantArray + Copy, const N: usize>() -> [T; N] {
-    *T::VARIANTS.as_array().expect("the array length must be the number of variants")
+    *T::VARIANTS
+        .as_array()
+        .expect("the array length must be the number of variants")
 }

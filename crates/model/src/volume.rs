@@ -35,14 +35,14 @@
 //! - Volume contents, and sizes other than the requested one.
 //! - Snapshots, clones, expansion and static provisioning.
 
+#[cfg(feature = "testing")]
+mod candidates;
 mod command;
 mod decide;
 mod event;
 mod evolve;
 mod initial_state;
 mod invariants;
-#[cfg(feature = "testing")]
-mod candidates;
 mod persistent;
 mod rule;
 mod spec;
@@ -54,5 +54,8 @@ pub use event::Event;
 pub use initial_state::InitialState;
 pub use persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
 pub use rule::{Rejection, Rule};
-pub use spec::{AccessMode, VolumeBindingMode, Claim, ClaimId, ClaimPhase, ClaimSpec, StorageClass, ClassId, Node, ReclaimPolicy};
+pub use spec::{
+    AccessMode, Claim, ClaimId, ClaimPhase, ClaimSpec, ClassId, Node, ReclaimPolicy, StorageClass,
+    VolumeBindingMode,
+};
 pub use world::{DuplicateName, World};

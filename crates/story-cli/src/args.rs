@@ -3,8 +3,8 @@
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
 use std::path::PathBuf;
-use tsunagu_story::MODELS;
 use tsunagu_i18n::Lang;
+use tsunagu_story::MODELS;
 
 /// Work with stories: simulator scenarios written in YAML (see docs/story-format.md)
 #[derive(Debug, Parser)]
@@ -30,7 +30,12 @@ pub(crate) enum Command {
         #[arg(long)]
         on_cluster: bool,
         /// Skip stories that would take longer than this on the control plane
-        #[arg(long, value_name = "MINUTES", default_value_t = 30, requires = "on_cluster")]
+        #[arg(
+            long,
+            value_name = "MINUTES",
+            default_value_t = 30,
+            requires = "on_cluster"
+        )]
         longest: u32,
         /// Print the result as JSON
         #[arg(long)]
@@ -84,7 +89,11 @@ impl Language {
             let locale = ["LC_ALL", "LC_MESSAGES", "LANG"]
                 .into_iter()
                 .find_map(|name| std::env::var(name).ok().filter(|value| !value.is_empty()));
-            if locale.is_some_and(|locale| locale.starts_with("ja")) { Lang::Ja } else { Lang::En }
+            if locale.is_some_and(|locale| locale.starts_with("ja")) {
+                Lang::Ja
+            } else {
+                Lang::En
+            }
         })
     }
 }
@@ -133,9 +142,14 @@ mod tests {
     fn every_command_has_valid_examples() {
         let root = Cli::command();
         for command in root.get_subcommands().chain([&root]) {
-            let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-            let examples: Vec<&str> =
-                help.lines().filter_map(|line| line.strip_prefix("  cargo xtask ")).collect();
+            let help = command
+                .get_after_help()
+                .map(ToString::to_string)
+                .unwrap_or_default();
+            let examples: Vec<&str> = help
+                .lines()
+                .filter_map(|line| line.strip_prefix("  cargo xtask "))
+                .collect();
             assert!(examples.len() > 1, "{} has no examples", command.get_name());
             for example in examples {
                 let args = example.split_whitespace().take_while(|arg| *arg != "<");

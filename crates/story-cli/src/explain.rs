@@ -4,16 +4,20 @@ use crate::input::{self, InputError};
 use crate::output::{BOLD, CYAN, DIM, GREEN, Output, RED};
 use anstyle::Style;
 use std::path::Path;
-use tsunagu_story::{Line, LineKind};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::explain::LinePrefix;
+use tsunagu_story::{Line, LineKind};
 
 /// Failed expectations are shown, but unlike in `run` they do not affect the exit code.
 pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {
     let report = input::read_story(file)?.run(lang)?;
     let lines = report.explain(lang);
-    let visible = lines.iter().filter(|line| show_time || line.label != LinePrefix::Time.text(lang));
-    Ok(Output::success(visible.map(|line| render(line, lang)).collect()))
+    let visible = lines
+        .iter()
+        .filter(|line| show_time || line.label != LinePrefix::Time.text(lang));
+    Ok(Output::success(
+        visible.map(|line| render(line, lang)).collect(),
+    ))
 }
 
 fn render(line: &Line, lang: Lang) -> String {

@@ -17,13 +17,21 @@ pub(crate) struct InputError {
 
 impl InputError {
     pub(crate) fn new(file: impl Into<String>, message: impl fmt::Display) -> InputError {
-        InputError { file: file.into(), location: None, message: message.to_string() }
+        InputError {
+            file: file.into(),
+            location: None,
+            message: message.to_string(),
+        }
     }
 }
 
 impl From<Error> for InputError {
     fn from(error: Error) -> InputError {
-        InputError { file: error.file, location: Some(error.location), message: error.message }
+        InputError {
+            file: error.file,
+            location: Some(error.location),
+            message: error.message,
+        }
     }
 }
 
@@ -41,7 +49,10 @@ pub(crate) fn read_story(path: &Path) -> Result<Story, InputError> {
     let (name, bytes) = if path.as_os_str() == "-" {
         ("<stdin>".to_owned(), read_limited(io::stdin().lock()))
     } else {
-        (path.display().to_string(), File::open(path).and_then(read_limited))
+        (
+            path.display().to_string(),
+            File::open(path).and_then(read_limited),
+        )
     };
     let bytes = bytes.map_err(|error| InputError::new(&name, error))?;
     Ok(Story::read(&name, &bytes)?)
@@ -50,7 +61,9 @@ pub(crate) fn read_story(path: &Path) -> Result<Story, InputError> {
 /// Reads at most one byte more than the size limit, so that an endless pipe is rejected.
 fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    reader.take(limits::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    reader
+        .take(limits::MAX_BYTES as u64 + 1)
+        .read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
@@ -61,7 +74,9 @@ pub(crate) fn expand(path: &Path) -> Result<Vec<PathBuf>, InputError> {
     }
     let name = path.display().to_string();
     match tsunagu_story::files(path) {
-        Ok(files) if files.is_empty() => Err(InputError::new(name, "no .yaml, .yml or .json files found")),
+        Ok(files) if files.is_empty() => {
+            Err(InputError::new(name, "no .yaml, .yml or .json files found"))
+        }
         Ok(files) => Ok(files),
         Err(error) => Err(InputError::new(name, error)),
     }

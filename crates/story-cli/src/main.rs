@@ -20,17 +20,33 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let result = match Cli::parse().command {
         #[cfg(feature = "cluster")]
-        Command::Run { files, json, on_cluster: true, longest } => on_cluster::run(&files, longest, json),
+        Command::Run {
+            files,
+            json,
+            on_cluster: true,
+            longest,
+        } => on_cluster::run(&files, longest, json),
         #[cfg(not(feature = "cluster"))]
-        Command::Run { on_cluster: true, .. } => {
-            Err(input::InputError::new("--on-cluster", "this binary was built without the `cluster` feature"))
-        }
+        Command::Run {
+            on_cluster: true, ..
+        } => Err(input::InputError::new(
+            "--on-cluster",
+            "this binary was built without the `cluster` feature",
+        )),
         Command::Run { files, json, .. } => Ok(run::run(&files, json)),
-        Command::Explain { file, language, time } => explain::explain(&file, language.resolve(), time),
-        Command::Rules { model, json, language } => {
-            Ok(rules::list(model.as_deref(), language.resolve(), json))
-        }
+        Command::Explain {
+            file,
+            language,
+            time,
+        } => explain::explain(&file, language.resolve(), time),
+        Command::Rules {
+            model,
+            json,
+            language,
+        } => Ok(rules::list(model.as_deref(), language.resolve(), json)),
         Command::Link { file, base } => link::link(&file, base.as_deref()),
     };
-    result.unwrap_or_else(|error| Output::from_errors(&[error])).print()
+    result
+        .unwrap_or_else(|error| Output::from_errors(&[error]))
+        .print()
 }

@@ -8,13 +8,17 @@ use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::mpsc;
 use std::time::Duration;
+use tsunagu_i18n::Lang;
 use tsunagu_lab::Binaries;
 use tsunagu_lab::stories::{self, Comparison, Script};
-use tsunagu_i18n::Lang;
 
 type ByFile<T> = BTreeMap<String, T>;
 
-pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<Output, InputError> {
+pub(crate) fn run(
+    paths: &[PathBuf],
+    max_minutes: u32,
+    as_json: bool,
+) -> Result<Output, InputError> {
     let mut scripts = Vec::new();
     let mut skipped = ByFile::new();
     // Validate every file before starting a run that can take half an hour.
@@ -31,7 +35,9 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
         }
     }
     let Some(duration) = scripts.iter().map(Script::duration).max() else {
-        let errors = skipped.iter().map(|(file, reason)| InputError::new(file, format!("skipped: {reason}")));
+        let errors = skipped
+            .iter()
+            .map(|(file, reason)| InputError::new(file, format!("skipped: {reason}")));
         return Ok(Output::from_errors(&errors.collect::<Vec<_>>()));
     };
     let binaries = Binaries::find().map_err(|missing| InputError::new("--on-cluster", missing))?;
@@ -45,7 +51,10 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
     let (sender, results) = mpsc::channel();
     stories::run(&binaries, &scripts, |script, recording| {
         anstream::eprintln!("  finished: {}", script.file);
-        let _ = sender.send((&script.file, recording.and_then(|recording| script.compare(&recording))));
+        let _ = sender.send((
+            &script.file,
+            recording.and_then(|recording| script.compare(&recording)),
+        ));
     });
     let mut comparisons = ByFile::new();
     let mut errors = Vec::new();
@@ -58,9 +67,14 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
         }
     }
 
-    let passed = comparisons.values().all(|comparison| comparison.all_discrepancies().next().is_none());
+    let passed = comparisons
+        .values()
+        .all(|comparison| comparison.all_discrepancies().next().is_none());
     let stdout = if as_json {
-        format!("{:#}\n", json!({"kubernetes": version, "played": comparisons, "unplayed": skipped}))
+        format!(
+            "{:#}\n",
+            json!({"kubernetes": version, "played": comparisons, "unplayed": skipped})
+        )
     } else {
         render(version, &comparisons, &skipped)
     };
@@ -68,18 +82,26 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
 }
 
 fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<String>) -> String {
-    let mut text: String =
-        skipped.iter().map(|(file, reason)| format!("{file}: skipped: {reason}\n")).collect();
+    let mut text: String = skipped
+        .iter()
+        .map(|(file, reason)| format!("{file}: skipped: {reason}\n"))
+        .collect();
     let mut discrepancies = 0;
     for (file, comparison) in comparisons {
         let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
         rows.extend(
-            comparison.all_discrepancies().map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
+            comparison
+                .all_discrepancies()
+                .map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
         );
         discrepancies += rows.len() - 1;
         if rows.len() > 1 {
-            let [step_width, fact_width, model_width] =
-                [0, 1, 2].map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
+            let [step_width, fact_width, model_width] = [0, 1, 2].map(|column| {
+                rows.iter()
+                    .map(|row| row[column].chars().count())
+                    .max()
+                    .unwrap_or(0)
+            });
             let _ = writeln!(text, "{file}");
             for [step, fact, model, cluster] in rows {
                 let _ = writeln!(
@@ -89,8 +111,14 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
             }
         }
     }
-    let facts = comparisons.values().map(|comparison| comparison.facts).sum();
-    let timings = comparisons.values().map(|comparison| comparison.times.len()).sum();
+    let facts = comparisons
+        .values()
+        .map(|comparison| comparison.facts)
+        .sum();
+    let timings = comparisons
+        .values()
+        .map(|comparison| comparison.times.len())
+        .sum();
     let style = if discrepancies == 0 { GREEN } else { RED };
     let _ = writeln!(
         text,

@@ -27,7 +27,10 @@ pub(crate) struct Output {
 
 impl Output {
     pub(crate) fn success(stdout: String) -> Output {
-        Output { stdout, ..Output::default() }
+        Output {
+            stdout,
+            ..Output::default()
+        }
     }
 
     pub(crate) fn from_errors(errors: &[InputError]) -> Output {
@@ -52,9 +55,15 @@ impl Output {
         // A failure to write to standard error cannot be reported anywhere.
         let _ = anstream::stderr().write_all(self.stderr.as_bytes());
         let mut stdout = anstream::stdout().lock();
-        match stdout.write_all(self.stdout.as_bytes()).and_then(|()| stdout.flush()) {
+        match stdout
+            .write_all(self.stdout.as_bytes())
+            .and_then(|()| stdout.flush())
+        {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-                let _ = writeln!(anstream::stderr(), "error: cannot write to standard output: {error}");
+                let _ = writeln!(
+                    anstream::stderr(),
+                    "error: cannot write to standard output: {error}"
+                );
                 ExitCode::from(EXIT_ERROR)
             }
             _ => ExitCode::from(self.exit_code),

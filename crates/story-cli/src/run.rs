@@ -5,8 +5,8 @@ use crate::output::{GREEN, Output, RED, pluralize};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::path::PathBuf;
-use tsunagu_story::Report;
 use tsunagu_i18n::Lang;
+use tsunagu_story::Report;
 
 pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
     let mut reports = Vec::new();
@@ -24,25 +24,43 @@ pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
             }
         }
     }
-    let stdout = if as_json { render_json(&reports, &errors) } else { render_text(&reports, &errors) };
+    let stdout = if as_json {
+        render_json(&reports, &errors)
+    } else {
+        render_text(&reports, &errors)
+    };
     Output::from_run(stdout, reports.iter().all(Report::passed), &errors)
 }
 
 /// Returns the total numbers of passed and failed expectations.
 fn totals(reports: &[Report]) -> (usize, usize) {
     let counts = reports.iter().map(Report::count);
-    counts.fold((0, 0), |total, (passed, failed)| (total.0 + passed, total.1 + failed))
+    counts.fold((0, 0), |total, (passed, failed)| {
+        (total.0 + passed, total.1 + failed)
+    })
 }
 
 fn render_text(reports: &[Report], errors: &[InputError]) -> String {
-    let mut text: String = reports.iter().flat_map(Report::failures).map(|line| line + "\n").collect();
+    let mut text: String = reports
+        .iter()
+        .flat_map(Report::failures)
+        .map(|line| line + "\n")
+        .collect();
     let (passed, failed) = totals(reports);
-    let style = if failed == 0 && errors.is_empty() { GREEN } else { RED };
+    let style = if failed == 0 && errors.is_empty() {
+        GREEN
+    } else {
+        RED
+    };
     let stories = pluralize(reports.len(), "story", "stories");
     let passed = pluralize(passed, "expectation", "expectations");
     let _ = write!(text, "{style}{stories}, {passed} passed, {failed} failed");
     if !errors.is_empty() {
-        let _ = write!(text, ", {}", pluralize(errors.len(), "invalid file", "invalid files"));
+        let _ = write!(
+            text,
+            ", {}",
+            pluralize(errors.len(), "invalid file", "invalid files")
+        );
     }
     let _ = writeln!(text, "{style:#}");
     text

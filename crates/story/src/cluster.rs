@@ -16,9 +16,16 @@ use tsunagu_model::time::Pace;
 /// # Errors
 /// See [`Story::run`].
 pub fn timeline(story: &Story, pace: Pace) -> Result<Option<Timeline<World>>, Error> {
-    let Some(scenario) = story.scenario::<Adapter>() else { return Ok(None) };
-    let variant = PACES.iter().position(|other| *other == pace).unwrap_or_default();
-    let trace = scenario.trace(variant).map_err(|error| error.in_file(&story.file))?;
+    let Some(scenario) = story.scenario::<Adapter>() else {
+        return Ok(None);
+    };
+    let variant = PACES
+        .iter()
+        .position(|other| *other == pace)
+        .unwrap_or_default();
+    let trace = scenario
+        .trace(variant)
+        .map_err(|error| error.in_file(&story.file))?;
     Ok(Some(trace.timeline))
 }
 
@@ -31,7 +38,9 @@ pub fn facts(world: &World) -> BTreeMap<String, String> {
     for (kind, objects) in Adapter::observe(world, &Aliases::new()).fields() {
         for (name, object) in objects.fields() {
             for (field, fact) in object.fields() {
-                facts.extend(format_sorted(fact).map(|value| (format!("{kind}.{name}.{field}"), value)));
+                facts.extend(
+                    format_sorted(fact).map(|value| (format!("{kind}.{name}.{field}"), value)),
+                );
             }
         }
     }
@@ -42,7 +51,10 @@ fn format_sorted(fact: &Fact) -> Option<String> {
     let mut items: Vec<String> = match fact {
         Fact::Absent => return None,
         Fact::List(items) => items.iter().map(Fact::to_string).collect(),
-        Fact::Record(fields) => fields.iter().map(|(key, fact)| format!("{key}: {fact}")).collect(),
+        Fact::Record(fields) => fields
+            .iter()
+            .map(|(key, fact)| format!("{key}: {fact}"))
+            .collect(),
         scalar => return Some(scalar.to_string()),
     };
     items.sort();

@@ -16,7 +16,10 @@ impl Location {
 
     /// Creates an error at this location.
     pub(crate) fn error(self, message: impl Into<String>) -> SourceError {
-        SourceError { location: self, message: message.into() }
+        SourceError {
+            location: self,
+            message: message.into(),
+        }
     }
 }
 
@@ -65,20 +68,38 @@ impl SourceError {
                 message.push(character);
             }
         }
-        Error { file: file.to_owned(), location: self.location, message }
+        Error {
+            file: file.to_owned(),
+            location: self.location,
+            message,
+        }
     }
 }
 
 /// Puts input text in backticks, truncated to 40 characters of its first line.
 pub(crate) fn quote(text: &str) -> String {
-    let start: String = text.lines().next().unwrap_or_default().chars().take(40).collect();
+    let start: String = text
+        .lines()
+        .next()
+        .unwrap_or_default()
+        .chars()
+        .take(40)
+        .collect();
     let ellipsis = if start.len() < text.len() { "…" } else { "" };
     format!("`{start}{ellipsis}`")
 }
 
 /// Formats the message for an unknown word: ``unknown KIND `word`; did you mean `other`?``
-pub(crate) fn unknown<'a>(kind: &str, word: &str, candidates: impl IntoIterator<Item = &'a str>) -> String {
-    format!("unknown {kind} {}{}", quote(word), suggestion(word, candidates))
+pub(crate) fn unknown<'a>(
+    kind: &str,
+    word: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> String {
+    format!(
+        "unknown {kind} {}{}",
+        quote(word),
+        suggestion(word, candidates)
+    )
 }
 
 /// Returns a message suffix that names the most similar candidate, or lists the candidates if none
@@ -93,7 +114,12 @@ pub(crate) fn suggestion<'a>(word: &str, candidates: impl IntoIterator<Item = &'
     let closest = candidates
         .iter()
         .filter(|candidate| candidate.len().max(word.len()) <= MAX_COMPARED_BYTES)
-        .map(|candidate| (strsim::osa_distance(&word, &candidate.to_ascii_lowercase()), candidate))
+        .map(|candidate| {
+            (
+                strsim::osa_distance(&word, &candidate.to_ascii_lowercase()),
+                candidate,
+            )
+        })
         .min();
     if let Some((distance, candidate)) = closest
         && distance <= (candidate.len() / 3).max(1)
@@ -116,15 +142,25 @@ mod tests {
     #[test]
     fn typo_suggests_the_closest_candidate() {
         for typo in ["atach", "attachh", "attahc", "attech", "ATTACH"] {
-            assert_eq!(suggestion(typo, ["attach", "detach"]), "; did you mean `attach`?", "{typo}");
+            assert_eq!(
+                suggestion(typo, ["attach", "detach"]),
+                "; did you mean `attach`?",
+                "{typo}"
+            );
         }
     }
 
     #[test]
     fn unrelated_word_lists_the_candidates() {
         assert_eq!(suggestion("fly", ["attach"]), "; expected `attach`");
-        assert_eq!(suggestion("fly", ["attach", "mount"]), "; expected one of `attach`, `mount`");
+        assert_eq!(
+            suggestion("fly", ["attach", "mount"]),
+            "; expected one of `attach`, `mount`"
+        );
         assert_eq!(suggestion("fly", []), "");
-        assert_eq!(suggestion(&"x".repeat(9999), ["attach"]), "; expected `attach`");
+        assert_eq!(
+            suggestion(&"x".repeat(9999), ["attach"]),
+            "; expected `attach`"
+        );
     }
 }

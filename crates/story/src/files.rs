@@ -14,7 +14,10 @@ pub fn files(directory: &Path) -> io::Result<Vec<PathBuf>> {
     let mut paths = Vec::new();
     for entry in WalkDir::new(directory).sort_by_file_name() {
         let entry = entry?;
-        let extension = entry.path().extension().and_then(|extension| extension.to_str());
+        let extension = entry
+            .path()
+            .extension()
+            .and_then(|extension| extension.to_str());
         if !entry.file_type().is_dir() && matches!(extension, Some("yaml" | "yml" | "json")) {
             paths.push(entry.into_path());
         }

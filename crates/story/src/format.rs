@@ -8,6 +8,6 @@ pub use document::{Because, Title};
 pub(crate) use document::{Document, STEP_FIELDS, Sentence, Step, TitleField};
 pub(crate) use names::Names;
 pub(crate) use values::{
-    Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary, Zone,
-    inline_schema, named_schema, vocabulary,
+    Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary,
+    Zone, inline_schema, named_schema, vocabulary,
 };

@@ -62,8 +62,10 @@ pub fn schema() -> Value {
             "then": { "$ref": format!("#/$defs/{name}") },
         })
     };
-    let definitions: Map<String, Value> =
-        MODELS.iter().map(|model| (model.name.to_owned(), (model.schema)())).collect();
+    let definitions: Map<String, Value> = MODELS
+        .iter()
+        .map(|model| (model.name.to_owned(), (model.schema)()))
+        .collect();
     json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "Tsunagu story",

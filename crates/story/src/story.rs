@@ -38,7 +38,9 @@ impl Story {
     /// Fails if the simulator rejects `given`, if a step names an object that does not exist at that
     /// point, or if the run exceeds [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
     pub fn run(&self, lang: Lang) -> Result<Report, Error> {
-        self.scenario.report(&self.file, lang).map_err(|error| error.in_file(&self.file))
+        self.scenario
+            .report(&self.file, lang)
+            .map_err(|error| error.in_file(&self.file))
     }
 
     /// Returns the typed scenario if the story's model is `M`.
@@ -55,7 +57,11 @@ impl Story {
         }
         let header: Document<IgnoredAny, IgnoredAny, IgnoredAny> = yaml::from_node(&root)?;
         let Some(model) = MODELS.iter().find(|model| model.name == *header.model) else {
-            let message = unknown("model", &header.model, MODELS.iter().map(|model| model.name));
+            let message = unknown(
+                "model",
+                &header.model,
+                MODELS.iter().map(|model| model.name),
+            );
             return Err(header.model.location.error(message));
         };
         Ok(Story {

@@ -15,16 +15,31 @@ use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 #[must_use]
 pub fn script(story: &Story) -> Option<Result<Script, Error>> {
     let scenario = story.scenario::<Adapter>()?;
-    let title = Title { ja: story.title.ja.clone(), en: story.title.en.clone() };
+    let title = Title {
+        ja: story.title.ja.clone(),
+        en: story.title.en.clone(),
+    };
     Some(build_script(title, scenario).map_err(|error| error.in_file(&story.file)))
 }
 
 fn build_script(title: Title, scenario: &Scenario<Adapter>) -> Result<Script> {
     let trace = scenario.trace(0)?;
-    let mut setup: Vec<_> = trace.timeline.past().iter().map(|step| step.command.clone()).collect();
+    let mut setup: Vec<_> = trace
+        .timeline
+        .past()
+        .iter()
+        .map(|step| step.command.clone())
+        .collect();
     let steps = setup.split_off(trace.setup_len);
-    let expectation =
-        |check: &Check| Expectation { step: check.step.unwrap_or(steps.len()), text: check.to_string() };
+    let expectation = |check: &Check| Expectation {
+        step: check.step.unwrap_or(steps.len()),
+        text: check.to_string(),
+    };
     let expectations = trace.checks.iter().map(expectation).collect();
-    Ok(Script { title, initial_state: model_given(&scenario.given, setup)?, steps, expectations })
+    Ok(Script {
+        title,
+        initial_state: model_given(&scenario.given, setup)?,
+        steps,
+        expectations,
+    })
 }

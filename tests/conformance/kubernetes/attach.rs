@@ -4,7 +4,9 @@
 use super::{array, modes, text};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_model::cluster::attach::{AttachDetachController, MultiAttachCause, AttachOperation, OperationKind, ScheduledPod};
+use tsunagu_model::cluster::attach::{
+    AttachDetachController, AttachOperation, MultiAttachCause, OperationKind, ScheduledPod,
+};
 use tsunagu_model::cluster::{AccessModes, PodId, VolumeId};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -16,14 +18,22 @@ const LOOP_PERIOD: Millis = Millis(100);
 /// Checks that, over all node iteration orders, the results are exactly those in `allowed`.
 pub(crate) fn trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
-    let orders =
-        if allowed.len() == 1 { vec![(0..nodes.len()).collect()] } else { permutations(nodes.len()) };
+    let orders = if allowed.len() == 1 {
+        vec![(0..nodes.len()).collect()]
+    } else {
+        permutations(nodes.len())
+    };
     let actual: Vec<Value> = orders.iter().map(|order| run(row, order)).collect();
     for outcome in &actual {
         if !allowed.contains(outcome) {
             let expected = array(&allowed[0]);
-            let index = (0..expected.len()).find(|&index| expected[index] != outcome[index]).unwrap_or(0);
-            return Err(format!("pass {index}\n expected {}\n   actual {}", expected[index], outcome[index]));
+            let index = (0..expected.len())
+                .find(|&index| expected[index] != outcome[index])
+                .unwrap_or(0);
+            return Err(format!(
+                "pass {index}\n expected {}\n   actual {}",
+                expected[index], outcome[index]
+            ));
         }
     }
     match allowed.iter().find(|outcome| !actual.contains(outcome)) {
@@ -42,7 +52,10 @@ fn permutations(count: usize) -> Vec<Vec<usize>> {
         order.insert(index, count - 1);
         order
     };
-    shorter.iter().flat_map(|order| (0..count).map(move |index| inserted(order, index))).collect()
+    shorter
+        .iter()
+        .flat_map(|order| (0..count).map(move |index| inserted(order, index)))
+        .collect()
 }
 
 struct Harness<'t> {
@@ -68,7 +81,9 @@ fn run(row: &Value, order: &[usize]) -> Value {
         controller: AttachDetachController::new(row["force_detach_disabled"] == true),
         now: Millis::ZERO,
         nodes,
-        volumes: volumes.map(|volume| (text(&volume["name"]), modes(&volume["modes"]))).collect(),
+        volumes: volumes
+            .map(|volume| (text(&volume["name"]), modes(&volume["modes"])))
+            .collect(),
         pods: Vec::new(),
         gone: BTreeSet::new(),
         in_use: BTreeMap::new(),
@@ -76,7 +91,10 @@ fn run(row: &Value, order: &[usize]) -> Value {
         disks: BTreeSet::new(),
         faults: Vec::new(),
     };
-    array(&row["steps"]).iter().filter_map(|step| harness.step(step, order)).collect()
+    array(&row["steps"])
+        .iter()
+        .filter_map(|step| harness.step(step, order))
+        .collect()
 }
 
 impl<'t> Harness<'t> {
@@ -100,25 +118,39 @@ impl<'t> Harness<'t> {
                 let (node, volume) = (self.node(step), self.volume(&step["volume"]));
                 let pod = PodId::from_index(self.pods.len() as u32);
                 let namespace = Name::new(text(&step["ns"])).unwrap();
-                self.pods.push((text(&step["pod"]), namespace.clone(), node, volume));
+                self.pods
+                    .push((text(&step["pod"]), namespace.clone(), node, volume));
                 let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
-                self.controller.add_pod(node, volume, many, ScheduledPod { pod, namespace });
+                self.controller
+                    .add_pod(node, volume, many, ScheduledPod { pod, namespace });
             }
             "pod_remove" => {
-                let index = self.pods.iter().rposition(|pod| step["pod"] == pod.0).unwrap();
+                let index = self
+                    .pods
+                    .iter()
+                    .rposition(|pod| step["pod"] == pod.0)
+                    .unwrap();
                 let (_, _, node, volume) = self.pods[index];
-                self.controller.delete_pod(node, volume, PodId::from_index(index as u32));
+                self.controller
+                    .delete_pod(node, volume, PodId::from_index(index as u32));
             }
             op @ ("in_use" | "in_use_unseen") => {
                 let node = self.node(step);
-                let volumes: Vec<_> = array(&step["volumes"]).iter().map(|name| self.volume(name)).collect();
+                let volumes: Vec<_> = array(&step["volumes"])
+                    .iter()
+                    .map(|name| self.volume(name))
+                    .collect();
                 if op == "in_use" {
                     self.controller.set_volumes_in_use(node, &volumes);
                 }
                 self.in_use.insert(node, volumes);
             }
-            "node_ready" => self.controller.set_node_ready(self.node(step), step["ready"] == true),
-            "taint" => self.controller.set_node_out_of_service(self.node(step), step["on"] == true),
+            "node_ready" => self
+                .controller
+                .set_node_ready(self.node(step), step["ready"] == true),
+            "taint" => self
+                .controller
+                .set_node_out_of_service(self.node(step), step["on"] == true),
             "node_delete" => {
                 let node = self.node(step);
                 self.controller.delete_node(node);
@@ -130,8 +162,11 @@ impl<'t> Harness<'t> {
                 let (node, volume) = (self.node(step), self.volume(&step["volume"]));
                 let kind = text(&step["kind"]);
                 let call = |kind: &str| kind.starts_with("attach");
-                self.faults.retain(|fault| (fault.1, fault.2) != (volume, node) || call(fault.0) != call(kind));
-                self.faults.push((kind, volume, node, step["times"].as_u64().unwrap()));
+                self.faults.retain(|fault| {
+                    (fault.1, fault.2) != (volume, node) || call(fault.0) != call(kind)
+                });
+                self.faults
+                    .push((kind, volume, node, step["times"].as_u64().unwrap()));
             }
             "pass" => return Some(self.pass(order)),
             other => panic!("unknown op: {other}"),
@@ -141,7 +176,10 @@ impl<'t> Harness<'t> {
 
     fn pass(&mut self, order: &[usize]) -> Value {
         let start = self.now;
-        let pass = self.controller.reconcile(start, order.iter().map(|&index| NodeId::from_index(index as u32)));
+        let pass = self.controller.reconcile(
+            start,
+            order.iter().map(|&index| NodeId::from_index(index as u32)),
+        );
         for (node, volumes) in pass.status_updates {
             if !self.gone.contains(&node) {
                 self.attached.insert(node, volumes);
@@ -151,7 +189,11 @@ impl<'t> Harness<'t> {
         for call in &pass.calls {
             let [volume, node] = self.name(call.volume, call.node);
             if let Some(ok) = self.execute(call) {
-                let list = if call.kind == OperationKind::Attach { &mut attach } else { &mut detach };
+                let list = if call.kind == OperationKind::Attach {
+                    &mut attach
+                } else {
+                    &mut detach
+                };
                 list.push(json!([volume, node, ok]));
             }
         }
@@ -161,25 +203,38 @@ impl<'t> Harness<'t> {
             let pod = |id: PodId| self.pods[id.index()].0;
             let (kind, named, others) = match &event.cause {
                 MultiAttachCause::AttachedElsewhere => ("attached_elsewhere", &[][..], 0),
-                MultiAttachCause::UsedByPods { same_namespace: named, other_namespaces: others } => ("used_by_pods", &named[..], *others),
+                MultiAttachCause::UsedByPods {
+                    same_namespace: named,
+                    other_namespaces: others,
+                } => ("used_by_pods", &named[..], *others),
             };
             let named: BTreeSet<&str> = named.iter().map(|&id| pod(id)).collect();
-            events.push(json!({"volume": volume, "node": node, "pod": pod(event.pod), "kind": kind,
-                "pods": named, "others": others}));
+            events.push(
+                json!({"volume": volume, "node": node, "pod": pod(event.pod), "kind": kind,
+                "pods": named, "others": others}),
+            );
         }
-        events.sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
+        events
+            .sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
         let of = |list: &mut Vec<Value>| list.sort_by_key(Value::to_string);
         of(&mut detach);
         of(&mut attach);
         let entries = self.controller.actual().iter();
         let pairs = |confirmed| {
-            let of = self.controller.actual().iter().filter(move |entry| entry.confirmed == confirmed);
-            of.map(|entry| self.name(entry.volume, entry.node)).collect::<BTreeSet<_>>()
+            let of = self
+                .controller
+                .actual()
+                .iter()
+                .filter(move |entry| entry.confirmed == confirmed);
+            of.map(|entry| self.name(entry.volume, entry.node))
+                .collect::<BTreeSet<_>>()
         };
         let waiting: BTreeSet<_> = entries
             .filter_map(|entry| {
                 let [volume, node] = self.name(entry.volume, entry.node);
-                entry.detach_requested_at.map(|since| (volume, node, since.0))
+                entry
+                    .detach_requested_at
+                    .map(|since| (volume, node, since.0))
             })
             .collect();
         let status: BTreeMap<&str, BTreeSet<&str>> = self
@@ -187,7 +242,13 @@ impl<'t> Harness<'t> {
             .iter()
             .filter(|(_, volumes)| !volumes.is_empty())
             .map(|(node, volumes)| {
-                (self.nodes[node.index()], volumes.iter().map(|id| self.volumes[id.index()].0).collect())
+                (
+                    self.nodes[node.index()],
+                    volumes
+                        .iter()
+                        .map(|id| self.volumes[id.index()].0)
+                        .collect(),
+                )
             })
             .collect();
         let result = json!({"t_ms": start.0, "detach": detach, "attach": attach, "multi_attach": events,
@@ -202,7 +263,10 @@ impl<'t> Harness<'t> {
         let (volume, node) = (call.volume, call.node);
         let mut end = self.now + CALL_LATENCY;
         if call.verify_safe_to_detach {
-            let used = self.in_use.get(&node).is_some_and(|used| used.contains(&volume));
+            let used = self
+                .in_use
+                .get(&node)
+                .is_some_and(|used| used.contains(&volume));
             if used && !self.gone.contains(&node) {
                 self.controller.complete_operation(end, call, false);
                 return None;
@@ -211,13 +275,18 @@ impl<'t> Harness<'t> {
         }
         let fault = self.fault(call);
         let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
-        let elsewhere = self.disks.iter().any(|disk| disk.0 == volume && disk.1 != node);
+        let elsewhere = self
+            .disks
+            .iter()
+            .any(|disk| disk.0 == volume && disk.1 != node);
         let ok = match (call.kind, fault) {
             (OperationKind::Detach, None) => {
                 self.disks.remove(&(volume, node));
                 true
             }
-            (OperationKind::Attach, None) if many || !elsewhere => self.disks.insert((volume, node)) | true,
+            (OperationKind::Attach, None) if many || !elsewhere => {
+                self.disks.insert((volume, node)) | true
+            }
             (OperationKind::Attach, Some("attach_fail_landed")) if many || !elsewhere => {
                 self.disks.insert((volume, node));
                 false
@@ -230,9 +299,14 @@ impl<'t> Harness<'t> {
 
     fn fault(&mut self, call: &AttachOperation) -> Option<&'t str> {
         let attach = call.kind == OperationKind::Attach;
-        let found = self.faults.iter_mut().find(|(kind, volume, node, remaining)| {
-            (*volume, *node) == (call.volume, call.node) && kind.starts_with("attach") == attach && *remaining > 0
-        })?;
+        let found = self
+            .faults
+            .iter_mut()
+            .find(|(kind, volume, node, remaining)| {
+                (*volume, *node) == (call.volume, call.node)
+                    && kind.starts_with("attach") == attach
+                    && *remaining > 0
+            })?;
         found.3 -= 1;
         Some(found.0)
     }

@@ -36,27 +36,51 @@ const BUILT_IN: [(&str, usize); 13] = [
 fn check_vectors(file: &str, check: impl Fn(&Value) -> Result<(), String>) {
     let override_dir = std::env::var("TSUNAGU_KUBERNETES_VECTORS").ok();
     let built_in = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/kubernetes");
-    let path = format!("{}/{file}.jsonl", override_dir.as_deref().unwrap_or(built_in));
+    let path = format!(
+        "{}/{file}.jsonl",
+        override_dir.as_deref().unwrap_or(built_in)
+    );
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let (mut count, mut failures) = (0, Vec::new());
-    for (line, text) in text.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
-        let row: Value =
-            serde_json::from_str(text).unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
+    for (line, text) in text
+        .lines()
+        .enumerate()
+        .filter(|(_, text)| !text.trim().is_empty())
+    {
+        let row: Value = serde_json::from_str(text)
+            .unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
         count += 1;
         if let Err(failure) = check(&row) {
             failures.push(format!("{path}:{}: id {}: {failure}", line + 1, row["id"]));
         }
     }
     println!("{file}: {} of {count} lines match", count - failures.len());
-    assert!(failures.is_empty(), "{} of {count}\n{}", failures.len(), failures[..failures.len().min(5)].join("\n"));
+    assert!(
+        failures.is_empty(),
+        "{} of {count}\n{}",
+        failures.len(),
+        failures[..failures.len().min(5)].join("\n")
+    );
     match BUILT_IN.iter().find(|(name, _)| *name == file) {
-        Some(&(_, expected_count)) if override_dir.is_none() => assert_eq!(count, expected_count, "{path} is incomplete"),
+        Some(&(_, expected_count)) if override_dir.is_none() => {
+            assert_eq!(count, expected_count, "{path} is incomplete")
+        }
         _ => assert!(count > 0, "{path} is empty"),
     }
 }
 
-fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, expected: T, actual: T) -> Result<(), String> {
-    if expected == actual { Ok(()) } else { Err(format!("{label}\n expected {expected:?}\n   actual {actual:?}")) }
+fn check_eq<T: PartialEq + std::fmt::Debug>(
+    label: &str,
+    expected: T,
+    actual: T,
+) -> Result<(), String> {
+    if expected == actual {
+        Ok(())
+    } else {
+        Err(format!(
+            "{label}\n expected {expected:?}\n   actual {actual:?}"
+        ))
+    }
 }
 
 fn modes(list: &Value) -> AccessModes {
@@ -83,7 +107,11 @@ fn text(value: &Value) -> &str {
 fn multi_attach() {
     check_vectors("multi_attach", |row| {
         let expected = row["multi_attach_allowed"].as_bool().unwrap();
-        check_eq("many nodes", expected, modes(&row["pv_modes"]).is_multi_attach_allowed())
+        check_eq(
+            "many nodes",
+            expected,
+            modes(&row["pv_modes"]).is_multi_attach_allowed(),
+        )
     });
 }
 
@@ -91,7 +119,11 @@ fn multi_attach() {
 fn mode_superset() {
     check_vectors("mode_superset", |row| {
         let expected = row["satisfies"].as_bool().unwrap();
-        check_eq("satisfies", expected, modes(&row["pv_modes"]).satisfies(modes(&row["claim_modes"])))
+        check_eq(
+            "satisfies",
+            expected,
+            modes(&row["pv_modes"]).satisfies(modes(&row["claim_modes"])),
+        )
     });
 }
 
@@ -112,17 +144,23 @@ fn static_match() {
 
 #[test]
 fn attach_traces() {
-    check_vectors("attach_traces", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
+    check_vectors("attach_traces", |row| {
+        attach::trace(row, std::slice::from_ref(&row["passes"]))
+    });
 }
 
 #[test]
 fn attach_faults() {
-    check_vectors("attach_faults", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
+    check_vectors("attach_faults", |row| {
+        attach::trace(row, std::slice::from_ref(&row["passes"]))
+    });
 }
 
 #[test]
 fn attach_races() {
-    check_vectors("attach_races", |row| attach::trace(row, array(&row["allowed"])));
+    check_vectors("attach_races", |row| {
+        attach::trace(row, array(&row["allowed"]))
+    });
 }
 
 #[test]

@@ -20,19 +20,39 @@ pub(crate) fn parse(row: &Value) -> Result<(), String> {
     let quantity = match Quantity::parse(input) {
         Ok(quantity) => quantity,
         Err(error) => {
-            let error_kind = if error == ParseQuantityError::Suffix { "suffix" } else { "format" };
-            return check_eq("error", (false, text(&row["error"])), (row["ok"] == true, error_kind));
+            let error_kind = if error == ParseQuantityError::Suffix {
+                "suffix"
+            } else {
+                "format"
+            };
+            return check_eq(
+                "error",
+                (false, text(&row["error"])),
+                (row["ok"] == true, error_kind),
+            );
         }
     };
     check_eq("ok", row["ok"].as_bool().unwrap(), true)?;
-    check_eq("sign", row["sign"].as_i64().unwrap(), i64::from(quantity.sign()))?;
-    check_eq("format", text(&row["format"]).to_owned(), format!("{:?}", quantity.format()))?;
+    check_eq(
+        "sign",
+        row["sign"].as_i64().unwrap(),
+        i64::from(quantity.sign()),
+    )?;
+    check_eq(
+        "format",
+        text(&row["format"]).to_owned(),
+        format!("{:?}", quantity.format()),
+    )?;
     check_canonical("canonical", text(&row["canonical"]), &quantity)?;
     if text(&row["string"]) != input {
         check_canonical("string", text(&row["string"]), &quantity)?;
     }
     let value = quantity.value();
-    check_eq("value_fits", row["value_fits"].as_bool().unwrap(), value.is_some())?;
+    check_eq(
+        "value_fits",
+        row["value_fits"].as_bool().unwrap(),
+        value.is_some(),
+    )?;
     match (&row["value_exact"], value) {
         (Value::String(exact), None) if exact == "long" => Ok(()),
         (Value::String(exact), None) => check_eq("exact", exact, &exact_digits(&quantity)),
@@ -44,7 +64,9 @@ pub(crate) fn parse(row: &Value) -> Result<(), String> {
 /// Compares the canonical form, allowing for a suffix that upstream drops.
 fn check_canonical(label: &str, expected: &str, actual: &Quantity) -> Result<(), String> {
     let actual = actual.to_string();
-    let beyond = actual.strip_suffix('E').filter(|digits| digits.ends_with("000"));
+    let beyond = actual
+        .strip_suffix('E')
+        .filter(|digits| digits.ends_with("000"));
     match beyond {
         Some(digits) => check_eq(label, expected, digits.trim_end_matches("000")),
         None => check_eq(label, expected, &actual),
@@ -54,7 +76,9 @@ fn check_canonical(label: &str, expected: &str, actual: &Quantity) -> Result<(),
 /// Formats the whole-number value with all its digits and no suffix.
 fn exact_digits(quantity: &Quantity) -> String {
     let whole = quantity.round_to_bytes().to_string();
-    let suffix_start = whole.find(|c: char| !c.is_ascii_digit() && c != '-').unwrap_or(whole.len());
+    let suffix_start = whole
+        .find(|c: char| !c.is_ascii_digit() && c != '-')
+        .unwrap_or(whole.len());
     let zeros = match &whole[suffix_start..] {
         "" => 0,
         power if power.len() > 1 => power[1..].parse().unwrap(),

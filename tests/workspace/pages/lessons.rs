@@ -1,12 +1,12 @@
 //! Renders every lesson to HTML on the host, without a browser.
 
 use super::html::{count, html, lesson};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::LESSONS;
 use tsunagu_web::page::{Page, PageProps, Route};
 use tsunagu_web::style::stylesheet;
-use tsunagu_i18n::Lang;
 
 #[test]
 fn every_lesson_shows_its_title_in_both_languages() {
@@ -14,7 +14,11 @@ fn every_lesson_shows_its_title_in_both_languages() {
         for lang in Lang::ALL {
             let html = lesson(entry.slug, "", lang, true);
             assert_eq!(count(&html, "data-lesson", entry.slug), 1, "{}", entry.slug);
-            assert!(html.contains((entry.title)(lang)), "{} in {lang:?}", entry.slug);
+            assert!(
+                html.contains((entry.title)(lang)),
+                "{} in {lang:?}",
+                entry.slug
+            );
         }
     }
 }
@@ -36,11 +40,27 @@ fn every_contract_control_is_rendered() {
     for control in ["mode", "binding", "zones"] {
         assert_eq!(count(&html, "data-control", control), 1, "{control}");
     }
-    let modes = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOncePod"];
-    for value in modes.into_iter().chain(["Immediate", "WaitForFirstConsumer", "off", "on"]) {
+    let modes = [
+        "ReadWriteOnce",
+        "ReadOnlyMany",
+        "ReadWriteMany",
+        "ReadWriteOncePod",
+    ];
+    for value in modes
+        .into_iter()
+        .chain(["Immediate", "WaitForFirstConsumer", "off", "on"])
+    {
         assert_eq!(count(&html, "data-value", value), 1, "{value}");
     }
-    for action in ["reset", "undo", "redo", "copy-link", "unmount-all", "detach", "force-detach"] {
+    for action in [
+        "reset",
+        "undo",
+        "redo",
+        "copy-link",
+        "unmount-all",
+        "detach",
+        "force-detach",
+    ] {
         assert_eq!(count(&html, "data-action", action), 1, "{action}");
     }
     for action in ["attach", "mount"] {
@@ -49,7 +69,13 @@ fn every_contract_control_is_rendered() {
     for role in ["badge", "verdict", "log"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
-    assert_eq!((count(&html, "data-node", "node-a"), count(&html, "data-node", "node-b")), (1, 1));
+    assert_eq!(
+        (
+            count(&html, "data-node", "node-a"),
+            count(&html, "data-node", "node-b")
+        ),
+        (1, 1)
+    );
 }
 
 #[test]
@@ -63,7 +89,10 @@ fn initial_view_has_a_pod_and_one_highlighted_button() {
 fn chapter_controls_omit_undo_and_links() {
     let html = lesson("volumes", "", Lang::En, false);
     let has_action = |action| count(&html, "data-action", action) > 0;
-    assert_eq!(["undo", "redo", "copy-link", "reset"].map(has_action), [false, false, false, true]);
+    assert_eq!(
+        ["undo", "redo", "copy-link", "reset"].map(has_action),
+        [false, false, false, true]
+    );
 }
 
 #[test]
@@ -71,8 +100,16 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
     let cases = [
         ("volumes", "nonsense", "no link"),
         ("volumes", "v7.volumes.x", "version 7"),
-        ("volumes", "v1.volumes.AAAAAAABAAA.ffffff", "cut off or changed"),
-        ("volumes", &permalink::create("volumes", &"not a state"), "invalid state"),
+        (
+            "volumes",
+            "v1.volumes.AAAAAAABAAA.ffffff",
+            "cut off or changed",
+        ),
+        (
+            "volumes",
+            &permalink::create("volumes", &"not a state"),
+            "invalid state",
+        ),
         ("nowhere", "", "no lesson"),
     ];
     for (name, link, expected) in cases {
@@ -87,10 +124,19 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
 #[test]
 fn front_page_shows_the_first_lesson_and_links_to_all() {
     for lang in Lang::ALL {
-        let html = html::<Page>(PageProps { lang, theme: "auto", route: Route::Front });
+        let html = html::<Page>(PageProps {
+            lang,
+            theme: "auto",
+            route: Route::Front,
+        });
         assert_eq!(count(&html, "data-lesson", LESSONS[0].slug), 1);
         for lesson in LESSONS {
-            assert_eq!(count(&html, "href", &format!("#{}", lesson.slug)), 1, "{}", lesson.slug);
+            assert_eq!(
+                count(&html, "href", &format!("#{}", lesson.slug)),
+                1,
+                "{}",
+                lesson.slug
+            );
         }
     }
 }
@@ -98,10 +144,22 @@ fn front_page_shows_the_first_lesson_and_links_to_all() {
 #[test]
 fn lesson_page_lists_its_rules() {
     for (index, entry) in LESSONS.iter().enumerate() {
-        let route = Route::Lesson { lesson: entry.slug.to_owned(), state: String::new() };
-        let html = html::<Page>(PageProps { lang: Lang::En, theme: "auto", route });
+        let route = Route::Lesson {
+            lesson: entry.slug.to_owned(),
+            state: String::new(),
+        };
+        let html = html::<Page>(PageProps {
+            lang: Lang::En,
+            theme: "auto",
+            route,
+        });
         for rule in (tsunagu_web::lessons::ARTICLES[index].rules)(Lang::En) {
-            assert!(html.contains(&format!("<code>{}</code>", rule.slug)), "{}: {}", entry.slug, rule.slug);
+            assert!(
+                html.contains(&format!("<code>{}</code>", rule.slug)),
+                "{}: {}",
+                entry.slug,
+                rule.slug
+            );
         }
     }
 }
@@ -114,7 +172,10 @@ fn every_used_css_custom_property_is_defined() {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");
         for name in uses.iter().filter_map(|rest| rest.split([')', ',']).next()) {
-            assert!(sheet.contains(&format!("--{kind}-{name}:")), "--{kind}-{name}");
+            assert!(
+                sheet.contains(&format!("--{kind}-{name}:")),
+                "--{kind}-{name}"
+            );
         }
     }
 }

@@ -1,18 +1,27 @@
 //! Renders the `quorum` lesson to HTML on the host, without a browser.
 
 use super::html::{count, lesson};
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::quorum::{
-    Command, Domain, DomainId, Domains, DomainKind, Member, MemberId, Dependencies, Numbered, Placement, ProcessState, Settings,
+    Command, Dependencies, Domain, DomainId, DomainKind, Domains, Member, MemberId, Numbered,
+    Placement, ProcessState, Settings,
 };
-use tsunagu_i18n::Lang;
 
 /// Renders the lesson in English after these domains of a placement have failed.
 fn render_without(text: Preset, names: &[&str]) -> String {
     let placement = text.placement();
-    let lost =
-        names.iter().map(|name| Command::Fail(Domains::singleton(placement.domain_named(name).expect("known"))));
-    lesson("quorum", &Plan::text(text).link(&lost.collect::<Vec<_>>()), Lang::En, true)
+    let lost = names.iter().map(|name| {
+        Command::Fail(Domains::singleton(
+            placement.domain_named(name).expect("known"),
+        ))
+    });
+    lesson(
+        "quorum",
+        &Plan::text(text).link(&lost.collect::<Vec<_>>()),
+        Lang::En,
+        true,
+    )
 }
 
 /// Counts the members that accept writes, serve only stale reads, and are down.
@@ -29,7 +38,9 @@ fn initial_view_asks_the_question_and_highlights_one_site() {
     for role in ["verdict", "log"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
-    for domain in ["site-a", "site-b", "vpn", "host-1", "host-2", "host-3", "switch-a", "ups-a"] {
+    for domain in [
+        "site-a", "site-b", "vpn", "host-1", "host-2", "host-3", "switch-a", "ups-a",
+    ] {
         assert_eq!(count(&html, "data-domain", domain), 1, "{domain}");
     }
 }
@@ -38,10 +49,30 @@ fn initial_view_asks_the_question_and_highlights_one_site() {
 #[test]
 fn renders_each_row_of_the_article_table() {
     let rows = [
-        (Preset::TwoSites, "site-b", [2, 0, 1], "Writes go on: 2 of 3 votes left, 2 needed."),
-        (Preset::TwoSites, "site-a", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
-        (Preset::SharedHypervisor, "host-1", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
-        (Preset::TwoSites, "vpn", [2, 1, 0], "Only m1 and m2 can write."),
+        (
+            Preset::TwoSites,
+            "site-b",
+            [2, 0, 1],
+            "Writes go on: 2 of 3 votes left, 2 needed.",
+        ),
+        (
+            Preset::TwoSites,
+            "site-a",
+            [0, 1, 2],
+            "Writes stop: 1 of 3 votes left, 2 needed.",
+        ),
+        (
+            Preset::SharedHypervisor,
+            "host-1",
+            [0, 1, 2],
+            "Writes stop: 1 of 3 votes left, 2 needed.",
+        ),
+        (
+            Preset::TwoSites,
+            "vpn",
+            [2, 1, 0],
+            "Only m1 and m2 can write.",
+        ),
     ];
     for (text, lost, expected, verdict) in rows {
         let html = render_without(text, &[lost]);
@@ -52,7 +83,10 @@ fn renders_each_row_of_the_article_table() {
 
 #[test]
 fn four_members_are_no_better_than_three() {
-    assert_eq!(member_counts(&render_without(Preset::ThreeSites, &["site-a"])), [2, 0, 1]);
+    assert_eq!(
+        member_counts(&render_without(Preset::ThreeSites, &["site-a"])),
+        [2, 0, 1]
+    );
     let four = render_without(Preset::FourVoters, &["site-a"]);
     assert_eq!(member_counts(&four), [0, 2, 2]);
     assert!(four.contains("2 of 4 votes left, 3 needed") && four.contains("stops without site-a"));
@@ -70,36 +104,72 @@ fn partitioned_members_do_not_form_a_quorum() {
 fn links_open_with_any_placement_and_command() {
     let domain = DomainId::numbered;
     let fail = |number| Command::Fail(Domains::singleton(domain(number)));
-    let write = Command::Write { via: MemberId::numbered(2), replicate_to: None };
-    let add =
-        Command::AddMember { name: "m4".into(), dependencies: Dependencies::all([domain(1)]), learner: false, links: vec![] };
+    let write = Command::Write {
+        via: MemberId::numbered(2),
+        replicate_to: None,
+    };
+    let add = Command::AddMember {
+        name: "m4".into(),
+        dependencies: Dependencies::all([domain(1)]),
+        learner: false,
+        links: vec![],
+    };
 
     let domains = vec![
-        Domain { name: "h1".into(), kind: DomainKind::Host },
-        Domain { name: "site-1".into(), kind: DomainKind::Site },
+        Domain {
+            name: "h1".into(),
+            kind: DomainKind::Host,
+        },
+        Domain {
+            name: "site-1".into(),
+            kind: DomainKind::Site,
+        },
     ];
     let custom_members = vec![
         Member::voter("m1", Dependencies::all([domain(0), domain(1)])),
         Member::voter("m2", Dependencies::all([domain(1)])),
-        Member { process: ProcessState::Unstarted, ..Member::learner("m3", Dependencies::default()) },
+        Member {
+            process: ProcessState::Unstarted,
+            ..Member::learner("m3", Dependencies::default())
+        },
     ];
     let placement = Placement::new(domains, custom_members, vec![]).expect("a valid placement");
     let custom = Plan::new(placement, Settings::default(), None).expect("a valid plan");
 
     let cases = [
         (Plan::text(Preset::TwoSites), vec![fail(2)], [2, 1, 0]),
-        (Plan::text(Preset::TwoSites), vec![fail(2), write], [2, 1, 0]),
+        (
+            Plan::text(Preset::TwoSites),
+            vec![fail(2), write],
+            [2, 1, 0],
+        ),
         (Plan::text(Preset::HubAndSpoke), vec![fail(0)], [0, 2, 1]),
-        (Plan::text(Preset::OneHypervisor), vec![fail(1), Command::Repair(Domains::singleton(domain(1)))], [3, 0, 0]),
-        (Plan::text(Preset::ThreeSites), vec![fail(0), fail(5)], [0, 2, 1]),
-        (Plan::text(Preset::TwoSites), vec![add, Command::StartMember(MemberId::numbered(3))], [4, 0, 0]),
+        (
+            Plan::text(Preset::OneHypervisor),
+            vec![fail(1), Command::Repair(Domains::singleton(domain(1)))],
+            [3, 0, 0],
+        ),
+        (
+            Plan::text(Preset::ThreeSites),
+            vec![fail(0), fail(5)],
+            [0, 2, 1],
+        ),
+        (
+            Plan::text(Preset::TwoSites),
+            vec![add, Command::StartMember(MemberId::numbered(3))],
+            [4, 0, 0],
+        ),
         (Plan::text(Preset::TwoSites), vec![fail(0)], [0, 1, 2]),
         (custom, vec![], [2, 0, 1]),
     ];
     for (plan, commands, expected) in cases {
         for lang in Lang::ALL {
             let html = lesson("quorum", &plan.link(&commands), lang, true);
-            assert_eq!((count(&html, "role", "alert"), member_counts(&html)), (0, expected), "{commands:?}");
+            assert_eq!(
+                (count(&html, "role", "alert"), member_counts(&html)),
+                (0, expected),
+                "{commands:?}"
+            );
         }
     }
 }

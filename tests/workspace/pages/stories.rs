@@ -2,10 +2,10 @@
 
 use super::html::{count, lesson};
 use std::path::Path;
+use tsunagu_i18n::Lang;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::Timeline;
 use tsunagu_story::{Story, files};
-use tsunagu_i18n::Lang;
 
 fn stories() -> Vec<(String, Script)> {
     let found = files(Path::new("stories")).expect("the stories can be read");
@@ -13,7 +13,10 @@ fn stories() -> Vec<(String, Script)> {
         let name = file.display().to_string();
         let bytes = std::fs::read(&file).expect("readable file");
         let story = Story::read(&name, &bytes).unwrap_or_else(|error| panic!("{error:?}"));
-        Some((name, tsunagu_story::volume::script(&story)?.unwrap_or_else(|error| panic!("{error}"))))
+        Some((
+            name,
+            tsunagu_story::volume::script(&story)?.unwrap_or_else(|error| panic!("{error}")),
+        ))
     };
     let stories: Vec<_> = found.into_iter().filter_map(script).collect();
     assert!(stories.len() > 40, "the chapter's stories exist");
@@ -27,9 +30,18 @@ fn every_story_renders_its_title_nodes_and_passing_expectations() {
         for (lang, title) in [(Lang::Ja, &script.title.ja), (Lang::En, &script.title.en)] {
             let html = lesson("volumes", &script.permalink(), lang, true);
             assert!(!html.contains("role=\"alert\""), "{file}: the link opens");
-            let escaped = title.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-            assert!(html.contains(&format!(">{escaped}</h2>")), "{file}: {title}");
-            let nodes = Timeline::from_start(script.initial_state.clone()).now().node_ids().count();
+            let escaped = title
+                .replace('&', "&amp;")
+                .replace('<', "&lt;")
+                .replace('>', "&gt;");
+            assert!(
+                html.contains(&format!(">{escaped}</h2>")),
+                "{file}: {title}"
+            );
+            let nodes = Timeline::from_start(script.initial_state.clone())
+                .now()
+                .node_ids()
+                .count();
             assert_eq!(html.matches(" data-node=").count(), nodes, "{file}");
             assert_eq!(count(&html, "data-holds", "false"), 0, "{file}");
             passed += count(&html, "data-holds", "true");

@@ -3,9 +3,9 @@
 use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
+use tsunagu_i18n::Lang;
 use tsunagu_web::lesson::LessonEvent;
 use tsunagu_web::lessons::{LessonView, LessonViewProps};
-use tsunagu_i18n::Lang;
 use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, Renderer, prelude::*};
@@ -42,7 +42,10 @@ impl Mount {
                 let _ = window().dispatch_event(&event);
             }
         }));
-        Mount { app: Renderer::<Root>::with_root(node.clone()).render(), node }
+        Mount {
+            app: Renderer::<Root>::with_root(node.clone()).render(),
+            node,
+        }
     }
 
     /// Returns the DOM node that the lesson is rendered into.
@@ -58,7 +61,12 @@ impl Mount {
     /// # Errors
     /// Returns an error if an attribute is missing or has the wrong type.
     pub fn show(&mut self, attributes: JsValue, on_event: Function) -> Result<(), JsError> {
-        let Attributes { lesson, lang, state, full } = serde_wasm_bindgen::from_value(attributes)?;
+        let Attributes {
+            lesson,
+            lang,
+            state,
+            full,
+        } = serde_wasm_bindgen::from_value(attributes)?;
         let on_event = Callback::from(move |event: LessonEvent| {
             if let Ok(event) = serde_wasm_bindgen::to_value(&event) {
                 // The browser already reports exceptions thrown by a listener.
@@ -66,8 +74,16 @@ impl Mount {
             }
         });
         let lang = Lang::from_tag(&lang);
-        let lesson = LessonViewProps { lesson: lesson.into(), state: state.into(), lang, full, on_event };
-        self.app.update(RootProps { lesson: Some(lesson) });
+        let lesson = LessonViewProps {
+            lesson: lesson.into(),
+            state: state.into(),
+            lang,
+            full,
+            on_event,
+        };
+        self.app.update(RootProps {
+            lesson: Some(lesson),
+        });
         Ok(())
     }
 
@@ -85,7 +101,11 @@ struct RootProps {
 
 #[component]
 fn Root(props: &RootProps) -> Html {
-    props.lesson.clone().map(|lesson| html! { <LessonView ..lesson /> }).unwrap_or_default()
+    props
+        .lesson
+        .clone()
+        .map(|lesson| html! { <LessonView ..lesson /> })
+        .unwrap_or_default()
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]
@@ -103,9 +123,13 @@ mod tests {
     /// Waits for Yew to render, which happens after the current task.
     async fn rendered() {
         let later = Promise::new(&mut |done, _| {
-            window().set_timeout_with_callback(&done).expect("setTimeout should succeed");
+            window()
+                .set_timeout_with_callback(&done)
+                .expect("setTimeout should succeed");
         });
-        JsFuture::from(later).await.expect("the timeout should fire");
+        JsFuture::from(later)
+            .await
+            .expect("the timeout should fire");
     }
 
     #[wasm_bindgen_test]
@@ -113,13 +137,19 @@ mod tests {
         let node = document().create_element("div")?;
         body().append_child(&node)?;
         let mut mount = Mount::new(node.clone());
-        let attributes = JSON::parse(r#"{"lesson": "volumes", "lang": "en", "state": "", "full": true}"#)?;
+        let attributes =
+            JSON::parse(r#"{"lesson": "volumes", "lang": "en", "state": "", "full": true}"#)?;
         mount.show(attributes, Function::new_no_args(""))?;
         rendered().await;
-        let button = node.query_selector("[data-node=node-b] [data-action=attach]")?.expect("the attach button should exist");
+        let button = node
+            .query_selector("[data-node=node-b] [data-action=attach]")?
+            .expect("the attach button should exist");
         button.unchecked_into::<HtmlElement>().click();
         rendered().await;
-        assert!(node.query_selector("[data-outcome=attached-elsewhere]")?.is_some());
+        assert!(
+            node.query_selector("[data-outcome=attached-elsewhere]")?
+                .is_some()
+        );
         mount.clear();
         rendered().await;
         assert_eq!(node.child_element_count(), 0);

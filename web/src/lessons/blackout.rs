@@ -16,11 +16,11 @@ use impact::Impact;
 use losses::Losses;
 use plan::Plan;
 use reducer::{Action, Demo};
+use tsunagu_i18n::blackout::{self as messages, Label};
+use tsunagu_i18n::{Listing, Tone};
 use tsunagu_lessons::blackout::state::{self, Lasts, Press, Saved};
 use tsunagu_lessons::blackout::{Example, Rule};
 use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
-use tsunagu_i18n::blackout::{self as messages, Label};
-use tsunagu_i18n::{Listing, Tone};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -43,11 +43,23 @@ pub const ARTICLE: Article = Article {
 /// The root component of the lesson.
 #[component]
 pub fn Blackout(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.clicks().len(), demo.outcome(), demo.link()), move |&(step, outcome, _)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
-    });
+    use_change(
+        (demo.clicks().len(), demo.outcome(), demo.link()),
+        move |&(step, outcome, _)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
@@ -62,13 +74,25 @@ pub fn Blackout(props: &LessonProps) -> Html {
         Some(Press::Lose(name)) => Some(name),
         _ => None,
     };
-    let examples = [Label::TwoSites, Label::ThreeSites].into_iter().zip(Example::ALL);
-    let examples = examples
-        .map(|(label, option)| ChoiceOption { value: option.as_str().into(), label: label.text(lang).into() });
-    let durations = [Label::Minute, Label::Quarter, Label::Permanent].into_iter().zip(Lasts::ALL);
-    let durations = durations
-        .map(|(label, option)| ChoiceOption { value: option.as_str().into(), label: label.text(lang).into() });
-    let messages::Verdict { tone, sentence, reason } = match demo.answer() {
+    let examples = [Label::TwoSites, Label::ThreeSites]
+        .into_iter()
+        .zip(Example::ALL);
+    let examples = examples.map(|(label, option)| ChoiceOption {
+        value: option.as_str().into(),
+        label: label.text(lang).into(),
+    });
+    let durations = [Label::Minute, Label::Quarter, Label::Permanent]
+        .into_iter()
+        .zip(Lasts::ALL);
+    let durations = durations.map(|(label, option)| ChoiceOption {
+        value: option.as_str().into(),
+        label: label.text(lang).into(),
+    });
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = match demo.answer() {
         Some(answer) => messages::verdict(demo.layout(), answer, lang),
         None => messages::healthy(suggested_domain.unwrap_or("site-a"), lang),
     };

@@ -10,7 +10,10 @@ pub struct ClickHistory<P> {
 
 impl<P> From<Vec<P>> for ClickHistory<P> {
     fn from(all: Vec<P>) -> ClickHistory<P> {
-        ClickHistory { applied: all.len(), all }
+        ClickHistory {
+            applied: all.len(),
+            all,
+        }
     }
 }
 

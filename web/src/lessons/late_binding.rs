@@ -12,11 +12,11 @@ use frame::Frame;
 use notes::Notes;
 use reducer::{Action, Demo};
 use std::rc::Rc;
-use tsunagu_lessons::late_binding::{self, Variation, Outcome, GuideStep};
-use tsunagu_model::sandbox::Rule;
-use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
 use tsunagu_i18n::Listing;
 use tsunagu_i18n::sandbox::{self as messages, Label};
+use tsunagu_lessons::late_binding::{self, GuideStep, Outcome, Variation};
+use tsunagu_model::sandbox::Rule;
+use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -39,12 +39,24 @@ pub const ARTICLE: Article = Article {
 /// The root component of the lesson.
 #[component]
 pub fn LateBinding(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     let outcome = demo.run().outcome();
-    use_change((demo.0.past().len(), outcome.as_str()), move |&(step, outcome)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
-    });
+    use_change(
+        (demo.0.past().len(), outcome.as_str()),
+        move |&(step, outcome)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
@@ -67,7 +79,11 @@ pub fn LateBinding(props: &LessonProps) -> Html {
         }
     });
     let after = html! { <span class="after">{ Label::Next.text(lang) }</span> };
-    let tsunagu_i18n::volume::Verdict { tone, sentence, reason } = messages::outcome(&run, next, lang);
+    let tsunagu_i18n::volume::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::outcome(&run, next, lang);
     html! {
         <section
             class="lesson late-binding"

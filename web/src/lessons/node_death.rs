@@ -2,25 +2,25 @@
 //! risk?
 
 mod combinations;
+mod fixes;
 mod picture;
 mod reducer;
-mod fixes;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use combinations::Combinations;
-use picture::Picture;
-use reducer::{Action, Simulation, Demo};
 use fixes::Fixes;
+use picture::Picture;
+use reducer::{Action, Demo, Simulation};
 use std::rc::Rc;
+use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::node_death::history::WAIT_RULES;
 use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
 use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Command, Tools, Verdict};
-use tsunagu_i18n::node_death::{self as messages, Label};
-use tsunagu_i18n::{Lang, Listing, cluster};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -44,13 +44,22 @@ pub const ARTICLE: Article = Article {
 /// The root component of the lesson.
 #[component]
 pub fn NodeDeath(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     let saved = demo.saved;
     let answer = use_memo(saved, Simulation::new);
     let outcome = answer.slug(&saved);
     use_change((demo.steps(), saved), move |&(step, _)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
+        on_event.emit(LessonEvent::Step {
+            lesson: LESSON.slug,
+            step,
+            outcome,
+        })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
@@ -63,7 +72,13 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     let onmove = onset.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         let acts = Millis::minutes(slider.value_as_number() as u64);
-        Saved { outage: Outage { fix_delay: acts, ..saved.outage }, ..saved }
+        Saved {
+            outage: Outage {
+                fix_delay: acts,
+                ..saved.outage
+            },
+            ..saved
+        }
     });
     let [pod, recovering_pod] = &answer.names;
     let question = match saved.outage.failure {
@@ -156,10 +171,23 @@ fn guesses(saved: &Saved, correct: bool, onset: &Callback<Saved>, lang: Lang) ->
 fn verdict(saved: &Saved, answer: &Rc<Simulation>, lang: Lang) -> Html {
     // The node on which the pod finally runs.
     let runs = |course: &Vec<(Millis, bool)>| course.last().is_some_and(|last| last.1);
-    let node = if answer.scenes.running.get(1).is_some_and(runs) { "node-b" } else { "node-a" };
+    let node = if answer.scenes.running.get(1).is_some_and(runs) {
+        "node-b"
+    } else {
+        "node-a"
+    };
     let outcome = answer.outcome(saved);
-    let messages::Verdict { tone, sentence, reason } =
-        messages::verdict(saved, outcome, &answer.scenes, [&answer.names[1], node], lang);
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::verdict(
+        saved,
+        outcome,
+        &answer.scenes,
+        [&answer.names[1], node],
+        lang,
+    );
     html! { <Verdict rejected={saved.guess.is_some() && (outcome.recovery.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
 }
 
@@ -173,8 +201,10 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
                   options: &[(&'static str, &'static str)],
                   selected: fn(&Outage) -> usize,
                   set: fn(Outage, usize) -> Outage| {
-        let options =
-            options.iter().map(|&(value, label)| ChoiceOption { value: value.into(), label: label.into() });
+        let options = options.iter().map(|&(value, label)| ChoiceOption {
+            value: value.into(),
+            label: label.into(),
+        });
         html! {
             <Choice
                 {control}
@@ -187,9 +217,10 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
         }
     };
     let workloads = Workload::ALL.map(|workload| (workload.as_str(), workload.as_str()));
-    let volumes =
-        [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany].map(|mode| (mode.as_str(), mode.as_str()));
-    let failures = Failure::ALL.map(|failure| (failure.as_str(), messages::failure(failure).text(lang)));
+    let volumes = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany]
+        .map(|mode| (mode.as_str(), mode.as_str()));
+    let failures =
+        Failure::ALL.map(|failure| (failure.as_str(), messages::failure(failure).text(lang)));
     html! {
         <div class="settings">
             { choice("workload", Label::Workload, &workloads, |outage| outage.workload as usize, |outage, selected| Outage { workload: Workload::ALL[selected], ..outage }) }

@@ -17,11 +17,11 @@ use article::Background;
 use hint::Suggestion;
 use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
+use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_i18n::{Lang, Listing, volume};
 use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Preset};
 use tsunagu_model::quorum::{Rule, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
-use tsunagu_i18n::quorum::{self as messages, Label};
-use tsunagu_i18n::{Lang, Listing, volume};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -44,11 +44,23 @@ pub const ARTICLE: Article = Article {
 /// The root component of the lesson.
 #[component]
 pub fn Quorum(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.timeline.past().len(), demo.outcome(), demo.picture()), move |&(step, outcome, _)| {
-        on_event.emit(LessonEvent::Step { lesson: SLUG, step, outcome })
-    });
+    use_change(
+        (demo.timeline.past().len(), demo.outcome(), demo.picture()),
+        move |&(step, outcome, _)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: SLUG,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action.clone()))
@@ -63,15 +75,22 @@ pub fn Quorum(props: &LessonProps) -> Html {
         _ => None,
     };
     let position = |text| PLACEMENTS.iter().position(|&candidate| candidate == text);
-    let options = PLACEMENTS
-        .iter()
-        .map(|&text| ChoiceOption { value: text.as_str().into(), label: messages::placement_name(text, lang).into() });
-    let notes = PLACEMENTS.iter().map(|text| match demo.tried.contains(text) {
-        true => AttrValue::from(messages::weakness(&text.world(), lang)),
-        false => Label::Unknown.text(lang).into(),
+    let options = PLACEMENTS.iter().map(|&text| ChoiceOption {
+        value: text.as_str().into(),
+        label: messages::placement_name(text, lang).into(),
     });
+    let notes = PLACEMENTS
+        .iter()
+        .map(|text| match demo.tried.contains(text) {
+            true => AttrValue::from(messages::weakness(&text.world(), lang)),
+            false => Label::Unknown.text(lang).into(),
+        });
     let leader = world.leader().and_then(|id| world.placement().member(id));
-    let volume::Verdict { tone, sentence, reason } = verdict(&demo, lang);
+    let volume::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = verdict(&demo, lang);
     html! {
         <section
             class="lesson quorum"
@@ -142,13 +161,21 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
 
 /// Returns the log lines, newest first. The last line introduces the members.
 fn log(demo: &Demo, lang: Lang) -> Vec<LogLine> {
-    let mut lines = vec![LogLine { step: 0, text: messages::intro(&demo.initial_world(), lang).into(), outcome: "ok" }];
+    let mut lines = vec![LogLine {
+        step: 0,
+        text: messages::intro(&demo.initial_world(), lang).into(),
+        outcome: "ok",
+    }];
     for (index, step) in demo.timeline.past().iter().enumerate() {
         let text = match &step.outcome {
             Ok(events) => messages::events(demo.world(), &Demo::events_to_log(events), lang),
             Err(rejection) => messages::rejection(demo.world(), rejection, lang),
         };
-        lines.push(LogLine { step: index + 1, text: text.into(), outcome: step.slug() });
+        lines.push(LogLine {
+            step: index + 1,
+            text: text.into(),
+            outcome: step.slug(),
+        });
     }
     lines.reverse();
     lines

@@ -7,12 +7,12 @@ mod volume;
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use reducer::{Action, Demo, Suggestion};
+use tsunagu_i18n::reclaim::{self as messages, Label};
+use tsunagu_i18n::{Listing, Tone};
 use tsunagu_lessons::reclaim::{self as link, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
-use tsunagu_i18n::reclaim::{self as messages, Label};
-use tsunagu_i18n::{Listing, Tone};
 use volume::VolumeCard;
 use yew::prelude::*;
 
@@ -29,18 +29,37 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("reclaim/thumbnail.svg"),
     question: Listing::AskReclaim,
-    rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeAlreadyBound], tsunagu_i18n::cluster::rule),
+    rules: rules!(
+        &[
+            Rule::ClaimInUse,
+            Rule::VolumeBound,
+            Rule::VolumeAlreadyBound
+        ],
+        tsunagu_i18n::cluster::rule
+    ),
     more: |_| Html::default(),
 };
 
 /// The root component of the lesson.
 #[component]
 pub fn ReclaimLesson(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.clicks().len(), demo.outcome(), demo.reclaim), move |&(step, outcome, _)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
-    });
+    use_change(
+        (demo.clicks().len(), demo.outcome(), demo.reclaim),
+        move |&(step, outcome, _)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
@@ -87,11 +106,20 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
     };
     let toggle_label = |exists: bool| if exists { Label::Delete } else { Label::Create };
     // Show the first PV and the newest one.
-    let last = world.volumes().last().filter(|(id, _)| *id != ORIGINAL_VOLUME);
+    let last = world
+        .volumes()
+        .last()
+        .filter(|(id, _)| *id != ORIGINAL_VOLUME);
     let volumes = world.volumes().next().into_iter().chain(last);
-    let options =
-        ReclaimPolicy::ALL.map(|policy| ChoiceOption { value: policy.as_str().into(), label: policy.as_str().into() });
-    let messages::Verdict { tone, sentence, reason } = messages::verdict(world, lang);
+    let options = ReclaimPolicy::ALL.map(|policy| ChoiceOption {
+        value: policy.as_str().into(),
+        label: policy.as_str().into(),
+    });
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::verdict(world, lang);
     html! {
         <section class="lesson reclaim" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
             <header class="top">

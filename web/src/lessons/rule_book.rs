@@ -9,11 +9,11 @@ use crate::article::{Article, RuleRow, list};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use claim::ClaimCard;
 use reducer::{Action, Demo};
+use tsunagu_i18n::rule_book::{self as messages, Label, Later};
+use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self as link, UserAction};
 use tsunagu_ui::components::{Tools, Verdict};
-use tsunagu_i18n::rule_book::{self as messages, Label, Later};
-use tsunagu_i18n::{Lang, Listing, cluster};
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -31,7 +31,12 @@ pub const ARTICLE: Article = Article {
     thumbnail: include_str!("rule_book/thumbnail.svg"),
     question: Listing::AskRuleBook,
     rules,
-    more: |lang| list(Label::Later.text(lang), Later::ALL.iter().map(|note| note.text(lang))),
+    more: |lang| {
+        list(
+            Label::Later.text(lang),
+            Later::ALL.iter().map(|note| note.text(lang)),
+        )
+    },
 };
 
 fn rules(lang: Lang) -> Vec<RuleRow> {
@@ -51,11 +56,23 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
 /// The root component of the lesson.
 #[component]
 pub fn RuleBook(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.clicks().len(), demo.outcome()), move |&(step, outcome)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
-    });
+    use_change(
+        (demo.clicks().len(), demo.outcome()),
+        move |&(step, outcome)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action.clone()))
@@ -70,8 +87,11 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
-    let messages::Verdict { tone, sentence, reason } =
-        messages::verdict(&request, &answer, demo.clicks().last(), lang);
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::verdict(&request, &answer, demo.clicks().last(), lang);
     html! {
         <section
             class="lesson rule-book"

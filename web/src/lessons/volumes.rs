@@ -16,12 +16,12 @@ use picture::Picture;
 use reducer::{Action, Demo};
 use settings::SettingsRows;
 use story::Story;
+use tsunagu_i18n::Listing;
+use tsunagu_i18n::volume::{self as messages, Discrepancy, Label};
 use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
 use tsunagu_ui::components::{Log, Tools, Verdict};
-use tsunagu_i18n::Listing;
-use tsunagu_i18n::volume::{self as messages, Discrepancy, Label};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -38,7 +38,12 @@ pub const ARTICLE: Article = Article {
     thumbnail: include_str!("volumes/thumbnail.svg"),
     question: Listing::AskVolumes,
     rules: rules!(Rule::ALL, messages::rule),
-    more: |lang| list(Listing::Differs.text(lang), Discrepancy::ALL.iter().map(|item| item.text(lang))),
+    more: |lang| {
+        list(
+            Listing::Differs.text(lang),
+            Discrepancy::ALL.iter().map(|item| item.text(lang)),
+        )
+    },
 };
 
 /// Renders the demo or, if the link contains a story with its own nodes and PVCs, that story.
@@ -52,24 +57,53 @@ fn view(props: LessonProps) -> Html {
 /// The root component of the lesson.
 #[component]
 pub fn Volumes(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.timeline.past().len(), demo.outcome(), demo.settings), move |&(step, outcome, _)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
-    });
+    use_change(
+        (demo.timeline.past().len(), demo.outcome(), demo.settings),
+        move |&(step, outcome, _)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
     // Memoize the callbacks, so that a click re-renders only the components that it changes.
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
     let callbacks = use_memo(dispatch, |dispatch| {
-        let history =
-            [Action::Undo, Action::Redo, Action::Reset].map(|action| dispatch.reform(move |()| action));
-        (dispatch.reform(Action::Click), dispatch.reform(Action::Choose), history)
+        let history = [Action::Undo, Action::Redo, Action::Reset]
+            .map(|action| dispatch.reform(move |()| action));
+        (
+            dispatch.reform(Action::Click),
+            dispatch.reform(Action::Choose),
+            history,
+        )
     });
     let (on_click, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
     let lines = use_log(&demo.timeline, lang);
     let next = demo.next();
-    let picture = Picture { timeline: &demo.timeline, claim: demo.claim(), next, on_click, lang };
+    let picture = Picture {
+        timeline: &demo.timeline,
+        claim: demo.claim(),
+        next,
+        on_click,
+        lang,
+    };
     let volume = demo.volume();
-    let (rejected, messages::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
+    let (
+        rejected,
+        messages::Verdict {
+            tone,
+            sentence,
+            reason,
+        },
+    ) = verdict::verdict(&demo, lang);
     html! {
         <section
             class="lesson volumes"

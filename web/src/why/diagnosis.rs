@@ -1,10 +1,12 @@
 use super::markdown;
-use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, LocalizedFix, Pictures};
+use tsunagu_diagnose::{
+    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, slug};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -38,7 +40,16 @@ pub(crate) struct DiagnosisViewProps {
 /// A diagnosis: what is stuck, whether it will recover, why, and the fixes.
 #[component]
 pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
-    let DiagnosisViewProps { lang, answer, pictures, figure, children, ask, highlighted, onhighlight } = props;
+    let DiagnosisViewProps {
+        lang,
+        answer,
+        pictures,
+        figure,
+        children,
+        ask,
+        highlighted,
+        onhighlight,
+    } = props;
     let lang = *lang;
     let cause = |(index, reason): (usize, &LocalizedReason)| {
         let highlight = |to: Option<usize>| onhighlight.reform(move |()| to);
@@ -56,11 +67,17 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             </li>
         }
     };
-    let frames = pictures.iter().flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
+    let frames = pictures
+        .iter()
+        .flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
     let fix = |(index, fix): (usize, &LocalizedFix)| {
         let preview = pictures.as_ref().and_then(|all| {
-            let frames = all.ways.get(index).filter(|frames| !frames.is_empty())?.clone();
+            let frames = all
+                .ways
+                .get(index)
+                .filter(|frames| !frames.is_empty())?
+                .clone();
             Some(html! { <TimelineView {lang} now={all.now.clone()} {frames} {span} play=true /> })
         });
         html! { <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} /> }
@@ -135,18 +152,33 @@ pub(super) struct CopyButtonProps {
 /// A button that copies text and confirms it. If the clipboard is unavailable, it shows the text
 /// instead.
 #[component]
-pub(super) fn CopyButton(CopyButtonProps { lang, action, label, text }: &CopyButtonProps) -> Html {
+pub(super) fn CopyButton(
+    CopyButtonProps {
+        lang,
+        action,
+        label,
+        text,
+    }: &CopyButtonProps,
+) -> Html {
     let last_attempt = use_state(|| None::<(bool, AttrValue)>);
-    let copied = last_attempt.as_ref().filter(|(_, old)| old == text).map(|(copied, _)| *copied);
+    let copied = last_attempt
+        .as_ref()
+        .filter(|(_, old)| old == text)
+        .map(|(copied, _)| *copied);
     let onclick = {
         let text = text.clone();
         Callback::from(move |_: MouseEvent| {
             let (last_attempt, text) = (last_attempt.clone(), text.clone());
-            spawn_local(async move { last_attempt.set(Some((clipboard::write(&text).await, text))) });
+            spawn_local(
+                async move { last_attempt.set(Some((clipboard::write(&text).await, text))) },
+            );
         })
     };
-    let (shape, label) =
-        if copied == Some(true) { (Shape::Check, Label::Copied) } else { (Shape::Copy, *label) };
+    let (shape, label) = if copied == Some(true) {
+        (Shape::Check, Label::Copied)
+    } else {
+        (Shape::Copy, *label)
+    };
     html! {
         <>
             <button type="button" data-action={*action} {onclick}><Icon {shape} />{ label.text(*lang) }</button>

@@ -2,10 +2,10 @@ use crate::lessons::quorum::Picture;
 use gloo::utils::window;
 use std::rc::Rc;
 use tsunagu_diagnose::Resolution;
-use tsunagu_lessons::permalink;
-use tsunagu_lessons::quorum::Plan;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::quorum::Plan;
 use yew::prelude::*;
 
 /// Properties for [`Members`].
@@ -22,14 +22,17 @@ pub(super) struct MembersProps {
 /// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
 #[component]
 pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html {
-    let Ok((plan, commands)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body)) else {
+    let Ok((plan, commands)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body))
+    else {
         return Html::default();
     };
     let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
     let failed = world.failed();
     let onclick = move |(domain, needs)| {
         let command = crate::lessons::quorum::toggle(domain, &needs, failed);
-        let _ = window().location().set_hash(&plan.link(commands.iter().chain([&command])));
+        let _ = window()
+            .location()
+            .set_hash(&plan.link(commands.iter().chain([&command])));
     };
     html! {
         <div class="shown members">

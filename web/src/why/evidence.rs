@@ -18,7 +18,14 @@ pub(super) struct EvidenceProps {
 /// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
 /// overflow its width.
 #[component]
-pub(super) fn Evidence(EvidenceProps { lang, quotes, highlighted, onhighlight }: &EvidenceProps) -> Html {
+pub(super) fn Evidence(
+    EvidenceProps {
+        lang,
+        quotes,
+        highlighted,
+        onhighlight,
+    }: &EvidenceProps,
+) -> Html {
     let cause = |(index, lines): (usize, &Vec<String>)| {
         html! {
             <li class={classes!((*highlighted == Some(index)).then_some("pointed"))} onpointerenter={onhighlight.reform(move |_| Some(index))}>

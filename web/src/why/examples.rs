@@ -1,18 +1,27 @@
 //! Sample output from real clusters, for readers who have nothing to paste.
 
-use tsunagu_lessons::blackout::Example;
-use tsunagu_lessons::blackout::state::{Press, Saved};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
+use tsunagu_lessons::blackout::Example;
+use tsunagu_lessons::blackout::state::{Press, Saved};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(Label, &str); 7] = [
-    (Label::MultiAttach, include_str!("examples/multi-attach.txt")),
+    (
+        Label::MultiAttach,
+        include_str!("examples/multi-attach.txt"),
+    ),
     (Label::DeadNode, include_str!("examples/dead-node.txt")),
-    (Label::FirstConsumer, include_str!("examples/first-consumer.txt")),
+    (
+        Label::FirstConsumer,
+        include_str!("examples/first-consumer.txt"),
+    ),
     (Label::Pending, include_str!("examples/claim-pending.txt")),
     (Label::Zone, include_str!("examples/zone-conflict.txt")),
-    (Label::Terminating, include_str!("examples/claim-terminating.txt")),
+    (
+        Label::Terminating,
+        include_str!("examples/claim-terminating.txt"),
+    ),
     (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
 ];
 
@@ -41,6 +50,13 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 
 /// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
 fn site_outage() -> String {
-    let code = Saved { example: Example::ThreeSites, presses: vec![Press::Lose("site-a")] }.link(1);
-    crate::lessons::terminal::output(&code).ok().flatten().unwrap_or_default()
+    let code = Saved {
+        example: Example::ThreeSites,
+        presses: vec![Press::Lose("site-a")],
+    }
+    .link(1);
+    crate::lessons::terminal::output(&code)
+        .ok()
+        .flatten()
+        .unwrap_or_default()
 }

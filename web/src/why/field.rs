@@ -39,9 +39,27 @@ pub(super) struct FieldProps {
 /// the text.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
-    let FieldProps { lang, focus, text, example, input, marks, highlighted, onhighlight, oninput } = props.clone();
-    let editor = Editor { area: use_node_ref(), chunks: use_mut_ref(Vec::new), oninput };
-    let chunk_lines: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
+    let FieldProps {
+        lang,
+        focus,
+        text,
+        example,
+        input,
+        marks,
+        highlighted,
+        onhighlight,
+        oninput,
+    } = props.clone();
+    let editor = Editor {
+        area: use_node_ref(),
+        chunks: use_mut_ref(Vec::new),
+        oninput,
+    };
+    let chunk_lines: i32 = input
+        .iter()
+        .flat_map(|input| &input.chunks)
+        .map(|chunk| chunk.lines)
+        .sum();
     let (above, own) = marks.split(chunk_lines);
     let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), highlighted);
     use_effect_with(editor.clone(), move |editor| {
@@ -51,8 +69,13 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         }
         // Listen on the whole document: after copying a command, the focus is on its button.
         let listen = |name, handler: fn(&Editor, &Event)| {
-            let (editor, options) = (editor.clone(), EventListenerOptions::enable_prevent_default());
-            EventListener::new_with_options(&document(), name, options, move |event| handler(&editor, event))
+            let (editor, options) = (
+                editor.clone(),
+                EventListenerOptions::enable_prevent_default(),
+            );
+            EventListener::new_with_options(&document(), name, options, move |event| {
+                handler(&editor, event)
+            })
         };
         let listeners = [
             listen("paste", on_paste),
@@ -76,8 +99,9 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         let editor = editor.clone();
         move |_: KeyboardEvent| chunk_lines + lines(&editor.typed().slice(0, editor.cursor()))
     });
-    let onmousemove =
-        online.reform(move |event: MouseEvent| chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1);
+    let onmousemove = online.reform(move |event: MouseEvent| {
+        chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1
+    });
     let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
         editor.replace(Vec::new(), &"".into());
         editor.changed();
@@ -124,13 +148,16 @@ pub(super) fn Field(props: &FieldProps) -> Html {
 
 /// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
 fn on_paste(editor: &Editor, event: &Event) {
-    let Some((area, data)) = editor.area().zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
+    let Some((area, data)) = editor
+        .area()
+        .zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
     else {
         return;
     };
     let text = data.unchecked_ref::<Transfer>().get_data("text/plain");
     let inside = event.target().as_ref() == Some(area.as_ref());
-    let in_chunk = event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
+    let in_chunk =
+        event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
     if !(inside || in_chunk) || !editor.fits(&text) {
         event.prevent_default();
         if inside {
@@ -161,7 +188,10 @@ fn on_paste(editor: &Editor, event: &Event) {
 }
 
 fn on_drop(editor: &Editor, event: &Event) {
-    let list = event.unchecked_ref::<DragEvent>().data_transfer().and_then(|data| data.files());
+    let list = event
+        .unchecked_ref::<DragEvent>()
+        .data_transfer()
+        .and_then(|data| data.files());
     let files: Vec<_> = (0..).map_while(|index| list.as_ref()?.get(index)).collect();
     if !files.is_empty() {
         event.prevent_default();

@@ -15,9 +15,16 @@ pub(super) struct Marks(Vec<(usize, i32, i32)>);
 
 impl Marks {
     pub(super) fn new(answer: &LocalizedDiagnostic) -> Marks {
-        let all = answer.because.iter().enumerate().flat_map(|(cause, reason)| {
-            reason.lines.iter().map(move |&(first, last)| (cause, first as i32, last as i32))
-        });
+        let all = answer
+            .because
+            .iter()
+            .enumerate()
+            .flat_map(|(cause, reason)| {
+                reason
+                    .lines
+                    .iter()
+                    .map(move |&(first, last)| (cause, first as i32, last as i32))
+            });
         Marks(all.collect())
     }
 
@@ -25,12 +32,17 @@ impl Marks {
     /// renumbered from 1.
     pub(super) fn split(&self, lines: i32) -> (Marks, Marks) {
         let (before, after): (Vec<_>, Vec<_>) = self.0.iter().partition(|mark| mark.1 <= lines);
-        let after = after.into_iter().map(|(cause, first, last)| (cause, first - lines, last - lines));
+        let after = after
+            .into_iter()
+            .map(|(cause, first, last)| (cause, first - lines, last - lines));
         (Marks(before), Marks(after.collect()))
     }
 
     pub(super) fn cause_at(&self, line: i32) -> Option<usize> {
-        self.0.iter().rfind(|(_, first, last)| (first..=last).contains(&&line)).map(|mark| mark.0)
+        self.0
+            .iter()
+            .rfind(|(_, first, last)| (first..=last).contains(&&line))
+            .map(|mark| mark.0)
     }
 
     /// Renders the highlights for text that is scrolled by `scroll_top` pixels.
@@ -52,15 +64,28 @@ impl Marks {
 /// Returns the scroll offset of an element and its `onscroll` handler. Highlighting a cause scrolls
 /// its lines into view.
 #[hook]
-pub(super) fn use_scroll(node: NodeRef, marks: Marks, highlighted: Option<usize>) -> (i32, Callback<Event>) {
+pub(super) fn use_scroll(
+    node: NodeRef,
+    marks: Marks,
+    highlighted: Option<usize>,
+) -> (i32, Callback<Event>) {
     let top = use_state_eq(|| 0);
     use_effect_with(highlighted, move |highlighted| {
         let cause_marks = || marks.0.iter().filter(|mark| Some(mark.0) == *highlighted);
-        let Some((element, (_, line, _))) = node.cast::<Element>().zip(cause_marks().next()) else { return };
+        let Some((element, (_, line, _))) = node.cast::<Element>().zip(cause_marks().next()) else {
+            return;
+        };
         let (top, height) = (element.scroll_top(), element.client_height());
-        if !cause_marks().any(|(_, first, last)| last * LINE_HEIGHT + PADDING > top && (first - 1) * LINE_HEIGHT < top + height) {
+        if !cause_marks().any(|(_, first, last)| {
+            last * LINE_HEIGHT + PADDING > top && (first - 1) * LINE_HEIGHT < top + height
+        }) {
             element.set_scroll_top((line - 1) * LINE_HEIGHT - height / 3);
         }
     });
-    (*top, Callback::from(move |event: Event| top.set(event.target_unchecked_into::<Element>().scroll_top())))
+    (
+        *top,
+        Callback::from(move |event: Event| {
+            top.set(event.target_unchecked_into::<Element>().scroll_top())
+        }),
+    )
 }

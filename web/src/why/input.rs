@@ -33,7 +33,10 @@ pub(super) struct Chunk {
 
 impl Chunk {
     pub(super) fn new(text: JsString) -> Chunk {
-        Chunk { lines: lines(&text), text }
+        Chunk {
+            lines: lines(&text),
+            text,
+        }
     }
 }
 
@@ -66,13 +69,17 @@ impl Editor {
     }
 
     pub(super) fn typed(&self) -> JsString {
-        let value = self.area().and_then(|area| Reflect::get(&area, &"value".into()).ok());
+        let value = self
+            .area()
+            .and_then(|area| Reflect::get(&area, &"value".into()).ok());
         value.map_or_else(|| "".into(), JsCast::unchecked_into)
     }
 
     /// Returns the cursor position in UTF-16 code units.
     pub(super) fn cursor(&self) -> u32 {
-        self.area().and_then(|area| area.selection_start().ok()?).unwrap_or(0)
+        self.area()
+            .and_then(|area| area.selection_start().ok()?)
+            .unwrap_or(0)
     }
 
     fn input(&self) -> Option<Rc<Input>> {
@@ -154,7 +161,9 @@ impl Editor {
             let min_end = (from + MIN_CHUNK_CHARS).min(text.length() - 1);
             let end = u32::try_from(text.index_of("\n", min_end as i32)).unwrap_or(text.length());
             let cr_len = u32::from(text.ends_with("\r", end as i32));
-            self.chunks.borrow_mut().push(Chunk::new(text.slice(from, end - cr_len)));
+            self.chunks
+                .borrow_mut()
+                .push(Chunk::new(text.slice(from, end - cr_len)));
             from = end + 1;
         }
     }

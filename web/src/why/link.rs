@@ -7,11 +7,11 @@ use super::query::WorkerRequest;
 use super::worker;
 use std::cell::Cell;
 use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::Label;
 use web_sys::UrlSearchParams;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -33,7 +33,9 @@ fn url_for(text: &str) -> Option<String> {
 /// Extracts the text from a URL fragment. Returns `None` if the link is truncated or corrupted.
 pub(crate) fn text_from_fragment(fragment: &str) -> Option<String> {
     let pairs = UrlSearchParams::new_with_str(fragment).ok()?;
-    pairs.get(TEXT_PARAM).filter(|text| pairs.get(CHECKSUM_PARAM) == Some(permalink::checksum(text)))
+    pairs
+        .get(TEXT_PARAM)
+        .filter(|text| pairs.get(CHECKSUM_PARAM) == Some(permalink::checksum(text)))
 }
 
 /// Properties for [`Share`].
@@ -53,25 +55,36 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
     let lang = *lang;
     let (open, replace) = (use_state(|| false), use_state(|| false));
     let link_text = use_state_eq(|| None::<Option<String>>);
-    use_effect_with(open.then(|| (input.clone(), WorkerRequest::Link { shown: *shown, replace: *replace })), {
-        let link_text = link_text.setter();
-        move |request| {
-            // Clear the old link, so that one with real names cannot be copied after the box is
-            // checked.
-            link_text.set(None);
-            let stale = Rc::new(Cell::new(false));
-            if let Some((input, question)) = request.clone() {
-                let stale = stale.clone();
-                spawn_local(async move {
-                    let text = worker::send(&input, &question).await;
-                    if !stale.get() {
-                        link_text.set(Some(text));
-                    }
-                });
+    use_effect_with(
+        open.then(|| {
+            (
+                input.clone(),
+                WorkerRequest::Link {
+                    shown: *shown,
+                    replace: *replace,
+                },
+            )
+        }),
+        {
+            let link_text = link_text.setter();
+            move |request| {
+                // Clear the old link, so that one with real names cannot be copied after the box is
+                // checked.
+                link_text.set(None);
+                let stale = Rc::new(Cell::new(false));
+                if let Some((input, question)) = request.clone() {
+                    let stale = stale.clone();
+                    spawn_local(async move {
+                        let text = worker::send(&input, &question).await;
+                        if !stale.get() {
+                            link_text.set(Some(text));
+                        }
+                    });
+                }
+                move || stale.set(true)
             }
-            move || stale.set(true)
-        }
-    });
+        },
+    );
     let toggle = |state: &UseStateHandle<bool>| {
         let state = state.clone();
         move |_: MouseEvent| state.set(!*state)

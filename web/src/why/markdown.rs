@@ -5,7 +5,11 @@ use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedNextStep};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
 
-pub(super) fn markdown(answer: &LocalizedDiagnostic, ask: &[LocalizedNextStep], lang: Lang) -> String {
+pub(super) fn markdown(
+    answer: &LocalizedDiagnostic,
+    ask: &[LocalizedNextStep],
+    lang: Lang,
+) -> String {
     let mut text = format!("**{}** {}\n\n", answer.sentence, answer.outlook);
     // Writing to a `String` cannot fail.
     for (index, reason) in answer.because.iter().enumerate() {
@@ -15,9 +19,15 @@ pub(super) fn markdown(answer: &LocalizedDiagnostic, ask: &[LocalizedNextStep], 
         let _ = writeln!(text, "\n{}:\n", Label::Fixes.text(lang));
     }
     for fix in &answer.ways {
-        let after = fix.after.map(|[_, latest]| format!(" ({})", within(latest, lang))).unwrap_or_default();
-        let risk =
-            fix.risk.as_ref().map(|risk| format!(" {}: {risk}", Label::Risk.text(lang))).unwrap_or_default();
+        let after = fix
+            .after
+            .map(|[_, latest]| format!(" ({})", within(latest, lang)))
+            .unwrap_or_default();
+        let risk = fix
+            .risk
+            .as_ref()
+            .map(|risk| format!(" {}: {risk}", Label::Risk.text(lang)))
+            .unwrap_or_default();
         let _ = writeln!(text, "- {}{after}{risk}", fix.sentence);
         for command in &fix.commands {
             let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
@@ -40,10 +50,19 @@ mod tests {
     #[test]
     fn tickets_and_quoted_lines_contain_no_credentials() {
         let input = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
-        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, input).expect("the worker should respond");
-        let Analysis { answers, quotes, .. } = serde_json::from_str(&reply).expect("JSON");
-        for text in [markdown(&answers.answers[0], &answers.ask, Lang::En), quotes.concat().concat()] {
-            assert!(text.contains("password=[REDACTED]") && !text.contains("hunter2"), "{text}");
+        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, input)
+            .expect("the worker should respond");
+        let Analysis {
+            answers, quotes, ..
+        } = serde_json::from_str(&reply).expect("JSON");
+        for text in [
+            markdown(&answers.answers[0], &answers.ask, Lang::En),
+            quotes.concat().concat(),
+        ] {
+            assert!(
+                text.contains("password=[REDACTED]") && !text.contains("hunter2"),
+                "{text}"
+            );
         }
     }
 }

@@ -51,14 +51,24 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
                 shown,
                 pictures: answer.and_then(|answer| tsunagu_diagnose::pictures(&state, answer)),
                 quorum: answer.and_then(|answer| quorum_link(&state, answer)),
-                quotes: answer.map(|answer| quotes(text, answer)).unwrap_or_default(),
+                quotes: answer
+                    .map(|answer| quotes(text, answer))
+                    .unwrap_or_default(),
                 answers,
             })
         }
         WorkerRequest::Link { shown, replace } => {
             let answers = tsunagu_diagnose::diagnose_all(&state, Lang::En).answers;
-            let names = if replace { Names::Replaced } else { Names::Kept };
-            serde_json::to_string(&tsunagu_diagnose::minimize(&state, answers.get(shown)?, names)?)
+            let names = if replace {
+                Names::Replaced
+            } else {
+                Names::Kept
+            };
+            serde_json::to_string(&tsunagu_diagnose::minimize(
+                &state,
+                answers.get(shown)?,
+                names,
+            )?)
         }
     }
     .ok()
@@ -68,11 +78,20 @@ fn quotes(text: &str, answer: &LocalizedDiagnostic) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         let line = lines.get((number as usize).checked_sub(1)?)?;
-        Some(tsunagu_kubectl::redact(line.trim()).chars().take(MAX_QUOTE_SIZE.1).collect())
+        Some(
+            tsunagu_kubectl::redact(line.trim())
+                .chars()
+                .take(MAX_QUOTE_SIZE.1)
+                .collect(),
+        )
     };
     let causes = answer.because.iter().map(|reason| {
-        let mut numbers: Vec<u32> =
-            reason.lines.iter().flat_map(|&(first, last)| first..=last).take(MAX_QUOTE_SIZE.0).collect();
+        let mut numbers: Vec<u32> = reason
+            .lines
+            .iter()
+            .flat_map(|&(first, last)| first..=last)
+            .take(MAX_QUOTE_SIZE.0)
+            .collect();
         numbers.dedup();
         numbers.into_iter().filter_map(quote).collect()
     });

@@ -37,13 +37,22 @@ pub(super) struct LongTextProps {
 /// An editor that scrolls and responds to typing equally fast at any length.
 #[component]
 pub(super) fn LongText(
-    LongTextProps { lang, input, marks, highlighted, online, onedit }: &LongTextProps,
+    LongTextProps {
+        lang,
+        input,
+        marks,
+        highlighted,
+        online,
+        onedit,
+    }: &LongTextProps,
 ) -> Html {
     let node = use_node_ref();
     let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
     let (mut before, mut visible) = (0, Vec::new());
     for (index, chunk) in input.chunks.iter().enumerate() {
-        if before * LINE_HEIGHT < top + RENDER_MARGIN && (before + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN {
+        if before * LINE_HEIGHT < top + RENDER_MARGIN
+            && (before + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN
+        {
             visible.push(html! { <ChunkField key={index} lang={*lang} {index} {before} chunk={chunk.clone()} {online} {onedit} /> });
         }
         before += chunk.lines;
@@ -71,12 +80,22 @@ struct ChunkFieldProps {
 
 #[component]
 fn ChunkField(props: &ChunkFieldProps) -> Html {
-    let ChunkFieldProps { lang, index, before, chunk, online, onedit } = props.clone();
+    let ChunkFieldProps {
+        lang,
+        index,
+        before,
+        chunk,
+        online,
+        onedit,
+    } = props.clone();
     let value = String::from(chunk.text.slice(0, MAX_CHUNK_CHARS));
     let width = value.lines().map(str::len).max().unwrap_or(0) + 8;
     let area = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>();
     let line = |area: &HtmlTextAreaElement| {
-        lines(&JsString::from(area.value()).slice(0, area.selection_start().ok().flatten().unwrap_or(0)))
+        lines(
+            &JsString::from(area.value())
+                .slice(0, area.selection_start().ok().flatten().unwrap_or(0)),
+        )
     };
     // The arrow keys move between chunks.
     let onkeydown = move |event: KeyboardEvent| {
@@ -88,7 +107,9 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
         };
         if let Some(next) = next.map(JsCast::unchecked_into::<HtmlTextAreaElement>) {
             event.prevent_default();
-            let _ = next.set_selection_range(cursor, cursor).and_then(|()| next.focus());
+            let _ = next
+                .set_selection_range(cursor, cursor)
+                .and_then(|()| next.focus());
         }
     };
     html! {

@@ -14,7 +14,8 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{
-    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url, Worker,
+    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url,
+    Worker,
 };
 use yew::platform::spawn_local;
 
@@ -36,23 +37,43 @@ pub(crate) fn preload() {
 /// compilation.
 pub(super) fn start() {
     spawn_local(async {
-        let input = Input { chunks: Vec::new(), typed: EXAMPLES[0].1.into() };
-        send::<Analysis>(&input, &WorkerRequest::Answer { lang: String::new(), shown: 0 }).await;
+        let input = Input {
+            chunks: Vec::new(),
+            typed: EXAMPLES[0].1.into(),
+        };
+        send::<Analysis>(
+            &input,
+            &WorkerRequest::Answer {
+                lang: String::new(),
+                shown: 0,
+            },
+        )
+        .await;
     });
 }
 
 /// Sends a request to the worker. Returns `None` if the worker failed to load or the input was too
 /// large for it.
 pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerRequest) -> Option<T> {
-    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
+    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone))
+        .await
+        .ok()?
+        .unchecked_into();
     if !input.chunks.is_empty() {
         after_paint().await;
     }
     let channel = MessageChannel::new().ok()?;
     let reply = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
-    let texts: Array = input.chunks.iter().map(|chunk| &chunk.text).chain([&input.typed]).collect();
+    let texts: Array = input
+        .chunks
+        .iter()
+        .map(|chunk| &chunk.text)
+        .chain([&input.typed])
+        .collect();
     let message = Array::of2(&serde_json::to_string(request).ok()?.into(), &texts);
-    worker.post_message_with_transfer(&message, &Array::of1(&channel.port2())).ok()?;
+    worker
+        .post_message_with_transfer(&message, &Array::of1(&channel.port2()))
+        .ok()?;
     let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
     channel.port1().close();
     serde_json::from_str(&reply.data().as_string()?).ok()
@@ -64,14 +85,21 @@ fn fetch(name: &'static str) -> Promise {
         // page.
         let init = RequestInit::new();
         init.set_cache(RequestCache::NoCache);
-        let response: Response =
-            JsFuture::from(window().fetch_with_str_and_init(name, &init)).await?.unchecked_into();
-        if response.ok() { JsFuture::from(response.array_buffer()?).await } else { Err(name.into()) }
+        let response: Response = JsFuture::from(window().fetch_with_str_and_init(name, &init))
+            .await?
+            .unchecked_into();
+        if response.ok() {
+            JsFuture::from(response.array_buffer()?).await
+        } else {
+            Err(name.into())
+        }
     })
 }
 
 async fn spawn() -> Result<JsValue, JsValue> {
-    let files: Array = JsFuture::from(FILES.with(Promise::clone)).await?.unchecked_into();
+    let files: Array = JsFuture::from(FILES.with(Promise::clone))
+        .await?
+        .unchecked_into();
     let policy = document().create_element("meta")?;
     policy.set_attribute("http-equiv", "Content-Security-Policy")?;
     policy.set_attribute("content", POLICY)?;

@@ -16,8 +16,12 @@ pub fn link_to(code: &str) -> String {
 /// unavailable in a frame, and always is without TLS.
 pub async fn write(text: &str) -> bool {
     let navigator = window().navigator();
-    if Reflect::get(&navigator, &"clipboard".into()).map_or(true, |clipboard| clipboard.is_undefined()) {
+    if Reflect::get(&navigator, &"clipboard".into())
+        .map_or(true, |clipboard| clipboard.is_undefined())
+    {
         return false;
     }
-    JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
+    JsFuture::from(navigator.clipboard().write_text(text))
+        .await
+        .is_ok()
 }

@@ -5,7 +5,7 @@ mod playback;
 pub use playback::TimelineView;
 
 use crate::components::{Command, Icon, Shape};
-use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedFix};
+use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, Resolution};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
 use yew::prelude::*;
@@ -49,5 +49,7 @@ pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
 
 /// Returns the name of a value as it appears in `tsunagu why --json`.
 pub fn slug(value: impl serde::Serialize) -> String {
-    serde_json::to_string(&value).unwrap_or_default().replace('"', "")
+    serde_json::to_string(&value)
+        .unwrap_or_default()
+        .replace('"', "")
 }

@@ -1,11 +1,11 @@
 //! The list of waiting objects, next to the full diagnosis of the selected one.
 
 use crate::page::{View, ViewProps};
-use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedFix, Pictures};
-use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, shape, slug};
+use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, shape, slug};
 use yew::prelude::*;
 
 /// The number of objects listed per page.
@@ -19,7 +19,11 @@ fn id(answer: &LocalizedDiagnostic) -> String {
 pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
     let (lang, route, waits) = (view.lang, &view.route, &view.snapshot.diagnoses);
     let skip = route.skip.filter(|skip| *skip < waits.len()).unwrap_or(0);
-    let Some(open) = waits.iter().find(|item| route.wait == Some(id(item))).or(waits.get(skip)) else {
+    let Some(open) = waits
+        .iter()
+        .find(|item| route.wait == Some(id(item)))
+        .or(waits.get(skip))
+    else {
         return html! {};
     };
     let row = |item: &LocalizedDiagnostic| {

@@ -7,12 +7,12 @@
 //! WebAssembly build, and only the visible part of a large cluster is transferred. All view state
 //! is in the URL (`Route`); `watch.js` follows links and applies updates without reloading.
 
+mod diagnostics;
 mod nodes;
 mod page;
 mod route;
 mod server;
 mod timeline;
-mod diagnostics;
 
 pub use server::Server;
 pub use timeline::format_time;

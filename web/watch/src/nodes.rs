@@ -4,10 +4,10 @@
 use crate::page::{View, ViewProps};
 use crate::route::WhatIfAction;
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{Action, VolumeOverview, NodeOverview, NodeState, PodOutcome, Runs};
-use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
+use tsunagu_diagnose::{Action, NodeOverview, NodeState, PodOutcome, Runs, VolumeOverview};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
+use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
 use yew::prelude::*;
 
 /// The largest cluster in which every node is drawn. The next two constants limit the nodes drawn
@@ -21,9 +21,13 @@ const MAX_LISTED_PODS: usize = 12;
 #[component]
 pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     let (lang, nodes) = (view.lang, &view.snapshot.nodes);
-    let open = nodes.iter().find(|node| view.route.node.as_ref() == Some(&node.name));
-    let mut drawn: Vec<&NodeOverview> =
-        nodes.iter().filter(|node| nodes.len() <= MAX_NODES_TO_DRAW_ALL || node.needs_attention()).collect();
+    let open = nodes
+        .iter()
+        .find(|node| view.route.node.as_ref() == Some(&node.name));
+    let mut drawn: Vec<&NodeOverview> = nodes
+        .iter()
+        .filter(|node| nodes.len() <= MAX_NODES_TO_DRAW_ALL || node.needs_attention())
+        .collect();
     if nodes.len() > MAX_NODES_TO_DRAW_ALL {
         drawn.sort_by_key(|node| node.state == NodeState::Well);
         drawn.truncate(MAX_TROUBLED_NODES);
@@ -31,7 +35,10 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     drawn.retain(|node| Some(*node) != open);
     let mut zones: BTreeMap<&str, Vec<&NodeOverview>> = BTreeMap::new();
     for node in nodes.iter().filter(|_| nodes.len() > MAX_NODES_TO_DRAW_ALL) {
-        zones.entry(node.zone.as_deref().unwrap_or_default()).or_default().push(node);
+        zones
+            .entry(node.zone.as_deref().unwrap_or_default())
+            .or_default()
+            .push(node);
     }
     html! {
         <section id="nodes">
@@ -43,7 +50,10 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
 }
 
 fn attached_count(node: &NodeOverview) -> usize {
-    node.volumes.iter().filter(|disk| disk.attached_here).count()
+    node.volumes
+        .iter()
+        .filter(|disk| disk.attached_here)
+        .count()
 }
 
 fn counts<'n>(nodes: impl ExactSizeIterator<Item = &'n NodeOverview>, lang: Lang) -> String {
@@ -53,7 +63,9 @@ fn counts<'n>(nodes: impl ExactSizeIterator<Item = &'n NodeOverview>, lang: Lang
 /// Renders a zone with one tile per node, showing its number of disks.
 fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     let tile = |node: &&NodeOverview| {
-        let href = view.route.with(|route| (route.node, route.what_if) = (Some(node.name.clone()), None));
+        let href = view
+            .route
+            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), None));
         html! {
             <a class={classes!(node.needs_attention().then_some("troubled"), (node.state != NodeState::Well).then_some("silent"))} title={node.name.clone()} aria-label={format!("{}: {}", node.name, attached_count(node))} {href}>
                 { attached_count(node) }
@@ -75,13 +87,24 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
         NodeState::Gone => Some(why::Label::Gone.text(lang)),
         _ => node.cordoned.then_some(Label::Cordoned.text(lang)),
     };
-    let shown = if open { node.volumes.len() } else { node.volumes.len().min(MAX_COLLAPSED_DISKS) };
-    let toggle = view.route.with(|route| (route.node, route.what_if) = ((!open).then(|| node.name.clone()), None));
+    let shown = if open {
+        node.volumes.len()
+    } else {
+        node.volumes.len().min(MAX_COLLAPSED_DISKS)
+    };
+    let toggle = view
+        .route
+        .with(|route| (route.node, route.what_if) = ((!open).then(|| node.name.clone()), None));
     let trial = |(trial, label): (WhatIfAction, Label)| {
-        let href = view.route.with(|route| (route.node, route.what_if) = (Some(node.name.clone()), Some(trial)));
+        let href = view
+            .route
+            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), Some(trial)));
         html! { <a class="pill" aria-current={(open && view.route.what_if == Some(trial)).then_some("true")} {href}>{ label.text(lang) }</a> }
     };
-    let zone = node.zone.as_ref().map(|_| (WhatIfAction::LoseZone, Label::IfZoneLost));
+    let zone = node
+        .zone
+        .as_ref()
+        .map(|_| (WhatIfAction::LoseZone, Label::IfZoneLost));
     html! {
         <div id={format!("node/{}", node.name)} class={classes!("node", open.then_some("open"))} data-node={node.name.clone()}>
             <header><b>{ &node.name }</b><span>{ node.zone.clone() }</span><em>{ trouble }</em></header>
@@ -148,7 +171,11 @@ fn what_if(view: &View, node: &NodeOverview, trial: WhatIfAction) -> Html {
             }
         }
     };
-    let notes = [vec![Label::Untouched.text(lang).into()], report.assumes.clone()].concat();
+    let notes = [
+        vec![Label::Untouched.text(lang).into()],
+        report.assumes.clone(),
+    ]
+    .concat();
     html! {
         <div class="outcome" data-role="what-if">
             <h3>{ &report.sentence }</h3>

@@ -1,15 +1,15 @@
 //! The page layout: the waiting objects, the timeline and the nodes.
 
+use crate::diagnostics::Waits;
 use crate::nodes::Nodes;
 use crate::route::Route;
 use crate::timeline::{History, Slider, format_time};
-use crate::diagnostics::Waits;
 use std::rc::Rc;
 use std::sync::Arc;
-use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
-use tsunagu_ui::components::Brand;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
+use tsunagu_ui::components::Brand;
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
@@ -28,11 +28,25 @@ pub(crate) struct View {
 impl View {
     pub(crate) fn new(session: &Session, route: Route) -> View {
         let status = session.status().borrow().clone();
-        let snapshot = route.at.map_or_else(|| Arc::clone(&status.snapshot), |at| session.snapshot_at(at));
+        let snapshot = route.at.map_or_else(
+            || Arc::clone(&status.snapshot),
+            |at| session.snapshot_at(at),
+        );
         let recording = session.recording();
-        let (source, span, transitions) =
-            (recording.source().clone(), recording.span(), recording.transitions().into());
-        View { lang: session.lang, route, status, snapshot, source, span, transitions }
+        let (source, span, transitions) = (
+            recording.source().clone(),
+            recording.span(),
+            recording.transitions().into(),
+        );
+        View {
+            lang: session.lang,
+            route,
+            status,
+            snapshot,
+            source,
+            span,
+            transitions,
+        }
     }
 
     /// Returns whether the page shows the present state of a connected cluster.
@@ -62,10 +76,19 @@ pub(crate) async fn document(view: View) -> String {
 
 #[component]
 fn Page(ViewProps { view }: &ViewProps) -> Html {
-    let View { lang, source, snapshot, status, .. } = &**view;
+    let View {
+        lang,
+        source,
+        snapshot,
+        status,
+        ..
+    } = &**view;
     let lang = *lang;
     let headline = snapshot.headline(lang);
-    let scope = source.namespace.as_deref().unwrap_or(Label::AllNamespaces.text(lang));
+    let scope = source
+        .namespace
+        .as_deref()
+        .unwrap_or(Label::AllNamespaces.text(lang));
     html! {
         <html lang={lang.tag()}>
             <head>

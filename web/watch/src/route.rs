@@ -38,6 +38,9 @@ impl Route {
     pub(crate) fn with(&self, change: impl FnOnce(&mut Route)) -> String {
         let mut route = self.clone();
         change(&mut route);
-        format!("?{}", serde_urlencoded::to_string(route).unwrap_or_default())
+        format!(
+            "?{}",
+            serde_urlencoded::to_string(route).unwrap_or_default()
+        )
     }
 }

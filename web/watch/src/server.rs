@@ -74,7 +74,10 @@ impl Server {
             .route("/{token}/", get(page))
             .route("/{token}/recording.jsonl", get(recording))
             .route("/{token}/watch.css", get((content_type("text/css"), style)))
-            .route("/{token}/watch.js", get((content_type("text/javascript"), include_str!("watch.js"))))
+            .route(
+                "/{token}/watch.js",
+                get((content_type("text/javascript"), include_str!("watch.js"))),
+            )
             .layer(from_fn_with_state((self.token, self.port), guard))
             .with_state(session);
         axum::serve(self.listener, routes).await
@@ -84,16 +87,32 @@ impl Server {
 /// Rejects unauthorized requests. The token keeps out other users of the machine. The Host and
 /// Origin checks keep out other sites in the user's browser, including those that use DNS rebinding
 /// to 127.0.0.1.
-async fn guard(State((token, port)): State<(String, u16)>, request: Request, next: Next) -> Response {
+async fn guard(
+    State((token, port)): State<(String, u16)>,
+    request: Request,
+    next: Next,
+) -> Response {
     let is_own_origin = |scheme: &str, value: &HeaderValue| {
-        ["127.0.0.1", "localhost"].iter().any(|host| *value == format!("{scheme}{host}:{port}"))
+        ["127.0.0.1", "localhost"]
+            .iter()
+            .any(|host| *value == format!("{scheme}{host}:{port}"))
     };
     let request_token = request.uri().path().split('/').nth(1).unwrap_or_default();
-    let allowed = request.headers().get(header::HOST).is_some_and(|host| is_own_origin("", host))
-        && request.headers().get(header::ORIGIN).is_none_or(|origin| is_own_origin("http://", origin))
+    let allowed = request
+        .headers()
+        .get(header::HOST)
+        .is_some_and(|host| is_own_origin("", host))
+        && request
+            .headers()
+            .get(header::ORIGIN)
+            .is_none_or(|origin| is_own_origin("http://", origin))
         && request_token.as_bytes().ct_eq(token.as_bytes()).into();
     if !allowed {
-        return (StatusCode::FORBIDDEN, "Open the URL that `tsunagu watch` printed.\n").into_response();
+        return (
+            StatusCode::FORBIDDEN,
+            "Open the URL that `tsunagu watch` printed.\n",
+        )
+            .into_response();
     }
     (HEADERS, next.run(request).await).into_response()
 }
@@ -111,16 +130,26 @@ async fn page(
     Query(poll): Query<Poll>,
 ) -> Result<Html<String>, StatusCode> {
     let mut status = session.status();
-    let _ =
-        tokio::time::timeout(LONG_POLL, status.wait_for(|status| Some(status.version) != poll.after)).await;
+    let _ = tokio::time::timeout(
+        LONG_POLL,
+        status.wait_for(|status| Some(status.version) != poll.after),
+    )
+    .await;
     // Simulation is slow and Yew components are not `Send`, so render on a blocking thread.
     let render = move || {
-        Handle::current().block_on(LocalSet::new().run_until(page::document(View::new(&session, route))))
+        Handle::current()
+            .block_on(LocalSet::new().run_until(page::document(View::new(&session, route))))
     };
-    spawn_blocking(render).await.map(Html).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
+    spawn_blocking(render)
+        .await
+        .map(Html)
+        .map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
 }
 
 async fn recording(State(session): State<Arc<Session>>) -> impl IntoResponse {
     let saved = spawn_blocking(move || session.recording().save()).await;
-    ([(header::CONTENT_TYPE, "application/jsonl")], saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR))
+    (
+        [(header::CONTENT_TYPE, "application/jsonl")],
+        saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR),
+    )
 }

@@ -4,9 +4,9 @@ use crate::page::ViewProps;
 use crate::route::Route;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
-use tsunagu_live::{Connection, TransitionKind, Time, Transition};
-use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_i18n::watch::Label;
+use tsunagu_live::{Connection, Time, Transition, TransitionKind};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// The maximum number of transitions listed.
@@ -15,9 +15,12 @@ const MAX_LISTED_TRANSITIONS: usize = 10;
 /// Formats a timestamp as the local time of day.
 #[must_use]
 pub fn format_time(at: Time) -> String {
-    ZonedDateTime::new(Timestamp::from_millisecond(at).unwrap_or_default(), TimeZone::system())
-        .strftime("%T")
-        .to_string()
+    ZonedDateTime::new(
+        Timestamp::from_millisecond(at).unwrap_or_default(),
+        TimeZone::system(),
+    )
+    .strftime("%T")
+    .to_string()
 }
 
 /// A slider over the whole recording, with a marker wherever an object started waiting.
@@ -25,8 +28,13 @@ pub fn format_time(at: Time) -> String {
 pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let (lang, (from, to), at) = (view.lang, view.span, view.snapshot.at);
     let seconds = |at: Time| (at - from + 999) / 1000;
-    let started = view.transitions.iter().filter(|transition| transition.step == TransitionKind::Began);
-    let marks: BTreeSet<Time> = started.map(|transition| (transition.at - from) * 200 / (to - from).max(1)).collect();
+    let started = view
+        .transitions
+        .iter()
+        .filter(|transition| transition.step == TransitionKind::Began);
+    let marks: BTreeSet<Time> = started
+        .map(|transition| (transition.at - from) * 200 / (to - from).max(1))
+        .collect();
     let (state, back) = match view.status.connection {
         Connection::Live => (Label::Live, Label::ToLive),
         Connection::Lost(_) => (Label::Offline, Label::ToEnd),
@@ -62,12 +70,20 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
 #[component]
 pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
     let lang = view.lang;
-    let past = view.transitions.partition_point(|transition| transition.at <= view.snapshot.at);
-    let end = (past + MAX_LISTED_TRANSITIONS / 2).max(MAX_LISTED_TRANSITIONS).min(view.transitions.len());
+    let past = view
+        .transitions
+        .partition_point(|transition| transition.at <= view.snapshot.at);
+    let end = (past + MAX_LISTED_TRANSITIONS / 2)
+        .max(MAX_LISTED_TRANSITIONS)
+        .min(view.transitions.len());
     let row = |transition: &Transition| {
         let to = |at| {
-            Route::default()
-                .with(|to| (to.at, to.wait) = (Some(at), Some(format!("{}/{}", transition.namespace, transition.object))))
+            Route::default().with(|to| {
+                (to.at, to.wait) = (
+                    Some(at),
+                    Some(format!("{}/{}", transition.namespace, transition.object)),
+                )
+            })
         };
         let (shape, label, at) = match transition.step {
             TransitionKind::Began => (Shape::Clock, Label::StartedWaiting, transition.told),

@@ -17,7 +17,7 @@ use std::path::Path;
 use std::process::Output;
 use std::sync::LazyLock;
 use std::time::{Duration, Instant};
-use tsunagu_lab::{Lab, Binaries};
+use tsunagu_lab::{Binaries, Lab};
 
 static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Binaries::find().unwrap()).unwrap());
 
@@ -33,9 +33,16 @@ struct TestEnv {
 impl TestEnv {
     fn new(name: &str) -> TestEnv {
         let name = name.replace('_', "-");
-        let env = TestEnv { a: format!("{name}-a"), b: format!("{name}-b"), name };
-        LAB.kubectl(&format!("create namespace {}", env.name)).unwrap();
-        [&env.a, &env.b].into_iter().for_each(|node| LAB.add_node(node, &env.name).unwrap());
+        let env = TestEnv {
+            a: format!("{name}-a"),
+            b: format!("{name}-b"),
+            name,
+        };
+        LAB.kubectl(&format!("create namespace {}", env.name))
+            .unwrap();
+        [&env.a, &env.b]
+            .into_iter()
+            .for_each(|node| LAB.add_node(node, &env.name).unwrap());
         env.wait_for("get serviceaccount", "default");
         env
     }
@@ -45,7 +52,8 @@ impl TestEnv {
     }
 
     fn wait_for(&self, args: &str, text: &str) {
-        LAB.wait_for(&format!("{args} -n {}", self.name), text).unwrap();
+        LAB.wait_for(&format!("{args} -n {}", self.name), text)
+            .unwrap();
     }
 
     fn wait_for_event(&self, text: &str) {
@@ -55,21 +63,28 @@ impl TestEnv {
     fn apply(&self, version: &str, kind: &str, name: &str, spec: Value) {
         let metadata = json!({"name": name, "namespace": self.name});
         LAB.apply(
-            &json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec}).to_string(),
+            &json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec})
+                .to_string(),
         )
         .unwrap();
     }
 
     fn claim(&self, name: &str, overrides: Value) {
-        self.apply("v1", "PersistentVolumeClaim", name, merged(claim_spec(), overrides));
+        self.apply(
+            "v1",
+            "PersistentVolumeClaim",
+            name,
+            merged(claim_spec(), overrides),
+        );
     }
 
     /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
     /// waits five minutes.
     fn pod_spec(&self, claim: Option<&str>, overrides: Value) -> Value {
-        let volumes = Vec::from_iter(
-            claim.map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}})),
-        );
+        let volumes =
+            Vec::from_iter(claim.map(
+                |claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}),
+            ));
         let spec = json!({
             "nodeSelector": {ZONE: self.name},
             "tolerations": [{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}],
@@ -87,14 +102,14 @@ impl TestEnv {
     /// its first pod is ready.
     fn workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
-        let anti_affinity = json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
+        let anti_affinity =
+            json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
         let pod = merged(
             json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity}}}),
             pod,
         );
         let pod = self.pod_spec((kind == "Deployment").then_some(name), pod);
-        let mut spec =
-            json!({"selector": selector, "template": {"metadata": {"labels": {"app": name}}, "spec": pod}});
+        let mut spec = json!({"selector": selector, "template": {"metadata": {"labels": {"app": name}}, "spec": pod}});
         match kind {
             "Deployment" => self.claim(name, claim),
             _ => {
@@ -114,8 +129,14 @@ impl TestEnv {
     }
 
     fn tsunagu(&self, kubeconfig: &Path, args: &str) -> (Value, Output) {
-        let argv: Vec<&str> = args.split_whitespace().chain(["--json", "-n", &self.name]).collect();
-        let output = support::cli(&argv).env("KUBECONFIG", kubeconfig).output().unwrap();
+        let argv: Vec<&str> = args
+            .split_whitespace()
+            .chain(["--json", "-n", &self.name])
+            .collect();
+        let output = support::cli(&argv)
+            .env("KUBECONFIG", kubeconfig)
+            .output()
+            .unwrap();
         (
             serde_json::from_slice(&output.stdout)
                 .unwrap_or_else(|_| panic!("{args}: {}", support::err(&output))),
@@ -137,7 +158,9 @@ fn on_node(node: &str) -> Value {
 }
 
 fn merged(mut base: Value, overrides: Value) -> Value {
-    base.as_object_mut().unwrap().extend(overrides.as_object().cloned().unwrap_or_default());
+    base.as_object_mut()
+        .unwrap()
+        .extend(overrides.as_object().cloned().unwrap_or_default());
     base
 }
 

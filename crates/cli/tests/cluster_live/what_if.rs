@@ -22,11 +22,18 @@ impl TestEnv {
         let pods: Value = serde_json::from_str(&self.kubectl("get pods -o json")).unwrap();
         let ready = |pod: &&Value| {
             let mut conditions = pod["status"]["conditions"].as_array().into_iter().flatten();
-            conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
+            conditions
+                .any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
                 && pod["metadata"]["deletionTimestamp"].is_null()
         };
         let pods = pods["items"].as_array().unwrap().iter().filter(ready);
-        pods.map(|pod| (pod["metadata"]["uid"].to_string(), app(&pod["metadata"]["name"]))).collect()
+        pods.map(|pod| {
+            (
+                pod["metadata"]["uid"].to_string(),
+                app(&pod["metadata"]["name"]),
+            )
+        })
+        .collect()
     }
 
     /// Asserts that the prediction equals `expected`, that it comes true for the pods it names, and
@@ -48,11 +55,21 @@ impl TestEnv {
         let now = eventually(|| {
             let now = self.ready();
             for (_, app) in now.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
-                ready_after.entry(app.clone()).or_insert(start.elapsed().as_secs());
+                ready_after
+                    .entry(app.clone())
+                    .or_insert(start.elapsed().as_secs());
             }
-            let all_ready = pods.iter().all(|pod| pod["runs"] == "never" || ready_after.contains_key(&app(&pod["pod"])));
-            let done = all_ready && (!never || settled.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
-            if done { Ok(now) } else { Err(format!("{verb}: only {ready_after:?} of {predicted:#}")) }
+            let all_ready = pods
+                .iter()
+                .all(|pod| pod["runs"] == "never" || ready_after.contains_key(&app(&pod["pod"])));
+            let done = all_ready
+                && (!never
+                    || settled.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
+            if done {
+                Ok(now)
+            } else {
+                Err(format!("{verb}: only {ready_after:?} of {predicted:#}"))
+            }
         });
         for (uid, name) in &before {
             assert!(
@@ -62,13 +79,18 @@ impl TestEnv {
         }
         for pod in pods {
             let name = app(&pod["pod"]);
-            assert_eq!(ready_after.contains_key(&name), pod["runs"] == "yes", "{verb}: {pod}");
-            let predicted = pod["within"]
-                .as_array()
-                .map_or("never".into(), |span| format!("{} to {} s", span[0], span[1]));
-            let actual = ready_after
-                .get(&name)
-                .map_or(format!("not after {} s", start.elapsed().as_secs()), |after| format!("{after} s"));
+            assert_eq!(
+                ready_after.contains_key(&name),
+                pod["runs"] == "yes",
+                "{verb}: {pod}"
+            );
+            let predicted = pod["within"].as_array().map_or("never".into(), |span| {
+                format!("{} to {} s", span[0], span[1])
+            });
+            let actual = ready_after.get(&name).map_or(
+                format!("not after {} s", start.elapsed().as_secs()),
+                |after| format!("{after} s"),
+            );
             println!("| `{verb}` | {name} | {predicted} | {actual} |");
         }
     }
@@ -85,9 +107,13 @@ fn drain() {
         env.workload("StatefulSet", "db", Null, Null);
     });
     env.workload("Deployment", "pinned", Null, on_node(&env.a));
-    env.compare("drain drain-a --force", &["bare never", "pinned never", "db yes", "web yes"], || {
-        env.kubectl("drain drain-a --force");
-    });
+    env.compare(
+        "drain drain-a --force",
+        &["bare never", "pinned never", "db yes", "web yes"],
+        || {
+            env.kubectl("drain drain-a --force");
+        },
+    );
 }
 
 #[test]
@@ -96,10 +122,19 @@ fn cordon_and_delete() {
     let env = TestEnv::new("cordon");
     env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
     env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
-    env.compare("delete pod/db-0", &["db yes"], || _ = env.kubectl("delete pod db-0"));
-    assert_eq!(env.tsunagu(LAB.kubeconfig(), "what-if cordon cordon-a").0["stranded"][0]["pod"], "db-0");
-    env.compare("cordon cordon-a", &[], || _ = env.kubectl("cordon cordon-a"));
-    env.compare("delete pod/db-0", &["db never"], || _ = env.kubectl("delete pod db-0"));
+    env.compare("delete pod/db-0", &["db yes"], || {
+        _ = env.kubectl("delete pod db-0")
+    });
+    assert_eq!(
+        env.tsunagu(LAB.kubeconfig(), "what-if cordon cordon-a").0["stranded"][0]["pod"],
+        "db-0"
+    );
+    env.compare("cordon cordon-a", &[], || {
+        _ = env.kubectl("cordon cordon-a")
+    });
+    env.compare("delete pod/db-0", &["db never"], || {
+        _ = env.kubectl("delete pod db-0")
+    });
 }
 
 #[test]
@@ -108,9 +143,10 @@ fn scale() {
     let env = TestEnv::new("scale");
     env.workload("Deployment", "web", Null, Null);
     env.workload("StatefulSet", "db", Null, Null);
-    for (verb, expected) in
-        [("scale statefulset/db --replicas=2", "db yes"), ("scale deployment/web --replicas=2", "web never")]
-    {
+    for (verb, expected) in [
+        ("scale statefulset/db --replicas=2", "db yes"),
+        ("scale deployment/web --replicas=2", "web never"),
+    ] {
         env.compare(verb, &[expected], || _ = env.kubectl(verb));
     }
 }
@@ -124,9 +160,11 @@ fn lose_a_node() {
         env.workload("Deployment", "files", shared(), Null);
         env.workload("StatefulSet", "db", Null, Null);
     });
-    env.compare("lose lose-a", &["db never", "web never", "files yes"], || {
-        LAB.set_power(&env.a, Power::Off).unwrap()
-    });
+    env.compare(
+        "lose lose-a",
+        &["db never", "web never", "files yes"],
+        || LAB.set_power(&env.a, Power::Off).unwrap(),
+    );
 }
 
 #[test]
@@ -140,6 +178,8 @@ fn lose_a_zone() {
     LAB.add_node("west-a", "west").unwrap();
     env.kubectl("label node west-a pool=wide");
     env.compare("lose zone east", &["web never", "files yes"], || {
-        [&env.a, &env.b].into_iter().for_each(|node| LAB.set_power(node, Power::Off).unwrap());
+        [&env.a, &env.b]
+            .into_iter()
+            .for_each(|node| LAB.set_power(node, Power::Off).unwrap());
     });
 }

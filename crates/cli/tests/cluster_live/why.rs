@@ -11,9 +11,14 @@ impl TestEnv {
     /// followed by the cause.
     fn expect(&self, object: &str, expected: &str) {
         let summary = |json: &Value| {
-            ["ends", "cause"].map(|key| json["answers"][0][key].as_str().unwrap_or("none")).join(" ")
+            ["ends", "cause"]
+                .map(|key| json["answers"][0][key].as_str().unwrap_or("none"))
+                .join(" ")
         };
-        let (line, developer) = (format!("why {object}"), LAB.namespaced_kubeconfig(&self.name).unwrap());
+        let (line, developer) = (
+            format!("why {object}"),
+            LAB.namespaced_kubeconfig(&self.name).unwrap(),
+        );
         let admin = eventually(|| {
             let (json, _) = self.tsunagu(LAB.kubeconfig(), &line);
             if summary(&json) == expected {
@@ -31,9 +36,14 @@ impl TestEnv {
             "{line}: {expected}, not {json:#}"
         );
         assert!(
-            support::err(&output).contains("Not allowed to see: nodes, persistentvolumes, volumeattachments")
+            support::err(&output)
+                .contains("Not allowed to see: nodes, persistentvolumes, volumeattachments")
         );
-        println!("{}: {line}: {expected}; in the namespace: {}", self.name, summary(&json));
+        println!(
+            "{}: {line}: {expected}; in the namespace: {}",
+            self.name,
+            summary(&json)
+        );
     }
 
     /// Creates a pod and a PVC with the same name.
@@ -47,7 +57,8 @@ impl TestEnv {
     }
 
     fn fail(&self, call: Call, claim: &str, error: &str) {
-        LAB.fail(call, &format!("pvc/{claim} -n {}", self.name), error).unwrap();
+        LAB.fail(call, &format!("pvc/{claim} -n {}", self.name), error)
+            .unwrap();
     }
 }
 
@@ -65,8 +76,11 @@ fn volume_held_by_another_pod() {
     env.expect("", "never held-by-running-pod");
     // The suggested fix must work exactly as printed.
     let (json, _) = env.tsunagu(LAB.kubeconfig(), "why");
-    let command = json["answers"][0]["ways"][1]["commands"][0].as_str().unwrap();
-    LAB.kubectl(&command.replace("kubectl ", "").replace('\'', "")).unwrap();
+    let command = json["answers"][0]["ways"][1]["commands"][0]
+        .as_str()
+        .unwrap();
+    LAB.kubectl(&command.replace("kubectl ", "").replace('\'', ""))
+        .unwrap();
     env.kubectl("rollout status deployment/web --timeout 200s");
     env.expect("", "healthy healthy");
 }
@@ -81,7 +95,9 @@ fn access_modes() {
         ("many", shared(), &env.b, "healthy healthy"),
         ("single", single, &env.a, "never rwop"),
     ];
-    cases.iter().for_each(|(name, claim, ..)| env.pod_with_claim(name, claim.clone(), on_node(&env.a)));
+    cases
+        .iter()
+        .for_each(|(name, claim, ..)| env.pod_with_claim(name, claim.clone(), on_node(&env.a)));
     for (name, _, node, expected) in cases {
         env.wait_until_running(name);
         env.pod(&format!("{name}-too"), name, on_node(node));
@@ -100,7 +116,10 @@ fn node_shutdown() {
     env.kubectl("delete pod db-0 --force --grace-period=0");
     env.wait_for_event("Multi-Attach");
     env.expect("pod/db-0", "itself force-detach-wait");
-    env.kubectl(&format!("taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", env.a));
+    env.kubectl(&format!(
+        "taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
+        env.a
+    ));
     env.expect("pod/db-0", "healthy healthy");
 }
 
@@ -124,20 +143,48 @@ fn unbound_claims() {
         ("classless", class(Null), Null, "never no-class"),
         ("typo", class("dsik".into()), Null, "never class-unknown"),
         ("nowhere", Null, on_node("nowhere"), "never not-storage"),
-        ("gated", Null, json!({"schedulingGates": [{"name": "example.com/gate"}]}), "never not-storage"),
-        ("named", Null, json!({"nodeName": env.a}), "never node-name-set"),
-        ("foreign", Null, json!({"schedulerName": "nobody"}), "never not-storage"),
-        ("silent", class("old-nfs".into()), Null, "never provisioner-silent"),
+        (
+            "gated",
+            Null,
+            json!({"schedulingGates": [{"name": "example.com/gate"}]}),
+            "never not-storage",
+        ),
+        (
+            "named",
+            Null,
+            json!({"nodeName": env.a}),
+            "never node-name-set",
+        ),
+        (
+            "foreign",
+            Null,
+            json!({"schedulerName": "nobody"}),
+            "never not-storage",
+        ),
+        (
+            "silent",
+            class("old-nfs".into()),
+            Null,
+            "never provisioner-silent",
+        ),
     ];
-    cases.iter().for_each(|(name, claim, pod, _)| env.pod_with_claim(name, claim.clone(), pod.clone()));
+    cases
+        .iter()
+        .for_each(|(name, claim, pod, _)| env.pod_with_claim(name, claim.clone(), pod.clone()));
     env.pod("missing", "nothing", Null);
     env.claim("idle", Null);
     env.expect("pod/missing", "never claim-missing");
     env.expect("pvc/idle", "healthy waits-for-first-consumer");
-    cases.iter().for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
+    cases
+        .iter()
+        .for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
 
-    let static_claim =
-        |size: &str| merged(class("manual".into()), json!({"resources": {"requests": {"storage": size}}}));
+    let static_claim = |size: &str| {
+        merged(
+            class("manual".into()),
+            json!({"resources": {"requests": {"storage": size}}}),
+        )
+    };
     let csi = json!({"driver": "disk.csi.example", "volumeHandle": "archive"});
     let volume = json!({"capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "manual", "csi": csi});
     env.apply("v1", "PersistentVolume", "archive", volume);
@@ -146,7 +193,10 @@ fn unbound_claims() {
     env.claim("small", static_claim("1Gi"));
     env.expect("pvc/small", "healthy healthy");
     env.kubectl("delete pvc small");
-    env.claim("small", merged(static_claim("1Gi"), json!({"volumeName": "archive"})));
+    env.claim(
+        "small",
+        merged(static_claim("1Gi"), json!({"volumeName": "archive"})),
+    );
     env.expect("pvc/small", "never released-pv");
 }
 
@@ -161,16 +211,33 @@ fn driver_errors() {
             "ResourceExhausted: the quota is used up",
             "never provisioning-failed",
         ),
-        ("attach", Call::Attach, "PermissionDenied: the account may not attach", "never attach-failed"),
-        ("stage", Call::Stage, "Internal: wrong fs type, bad superblock", "never mount-failed"),
-        ("mount", Call::Mount, "Internal: permission denied by the server", "never mount-failed"),
+        (
+            "attach",
+            Call::Attach,
+            "PermissionDenied: the account may not attach",
+            "never attach-failed",
+        ),
+        (
+            "stage",
+            Call::Stage,
+            "Internal: wrong fs type, bad superblock",
+            "never mount-failed",
+        ),
+        (
+            "mount",
+            Call::Mount,
+            "Internal: permission denied by the server",
+            "never mount-failed",
+        ),
     ];
     for (name, call, error, _) in cases {
         env.claim(name, Null);
         env.fail(call, name, error);
         env.pod(name, name, Null);
     }
-    cases.iter().for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
+    cases
+        .iter()
+        .for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
 }
 
 #[test]
@@ -178,14 +245,18 @@ fn driver_errors() {
 fn detach_and_unmount_failures() {
     let env = TestEnv::new("kept");
     let cases = [("detach", Call::Detach), ("unmount", Call::Unmount)];
-    cases.iter().for_each(|(name, _)| env.pod_with_claim(name, Null, on_node(&env.a)));
+    cases
+        .iter()
+        .for_each(|(name, _)| env.pod_with_claim(name, Null, on_node(&env.a)));
     for (name, call) in cases {
         env.wait_until_running(name);
         env.fail(call, name, "Internal: the device is busy");
         env.kubectl(&format!("delete pod {name} --wait=false"));
         env.pod(&format!("{name}-next"), name, on_node(&env.b));
     }
-    cases.iter().for_each(|(name, _)| env.expect(&format!("pod/{name}-next"), "never detach-failed"));
+    cases
+        .iter()
+        .for_each(|(name, _)| env.expect(&format!("pod/{name}-next"), "never detach-failed"));
 }
 
 #[test]
@@ -193,9 +264,15 @@ fn detach_and_unmount_failures() {
 fn limits_zones_expansion_and_deletion() {
     let env = TestEnv::new("bound");
     let few = || json!({"storageClassName": "disk-few"});
-    ["one", "two"].iter().for_each(|name| env.pod_with_claim(name, few(), on_node(&env.a)));
-    ["three", "four"].iter().for_each(|name| env.pod_with_claim(name, Null, Null));
-    ["one", "two", "three", "four"].iter().for_each(|name| env.wait_until_running(name));
+    ["one", "two"]
+        .iter()
+        .for_each(|name| env.pod_with_claim(name, few(), on_node(&env.a)));
+    ["three", "four"]
+        .iter()
+        .for_each(|name| env.pod_with_claim(name, Null, Null));
+    ["one", "two", "three", "four"]
+        .iter()
+        .for_each(|name| env.wait_until_running(name));
     env.pod_with_claim("more", few(), on_node(&env.a));
     env.expect("pod/more", "never too-many-volumes");
     env.pod("far", "two", on_node("node-c"));
@@ -204,11 +281,16 @@ fn limits_zones_expansion_and_deletion() {
     env.expect("pvc/one", "never in-use-protection");
 
     env.kubectl("delete pod three four");
-    env.claim("three", json!({"resources": {"requests": {"storage": "20Gi"}}}));
+    env.claim(
+        "three",
+        json!({"resources": {"requests": {"storage": "20Gi"}}}),
+    );
     env.expect("pvc/three", "never resize");
     let volume = env.kubectl("get pvc four -o jsonpath={.spec.volumeName}");
     env.kubectl(&format!("delete pv {volume} --wait=false"));
-    env.kubectl(&format!(r#"patch pv {volume} -p {{"metadata":{{"finalizers":null}}}}"#));
+    env.kubectl(&format!(
+        r#"patch pv {volume} -p {{"metadata":{{"finalizers":null}}}}"#
+    ));
     env.expect("pvc/four", "never claim-lost");
     env.kubectl(r#"patch pvc four -p {"metadata":{"finalizers":["example.com/backup"]}}"#);
     env.kubectl("delete pvc four --wait=false");

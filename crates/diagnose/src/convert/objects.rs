@@ -2,17 +2,17 @@
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use tsunagu_kubectl::observed::{
-    self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation, Owner,
-    Parsed, PodStatus, Size, ObservedEffect, UNREACHABLE, VolumeMode, VolumeStatus, text,
+    self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation,
+    ObservedEffect, Owner, Parsed, PodStatus, Size, UNREACHABLE, VolumeMode, VolumeStatus, text,
 };
 use tsunagu_model::cluster::observed::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    ClaimRef, StorageClass, ResizeCondition, TaintEffect, Label, AccessModes, Operator, PodPhase, PodSpec, Requirement, NodeSelectorTerm,
-    VolumePhase, ZONE,
+    AccessModes, ClaimRef, Label, NodeSelectorTerm, Operator, PodPhase, PodSpec, Requirement,
+    ResizeCondition, StorageClass, TaintEffect, VolumePhase, ZONE,
 };
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 /// The model time at which the input was captured, long after everything in it.
 pub(super) const NOW: Millis = Millis::hours(24 * 3650);
@@ -26,8 +26,16 @@ pub(super) fn model_time(when: observed::When) -> Millis {
 /// Converts a name, or returns `None` if it is empty. The model accepts only valid names, so a
 /// redacted or truncated one is replaced by its hash.
 pub(crate) fn name(text: &str) -> Option<Name> {
-    let hashed = |_| Name::new(&format!("x{:x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(text)));
-    Name::new(text).or_else(hashed).ok().filter(|_| !text.is_empty())
+    let hashed = |_| {
+        Name::new(&format!(
+            "x{:x}",
+            BuildHasherDefault::<DefaultHasher>::new().hash_one(text)
+        ))
+    };
+    Name::new(text)
+        .or_else(hashed)
+        .ok()
+        .filter(|_| !text.is_empty())
 }
 
 pub(crate) fn namespace(object: &impl Object) -> Option<Name> {
@@ -46,15 +54,26 @@ fn modes(modes: Option<&AccessModeList>) -> AccessModes {
 /// Converts a reclaim or retention policy. One that the input does not show is assumed to be
 /// destructive.
 pub(super) fn policy(policy: Option<&Parsed<ReclaimPolicy>>) -> ReclaimPolicy {
-    if policy == Some(&Parsed::Known(ReclaimPolicy::Retain)) { ReclaimPolicy::Retain } else { ReclaimPolicy::Delete }
+    if policy == Some(&Parsed::Known(ReclaimPolicy::Retain)) {
+        ReclaimPolicy::Retain
+    } else {
+        ReclaimPolicy::Delete
+    }
 }
 
 pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
     let name = name(&volume.meta.name)?;
     let (namespace, claim) = volume.claim_ref().unzip();
     let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
-        let namespace = self::name(if namespace.is_empty() { "default" } else { namespace })?;
-        Some(ClaimRef { namespace, name: self::name(name)? })
+        let namespace = self::name(if namespace.is_empty() {
+            "default"
+        } else {
+            namespace
+        })?;
+        Some(ClaimRef {
+            namespace,
+            name: self::name(name)?,
+        })
     });
     let phase = match volume.status.value() {
         Some(VolumeStatus::Available) => VolumePhase::Available,
@@ -63,8 +82,15 @@ pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
         _ if claim_ref.is_none() => VolumePhase::Available,
         _ => VolumePhase::Bound,
     };
-    let mut converted = Volume { phase, ..Volume::bound(name.clone(), driver, name.clone(), name) };
-    converted.deletion_timestamp = volume.meta.deleted.as_ref().map(|deleted| model_time(deleted.value));
+    let mut converted = Volume {
+        phase,
+        ..Volume::bound(name.clone(), driver, name.clone(), name)
+    };
+    converted.deletion_timestamp = volume
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
     let spec = &mut converted.spec;
     (spec.claim_ref, spec.access_modes) = (claim_ref, modes(volume.modes.value()));
     spec.block = volume.volume_mode.is(VolumeMode::Block);
@@ -88,7 +114,10 @@ pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<NodeSelectorTerm
         let mut expressions: Vec<Requirement> = Vec::new();
         for (key, values) in &volume.topology.as_ref()?.value {
             let values = values.iter().map(|value| value.as_str().into());
-            match expressions.iter_mut().find(|requirement| *requirement.key == *key) {
+            match expressions
+                .iter_mut()
+                .find(|requirement| *requirement.key == *key)
+            {
                 Some(requirement) => requirement.values.extend(values),
                 None => expressions.push(Requirement {
                     key: key.as_str().into(),
@@ -97,7 +126,10 @@ pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<NodeSelectorTerm
                 }),
             }
         }
-        Some(vec![NodeSelectorTerm { expressions, has_match_fields: false }])
+        Some(vec![NodeSelectorTerm {
+            expressions,
+            has_match_fields: false,
+        }])
     })
 }
 
@@ -119,13 +151,18 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
             ClaimPhase::Pending
         };
     }
-    converted.deletion_timestamp = claim.meta.deleted.as_ref().map(|deleted| model_time(deleted.value));
+    converted.deletion_timestamp = claim
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
     converted.spec.access_modes = modes(claim.modes.value());
     converted.spec.class = text(&claim.class).and_then(name);
     converted.owner = match claim.owner.value() {
-        Some(Owner { kind: Kind::StatefulSet | Kind::Deployment, name: workload }) => {
-            name(workload).map(ClaimOwner::Workload)
-        }
+        Some(Owner {
+            kind: Kind::StatefulSet | Kind::Deployment,
+            name: workload,
+        }) => name(workload).map(ClaimOwner::Workload),
         _ => None,
     };
     converted.spec.explicitly_no_class = claim.classless;
@@ -133,12 +170,26 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
     if converted.spec.volume_name.is_none() {
         converted.selected_node = text(&claim.selected_node).and_then(name);
     }
-    let size = |size: &Option<Fact<Size>>| size.value()?.quantity().filter(|size| size.sign() > 0).cloned();
+    let size = |size: &Option<Fact<Size>>| {
+        size.value()?
+            .quantity()
+            .filter(|size| size.sign() > 0)
+            .cloned()
+    };
     converted.capacity = size(&claim.capacity).filter(|_| converted.phase != ClaimPhase::Pending);
-    converted.spec.size = size(&claim.request).or(size(&claim.capacity)).unwrap_or(converted.spec.size);
-    converted.spec.selector = claim.selector.iter().flat_map(|selector| selector.value.clone()).collect();
-    let on_node =
-        claim.conditions.iter().any(|condition| condition.value.contains(ResizeCondition::FileSystemResizePending.as_str()));
+    converted.spec.size = size(&claim.request)
+        .or(size(&claim.capacity))
+        .unwrap_or(converted.spec.size);
+    converted.spec.selector = claim
+        .selector
+        .iter()
+        .flat_map(|selector| selector.value.clone())
+        .collect();
+    let on_node = claim.conditions.iter().any(|condition| {
+        condition
+            .value
+            .contains(ResizeCondition::FileSystemResizePending.as_str())
+    });
     converted.fs_resize_pending_since = on_node.then_some(NOW);
     Some(converted)
 }
@@ -149,11 +200,17 @@ pub(super) fn class(class: &observed::StorageClass) -> Option<StorageClass> {
     Some(StorageClass {
         name: name(&class.meta.name)?,
         driver: driver_name(text(&class.provisioner)?)?,
-        binding_mode: if delayed { VolumeBindingMode::WaitForFirstConsumer } else { VolumeBindingMode::Immediate },
+        binding_mode: if delayed {
+            VolumeBindingMode::WaitForFirstConsumer
+        } else {
+            VolumeBindingMode::Immediate
+        },
         reclaim_policy: policy(class.reclaim.value()),
         allow_volume_expansion: class.allow_expansion == Some(true),
         is_default: class.default == Some(true),
-        allowed_topologies: topology.flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value))).collect(),
+        allowed_topologies: topology
+            .flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value)))
+            .collect(),
     })
 }
 
@@ -163,36 +220,68 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
     let status = node.status.value()?;
     let mut converted = match !node.is_not_ready() {
         true => Node::ready(name),
-        false => Node::unreachable(name, model_time(if node.since.ago.is_some() { node.since } else { not_ready_since })),
+        false => Node::unreachable(
+            name,
+            model_time(if node.since.ago.is_some() {
+                node.since
+            } else {
+                not_ready_since
+            }),
+        ),
     };
     converted.cordoned = status.cordoned;
     let effect = |key: &str| {
-        let taints = node.taints.iter().flatten().filter(|taint| taint.value.key == key);
-        let executes = taints.map(|taint| taint.value.effect == ObservedEffect::NoExecute).max()?;
-        Some(if executes { TaintEffect::NoExecute } else { TaintEffect::NoSchedule })
+        let taints = node
+            .taints
+            .iter()
+            .flatten()
+            .filter(|taint| taint.value.key == key);
+        let executes = taints
+            .map(|taint| taint.value.effect == ObservedEffect::NoExecute)
+            .max()?;
+        Some(if executes {
+            TaintEffect::NoExecute
+        } else {
+            TaintEffect::NoSchedule
+        })
     };
     converted.out_of_service = effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
-    if node.taints.is_some() && ![UNREACHABLE, NOT_READY].map(effect).contains(&Some(TaintEffect::NoExecute)) {
+    if node.taints.is_some()
+        && ![UNREACHABLE, NOT_READY]
+            .map(effect)
+            .contains(&Some(TaintEffect::NoExecute))
+    {
         converted.no_execute_since = None;
     }
     converted.spec.labels = node.model_labels();
-    converted.spec.zone = Label::find(&converted.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
+    converted.spec.zone =
+        Label::find(&converted.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
     Some(converted)
 }
 
 /// Converts a pod. `node_ready` is whether its node is Ready.
 pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Option<Pod> {
     let mut converted = Pod::pending(spec);
-    converted.deletion_requested_at = pod.meta.deleted.as_ref().map(|deleted| model_time(deleted.value));
-    let Some(node) = pod.node_name() else { return Some(converted) };
+    converted.deletion_requested_at = pod
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
+    let Some(node) = pod.node_name() else {
+        return Some(converted);
+    };
     let created = model_time(pod.meta.creation_timestamp);
     converted.node = Some((name(node)?, created));
     let ready = pod.ready.as_ref().is_some_and(|ready| ready.value);
     converted.phase = match pod.status.value() {
         Some(PodStatus::Completed) => PodPhase::Succeeded,
         _ if pod.finished() => PodPhase::Failed,
-        status if ready || status == Some(&PodStatus::Running) || pod.running == Some(true) => PodPhase::Running,
-        _ if node_ready && converted.deletion_requested_at.is_some() && pod.ended.is_some() => PodPhase::Stopped,
+        status if ready || status == Some(&PodStatus::Running) || pod.running == Some(true) => {
+            PodPhase::Running
+        }
+        _ if node_ready && converted.deletion_requested_at.is_some() && pod.ended.is_some() => {
+            PodPhase::Stopped
+        }
         _ => PodPhase::Pending,
     };
     if converted.phase == PodPhase::Running {

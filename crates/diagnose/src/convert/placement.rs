@@ -6,7 +6,8 @@ use std::sync::Arc;
 use tsunagu_kubectl::observed::{Node, Pod, text};
 use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
 use tsunagu_model::cluster::{
-    Background, BackgroundPod, Label, VolumeLimit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
+    Background, BackgroundPod, Label, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
+    VolumeLimit,
 };
 use tsunagu_model::time::Millis;
 
@@ -21,19 +22,32 @@ impl<'a> Neighbourhood<'a> {
     pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> Neighbourhood<'a> {
         let mut selectors = std::collections::HashSet::new();
         for (_, pod) in &pods {
-            selectors.extend(pod.pod_affinity.iter().chain(&pod.pod_anti_affinity).map(|term| &term.pods));
+            selectors.extend(
+                pod.pod_affinity
+                    .iter()
+                    .chain(&pod.pod_anti_affinity)
+                    .map(|term| &term.pods),
+            );
             selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
         }
-        Neighbourhood { pods, selectors: selectors.into_iter().collect() }
+        Neighbourhood {
+            pods,
+            selectors: selectors.into_iter().collect(),
+        }
     }
 
     pub(crate) fn includes(&self, pod: &Pod) -> bool {
         let other = &pod.constraints.scheduling;
         let repels = |(namespace, ours): &(&str, &Scheduling)| {
             other.has_port_conflict(ours)
-                || other.pod_anti_affinity.iter().any(|term| term.pods.matches(namespace, &ours.labels))
+                || other
+                    .pod_anti_affinity
+                    .iter()
+                    .any(|term| term.pods.matches(namespace, &ours.labels))
         };
-        self.selectors.iter().any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
+        self.selectors
+            .iter()
+            .any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
             || other.depends_on_other_pods() && self.pods.iter().any(repels)
     }
 }
@@ -47,7 +61,11 @@ impl<'s> Index<'s> {
         neighbourhood: &Neighbourhood<'_>,
     ) -> Background {
         let mut background = node.background.clone();
-        for pod in self.pods_on(&node.meta.name).iter().filter(|pod| !simulated(pod)) {
+        for pod in self
+            .pods_on(&node.meta.name)
+            .iter()
+            .filter(|pod| !simulated(pod))
+        {
             let scheduling = pod.constraints.scheduling.clone();
             background.requests.add(&scheduling.requests);
             if neighbourhood.includes(pod)
@@ -65,27 +83,49 @@ impl<'s> Index<'s> {
 
     /// Converts the nodes of a slice whose pods and workloads are already in `world`.
     pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<observed::Node> {
-        let templates = world.workloads.iter().map(|workload| &workload.spec.template);
+        let templates = world
+            .workloads
+            .iter()
+            .map(|workload| &workload.spec.template);
         let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
-        let neighbourhood =
-            Neighbourhood::new(specs.map(|spec| (spec.namespace.as_str(), &*spec.scheduling)).collect());
+        let neighbourhood = Neighbourhood::new(
+            specs
+                .map(|spec| (spec.namespace.as_str(), &*spec.scheduling))
+                .collect(),
+        );
         let simulated = slice.membership();
-        let attachments: Vec<_> =
-            slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)).collect();
+        let attachments: Vec<_> = slice
+            .volumes
+            .iter()
+            .flat_map(|volume| self.attachments(&volume.meta.name))
+            .collect();
         let convert = |node: &&Node| {
             let node_name = node.meta.name.as_str();
-            let mut converted = objects::node(node, self.not_ready_since.get(node_name).copied().unwrap_or_default())?;
+            let mut converted = objects::node(
+                node,
+                self.not_ready_since
+                    .get(node_name)
+                    .copied()
+                    .unwrap_or_default(),
+            )?;
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
             spec.background = self.background(node, &simulated, &neighbourhood).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
-                let ours = attachments
-                    .iter()
-                    .filter(|attachment| text(&attachment.node) == Some(node_name) && text(&attachment.driver) == Some(driver));
-                let others = self.attached(node_name, driver).saturating_sub(ours.count() as u32);
+                let ours = attachments.iter().filter(|attachment| {
+                    text(&attachment.node) == Some(node_name)
+                        && text(&attachment.driver) == Some(driver)
+                });
+                let others = self
+                    .attached(node_name, driver)
+                    .saturating_sub(ours.count() as u32);
                 let reported = count.map(|count| count.saturating_sub(others));
-                let limit = driver_name(driver).map(|driver| VolumeLimit { driver, advertised: reported, actual: None });
+                let limit = driver_name(driver).map(|driver| VolumeLimit {
+                    driver,
+                    advertised: reported,
+                    actual: None,
+                });
                 spec.limits.extend(limit.filter(|_| reported.is_some()));
             }
             Some(converted)
@@ -103,10 +143,14 @@ impl<'s> Index<'s> {
                 hard: quota.hard.clone(),
                 background: quota.used.clone(),
             };
-            let pods =
-                world.pods.iter().filter(|pod| !matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed));
-            let simulated =
-                converted.usage(pods.map(|pod| &pod.spec), world.claims.iter().map(|claim| &claim.spec));
+            let pods = world
+                .pods
+                .iter()
+                .filter(|pod| !matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed));
+            let simulated = converted.usage(
+                pods.map(|pod| &pod.spec),
+                world.claims.iter().map(|claim| &claim.spec),
+            );
             converted.background.subtract(&simulated);
             Some(converted)
         };
@@ -118,13 +162,20 @@ impl<'s> Index<'s> {
         let constraints = &pod.constraints;
         let mut spec = PodSpec {
             namespace: namespace(pod)?,
-            node_selector: pod.selector.iter().map(|fact| Label::new(&fact.value.0, &fact.value.1)).collect(),
+            node_selector: pod
+                .selector
+                .iter()
+                .map(|fact| Label::new(&fact.value.0, &fact.value.1))
+                .collect(),
             priority: constraints.priority,
             unreachable_toleration: constraints.tolerates(),
             termination_grace: Millis::secs(constraints.grace.into()),
             scheduling: constraints.scheduling.clone(),
             quota_usage: constraints.quota_usage().into(),
-            ..PodSpec::new(name(&pod.meta.name)?, pod.claim_names().map(name).collect::<Option<_>>()?)
+            ..PodSpec::new(
+                name(&pod.meta.name)?,
+                pod.claim_names().map(name).collect::<Option<_>>()?,
+            )
         };
         self.exclude_nodes(&mut spec, |node| node.filtered_out);
         Some(spec)
@@ -133,14 +184,21 @@ impl<'s> Index<'s> {
     /// Converts the spec of a pod that has yet to be created. It cannot start on a node that lacks
     /// one of `drivers`.
     pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
-        let mut spec = PodSpec { node_name: pod.node_name().and_then(name), ..self.spec(pod)? };
-        self.exclude_nodes(&mut spec, |node| drivers.iter().any(|driver| node.lacks_driver(driver)));
+        let mut spec = PodSpec {
+            node_name: pod.node_name().and_then(name),
+            ..self.spec(pod)?
+        };
+        self.exclude_nodes(&mut spec, |node| {
+            drivers.iter().any(|driver| node.lacks_driver(driver))
+        });
         Some(spec)
     }
 
     fn exclude_nodes(&self, spec: &mut PodSpec, excluded: impl Fn(&Node) -> bool) {
         for node in self.observed.nodes.iter().filter(|node| excluded(node)) {
-            Arc::make_mut(&mut spec.scheduling).excluded_nodes.extend(name(&node.meta.name));
+            Arc::make_mut(&mut spec.scheduling)
+                .excluded_nodes
+                .extend(name(&node.meta.name));
         }
     }
 }

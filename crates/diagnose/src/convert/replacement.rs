@@ -7,28 +7,38 @@
 use super::Index;
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
-use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, NodeSelectorTerm, Toleration};
+use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, NodeSelectorTerm, Requirement, Toleration};
 
 impl Index<'_> {
     /// Returns the replacement of a pod, under the same name. Without a template it is a copy of
     /// the pod.
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
-        let partitioned =
-            |owner: &&Workload| super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition);
-        let Some(owner) = self.observed.controller_of(pod).filter(|owner| !partitioned(owner)) else {
+        let partitioned = |owner: &&Workload| {
+            super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition)
+        };
+        let Some(owner) = self
+            .observed
+            .controller_of(pod)
+            .filter(|owner| !partitioned(owner))
+        else {
             return self.copy_of(pod);
         };
         let mut new = self.new_pod(owner, Some(pod));
         new.meta.name.clone_from(&pod.meta.name);
-        let own = pod.claims.iter().flatten().filter(|claim| owner.creates_claim(&claim.value));
+        let own = pod
+            .claims
+            .iter()
+            .flatten()
+            .filter(|claim| owner.creates_claim(&claim.value));
         new.claims.get_or_insert_default().extend(own.cloned());
         if let (Some((Kind::DaemonSet, _)), Some(node)) = (pod.controller(), pod.node_name()) {
             let terms = Arc::make_mut(&mut new.constraints.scheduling)
                 .node_affinity
                 .get_or_insert(vec![NodeSelectorTerm::default()]);
-            terms
-                .iter_mut()
-                .for_each(|term| term.expressions.push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node))));
+            terms.iter_mut().for_each(|term| {
+                term.expressions
+                    .push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node)))
+            });
         }
         new
     }
@@ -36,7 +46,13 @@ impl Index<'_> {
     /// Returns an unscheduled copy of a pod. DaemonSet and static pods stay on their node.
     pub(crate) fn copy_of(&self, pod: &Pod) -> Pod {
         let pinned = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
-        self.admit(Pod { node: pod.node.clone().filter(|_| pinned), ..pod.clone() }, None)
+        self.admit(
+            Pod {
+                node: pod.node.clone().filter(|_| pinned),
+                ..pod.clone()
+            },
+            None,
+        )
     }
 
     /// Builds a new pod from the template of `owner`. `sibling` is an existing pod of the same
@@ -65,11 +81,16 @@ impl Index<'_> {
                 new.priority = other.priority;
                 Arc::make_mut(&mut new.scheduling).never_preempts = other.scheduling.never_preempts;
             }
-            None => {
-                new.unmodelled.extend(new.priority_class.as_ref().map(|_| "spec.priorityClassName".into()))
-            }
+            None => new.unmodelled.extend(
+                new.priority_class
+                    .as_ref()
+                    .map(|_| "spec.priorityClassName".into()),
+            ),
         }
-        new.unmodelled.extend(new.has_runtime_class.then(|| "spec.runtimeClassName".into()));
+        new.unmodelled.extend(
+            new.has_runtime_class
+                .then(|| "spec.runtimeClassName".into()),
+        );
     }
 
     /// Applies the current LimitRange defaults. Whatever else `twin` has beyond its template is taken to come
@@ -87,11 +108,16 @@ impl Index<'_> {
             for old in &twin.resources.containers {
                 // What the template omits came from a LimitRange, which may have changed since.
                 let specified = template.iter().find(|container| container.name == old.name);
-                let inherited = match specified.filter(|_| twin.has_limit_range_defaults && ranges_known) {
-                    Some(specified) => old.resources.restricted_to(&specified.resources),
-                    None => old.resources.clone(),
-                };
-                match resources.containers.iter_mut().find(|container| container.name == old.name) {
+                let inherited =
+                    match specified.filter(|_| twin.has_limit_range_defaults && ranges_known) {
+                        Some(specified) => old.resources.restricted_to(&specified.resources),
+                        None => old.resources.clone(),
+                    };
+                match resources
+                    .containers
+                    .iter_mut()
+                    .find(|container| container.name == old.name)
+                {
                     None => resources.containers.push(old.clone()),
                     // After an in-place resize, what admission had set is no longer visible.
                     Some(container) if twin.edited => {
@@ -110,13 +136,17 @@ impl Index<'_> {
         }
         Arc::make_mut(&mut new.constraints.scheduling).requests = resources.node_requests();
         // Each pod gets its own ephemeral volumes, wherever it runs.
-        new.claims.get_or_insert_default().retain(|claim| !new.ephemeral.contains(&claim.value));
+        new.claims
+            .get_or_insert_default()
+            .retain(|claim| !new.ephemeral.contains(&claim.value));
         new
     }
 
     /// Returns the CSI drivers that a pod's existing volumes need on its node.
     pub(crate) fn drivers_of<'a>(&'a self, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
-        let claims = pod.claim_names().filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name));
+        let claims = pod
+            .claim_names()
+            .filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name));
         let persistent = claims.filter_map(|claim| text(&self.volume_of(claim)?.driver));
         persistent.chain(pod.constraints.inline_drivers.iter().map(String::as_str))
     }
@@ -141,8 +171,10 @@ fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
 /// resources, and those that came with an injected selector. Others may have been added to the
 /// running pod manually.
 fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
-    let (requests, injected) =
-        (&old.constraints.scheduling.requests, old.selector.len() > new.selector.len());
+    let (requests, injected) = (
+        &old.constraints.scheduling.requests,
+        old.selector.len() > new.selector.len(),
+    );
     let daemon = matches!(old.controller(), Some((Kind::DaemonSet, _)));
     let all = same_template && (injected || new.constraints.has_runtime_class);
     let automatic = |toleration: &&Toleration| {
@@ -150,6 +182,14 @@ fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
         all || requests.get(key).is_some()
             || (same_template || daemon) && key.starts_with("node.kubernetes.io/")
     };
-    let inherited = old.constraints.scheduling.tolerations.iter().filter(automatic).cloned();
-    Arc::make_mut(&mut new.constraints.scheduling).tolerations.extend(inherited);
+    let inherited = old
+        .constraints
+        .scheduling
+        .tolerations
+        .iter()
+        .filter(automatic)
+        .cloned();
+    Arc::make_mut(&mut new.constraints.scheduling)
+        .tolerations
+        .extend(inherited);
 }

@@ -2,7 +2,7 @@
 
 use crate::convert;
 use crate::evidence::workload_of;
-use tsunagu_kubectl::observed::{Kind, Object, Pod, ObservedState, text};
+use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::place::Name;
 
@@ -18,7 +18,11 @@ pub(crate) struct ObjectRef {
 impl ObjectRef {
     pub(crate) fn from_object<T: Object>(object: &T) -> ObjectRef {
         let meta = object.meta();
-        ObjectRef { kind: T::KIND, namespace: meta.namespace.clone(), name: meta.name.clone() }
+        ObjectRef {
+            kind: T::KIND,
+            namespace: meta.namespace.clone(),
+            name: meta.name.clone(),
+        }
     }
 
     pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
@@ -27,11 +31,13 @@ impl ObjectRef {
     }
 
     pub(crate) fn pod(&self, world: &World) -> Option<PodId> {
-        self.model_name().and_then(|(namespace, name)| world.pod_named(&namespace, &name))
+        self.model_name()
+            .and_then(|(namespace, name)| world.pod_named(&namespace, &name))
     }
 
     pub(crate) fn claim(&self, world: &World) -> Option<ClaimId> {
-        self.model_name().and_then(|(namespace, name)| world.claim_named(&namespace, &name))
+        self.model_name()
+            .and_then(|(namespace, name)| world.claim_named(&namespace, &name))
     }
 }
 
@@ -169,7 +175,11 @@ impl Action {
 
     /// Returns the underlying step, whether it is run by a command or manually.
     pub(crate) fn inner(&self) -> &Action {
-        if let Action::WithoutCommand(action) = self { action.inner() } else { self }
+        if let Action::WithoutCommand(action) = self {
+            action.inner()
+        } else {
+            self
+        }
     }
 
     /// Whether it is safe even if the steps around it are skipped.
@@ -224,16 +234,21 @@ impl Action {
 
     /// Returns whether this step can terminate a pod of the input.
     pub(crate) fn may_stop(&self, input: &ObservedState, pod: &Pod) -> bool {
-        let is_same =
-            |object: &ObjectRef, name: &str| object.name == name && pod.meta.may_be_in(&object.namespace);
+        let is_same = |object: &ObjectRef, name: &str| {
+            object.name == name && pod.meta.may_be_in(&object.namespace)
+        };
         match self.inner() {
-            Action::DeletePod(object) | Action::ForceDeletePod(object) => is_same(object, pod.name()),
+            Action::DeletePod(object) | Action::ForceDeletePod(object) => {
+                is_same(object, pod.name())
+            }
             Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
             action if let Some(workload) = action.workload() => {
                 let owner = workload_of(input, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
                 owner.is_some_and(|(kind, name)| kind == workload.kind && is_same(workload, &name))
             }
-            action => action.clears_node().is_some_and(|node| text(&pod.node).is_none_or(|on| on == node)),
+            action => action
+                .clears_node()
+                .is_some_and(|node| text(&pod.node).is_none_or(|on| on == node)),
         }
     }
 
@@ -263,6 +278,9 @@ impl Action {
 
     /// Whether it is safe only if a node is really powered off.
     pub(crate) fn needs_fencing(&self) -> bool {
-        matches!(self, Action::TaintOutOfService(_) | Action::ForceDeletePod(_))
+        matches!(
+            self,
+            Action::TaintOutOfService(_) | Action::ForceDeletePod(_)
+        )
     }
 }

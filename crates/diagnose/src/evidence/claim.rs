@@ -2,7 +2,9 @@
 
 use super::Evidence;
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text,
+};
 use tsunagu_model::cluster::ResizeCondition;
 
 /// How long after its last event on a PVC the PV controller is assumed to be done with it, in
@@ -37,9 +39,16 @@ impl Evidence<'_> {
         match claim.status.value() {
             Some(ClaimStatus::Terminating) => ClaimState::Terminating,
             Some(ClaimStatus::Lost) => ClaimState::Lost,
-            None if self.latest_event(claim, &[MessageKind::ClaimLost]).is_some() => ClaimState::Lost,
+            None if self
+                .latest_event(claim, &[MessageKind::ClaimLost])
+                .is_some() =>
+            {
+                ClaimState::Lost
+            }
             _ if self.is_pending(claim) => ClaimState::Pending,
-            _ => self.expansion(claim).map_or(ClaimState::Bound, ClaimState::Expanding),
+            _ => self
+                .expansion(claim)
+                .map_or(ClaimState::Bound, ClaimState::Expanding),
         }
     }
 
@@ -49,39 +58,74 @@ impl Evidence<'_> {
         if let Some(status) = claim.status.value() {
             return *status != ClaimStatus::Bound;
         }
-        let failures = [ClassMissing, NoClass, ProvisioningFailed, VolumeTaken, VolumeMismatch];
-        let bound = [Provisioned, ResizeFailed, ResizeOnNode, Resized, Resizing, ResizeRejected];
+        let failures = [
+            ClassMissing,
+            NoClass,
+            ProvisioningFailed,
+            VolumeTaken,
+            VolumeMismatch,
+        ];
+        let bound = [
+            Provisioned,
+            ResizeFailed,
+            ResizeOnNode,
+            Resized,
+            Resizing,
+            ResizeRejected,
+        ];
         if let Some(last) = self.latest_event(claim, &[&failures[..], &bound].concat()) {
             return failures.contains(&last.message.kind);
         }
         // The PV controller repeats this event every 15 s while it waits. If it has stopped, the
         // volume was provisioned.
-        self.latest_event(claim, &[ExternalProvisioning]).is_none_or(|request_event| {
-            request_event
-                .last
-                .ago
-                .is_none_or(|ago| ago < BINDER_QUIET_SECS || ago < THROTTLED_INTERVAL_SECS && request_event.first.ago > Some(ago + 60))
-        })
+        self.latest_event(claim, &[ExternalProvisioning])
+            .is_none_or(|request_event| {
+                request_event.last.ago.is_none_or(|ago| {
+                    ago < BINDER_QUIET_SECS
+                        || ago < THROTTLED_INTERVAL_SECS && request_event.first.ago > Some(ago + 60)
+                })
+            })
     }
 
     fn expansion<'a>(&'a self, claim: &'a Claim) -> Option<Expansion<'a>> {
         let done = self.latest_event(claim, &[MessageKind::Resized]);
-        let event =
-            |kind| self.latest_event(claim, &[kind]).filter(|event| done.is_none_or(|done| done.older_than(event)));
-        let condition = |name| claim.conditions.iter().find(|fact| fact.value.contains(name));
+        let event = |kind| {
+            self.latest_event(claim, &[kind])
+                .filter(|event| done.is_none_or(|done| done.older_than(event)))
+        };
+        let condition = |name| {
+            claim
+                .conditions
+                .iter()
+                .find(|fact| fact.value.contains(name))
+        };
         let larger = |size: &&Fact<Size>| {
             let capacity = claim.capacity.value().and_then(Size::quantity);
-            capacity.zip(size.value.quantity()).is_some_and(|(capacity, size)| size > capacity)
+            capacity
+                .zip(size.value.quantity())
+                .is_some_and(|(capacity, size)| size > capacity)
         };
-        let volume = self.index.volume_of(claim).filter(|volume| volume.provisioned != Some(false));
-        let expanded = (condition(ResizeCondition::FileSystemResizePending.as_str()).map(|fact| fact.line))
-            .or(event(MessageKind::ResizeOnNode).map(|event| event.lines.0))
-            .or(volume.and_then(|volume| volume.capacity.as_ref()).filter(larger).map(|size| size.line));
-        let (failed, error_condition) = (event(MessageKind::ResizeFailed), condition("ResizeError"));
+        let volume = self
+            .index
+            .volume_of(claim)
+            .filter(|volume| volume.provisioned != Some(false));
+        let expanded = (condition(ResizeCondition::FileSystemResizePending.as_str())
+            .map(|fact| fact.line))
+        .or(event(MessageKind::ResizeOnNode).map(|event| event.lines.0))
+        .or(volume
+            .and_then(|volume| volume.capacity.as_ref())
+            .filter(larger)
+            .map(|size| size.line));
+        let (failed, error_condition) =
+            (event(MessageKind::ResizeFailed), condition("ResizeError"));
         let requested = claim.request.as_ref().filter(larger).map(|size| size.line);
-        let requested = requested.or(error_condition.or(condition(ResizeCondition::Resizing.as_str())).map(|fact| fact.line));
+        let requested = requested.or(error_condition
+            .or(condition(ResizeCondition::Resizing.as_str()))
+            .map(|fact| fact.line));
         let reported = failed.or(event(MessageKind::Resizing));
-        let line = expanded.or(requested).or(reported.map(|event| event.lines.0))?;
+        let line = expanded
+            .or(requested)
+            .or(reported.map(|event| event.lines.0))?;
         // Events remain for an hour after the expansion has finished.
         if requested.is_none()
             && claim.request.is_some()
@@ -89,14 +133,26 @@ impl Evidence<'_> {
         {
             return None;
         }
-        let since = event(MessageKind::ResizeOnNode).or(event(MessageKind::Resizing)).and_then(|event| event.first.ago);
-        Some(Expansion { controller_expanded: expanded.is_some(), failed, error_condition, since, line })
+        let since = event(MessageKind::ResizeOnNode)
+            .or(event(MessageKind::Resizing))
+            .and_then(|event| event.first.ago);
+        Some(Expansion {
+            controller_expanded: expanded.is_some(),
+            failed,
+            error_condition,
+            since,
+            line,
+        })
     }
 
     /// Returns whether the input has every pod of a namespace, with its PVCs.
     pub(crate) fn all_consumers_known(&self, namespace: &str) -> bool {
         self.observed.lists(Kind::Pod)
-            && self.observed.pods.iter().all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
+            && self
+                .observed
+                .pods
+                .iter()
+                .all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
     }
 
     /// Given a PVC with no consumer in the input, returns whether the input would have shown one.
@@ -108,14 +164,20 @@ impl Evidence<'_> {
     /// reveals.
     pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
         let uses = |handle: &str, node: &Node| {
-            node.in_use
-                .as_ref()
-                .is_none_or(|in_use| in_use.iter().any(|fact| fact.value.ends_with(&format!("^{handle}"))))
+            node.in_use.as_ref().is_none_or(|in_use| {
+                in_use
+                    .iter()
+                    .any(|fact| fact.value.ends_with(&format!("^{handle}")))
+            })
         };
-        let handle = self.index.volume_of(claim).and_then(|volume| text(&volume.handle));
+        let handle = self
+            .index
+            .volume_of(claim)
+            .and_then(|volume| text(&volume.handle));
         self.is_known_unused(claim)
             || handle.is_some_and(|handle| {
-                !self.observed.nodes.is_empty() && !self.observed.nodes.iter().any(|node| uses(handle, node))
+                !self.observed.nodes.is_empty()
+                    && !self.observed.nodes.iter().any(|node| uses(handle, node))
             })
     }
 }

@@ -21,7 +21,12 @@ pub(crate) enum NodeHealth {
 
 impl Evidence<'_> {
     pub(crate) fn node_health(&self, name: &str) -> NodeHealth {
-        match self.observed.nodes.get("", name).filter(|node| node.status.is_some()) {
+        match self
+            .observed
+            .nodes
+            .get("", name)
+            .filter(|node| node.status.is_some())
+        {
             _ if placeholder::observed_name(name).is_empty() => NodeHealth::Unknown,
             Some(node) if node.out_of_service().is_some() => NodeHealth::OutOfService,
             Some(node) if node.is_not_ready() => NodeHealth::NotReady,
@@ -39,17 +44,41 @@ impl Evidence<'_> {
             // The pod's own conditions and events show that its node is unreachable.
             let unreachable = pod.status.is(PodStatus::Running)
                 && pod.node_unreachable.is_some()
-                && self.latest_event(pod, &[MessageKind::NodeNotReady]).is_some();
-            return (name.into(), if health == NodeHealth::Unknown && unreachable { NodeHealth::NotReady } else { health });
+                && self
+                    .latest_event(pod, &[MessageKind::NodeNotReady])
+                    .is_some();
+            return (
+                name.into(),
+                if health == NodeHealth::Unknown && unreachable {
+                    NodeHealth::NotReady
+                } else {
+                    health
+                },
+            );
         }
         let may_hold = |node: &str| {
-            let mut volumes = self.observed.events.iter().filter_map(|event| event.message.get("volume"));
-            let shown = self.observed.lists(Kind::VolumeAttachment) && !self.observed.attachments.is_empty()
+            let mut volumes = self
+                .observed
+                .events
+                .iter()
+                .filter_map(|event| event.message.get("volume"));
+            let shown = self.observed.lists(Kind::VolumeAttachment)
+                && !self.observed.attachments.is_empty()
                 || volumes.any(|volume| !self.index.attachments(volume).is_empty());
-            !shown || self.observed.attachments.iter().any(|attachment| text(&attachment.node) == Some(node))
+            !shown
+                || self
+                    .observed
+                    .attachments
+                    .iter()
+                    .any(|attachment| text(&attachment.node) == Some(node))
         };
         if pod.status.is(PodStatus::Terminating)
-            && let [node] = self.observed.nodes.iter().filter(|node| node.is_not_ready()).collect::<Vec<_>>()[..]
+            && let [node] = self
+                .observed
+                .nodes
+                .iter()
+                .filter(|node| node.is_not_ready())
+                .collect::<Vec<_>>()[..]
             && may_hold(&node.meta.name)
         {
             return (node.meta.name.clone(), NodeHealth::NotReady);
@@ -61,11 +90,13 @@ impl Evidence<'_> {
     pub(crate) fn node_lost_evidence(&self, pod: &Pod) -> Option<Lines> {
         match pod.status.value() {
             Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
-            _ if pod.node_unreachable.is_some() => {
-                Some(self.latest_event(pod, &[MessageKind::NodeNotReady]).map_or(lines(&pod.node_unreachable), |event| event.lines))
-            }
+            _ if pod.node_unreachable.is_some() => Some(
+                self.latest_event(pod, &[MessageKind::NodeNotReady])
+                    .map_or(lines(&pod.node_unreachable), |event| event.lines),
+            ),
             None | Some(PodStatus::Terminating) => {
-                let not_ready = self.latest_event(pod, &[MessageKind::NodeNotReady, MessageKind::Evicting])?;
+                let not_ready =
+                    self.latest_event(pod, &[MessageKind::NodeNotReady, MessageKind::Evicting])?;
                 self.latest_event(pod, &[MessageKind::Started])
                     .is_none_or(|started| !not_ready.older_than(started))
                     .then_some(not_ready.lines)
@@ -78,17 +109,32 @@ impl Evidence<'_> {
     /// toleration expiring, which means that someone is intervening. `replaced` is the age in
     /// seconds of its replacement, if there is one.
     pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
-        let marked = self.latest_event(pod, &[MessageKind::Evicting]).and_then(|event| event.last.ago);
-        let deleted = marked.or(pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.ago)).or(replaced);
-        let Some(deleted) = deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating) else {
+        let marked = self
+            .latest_event(pod, &[MessageKind::Evicting])
+            .and_then(|event| event.last.ago);
+        let deleted = marked
+            .or(pod
+                .meta
+                .deleted
+                .as_ref()
+                .and_then(|deleted| deleted.value.ago))
+            .or(replaced);
+        let Some(deleted) =
+            deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating)
+        else {
             return false;
         };
-        let NoExecuteToleration::For(tolerated) = pod.constraints.tolerates() else { return true };
+        let NoExecuteToleration::For(tolerated) = pod.constraints.tolerates() else {
+            return true;
+        };
         // The toleration period starts when the node is marked NotReady, and restarts with each new
         // controller.
-        let starts = self
-            .events_of(pod)
-            .filter(|event| matches!(event.message.kind, MessageKind::NodeNotReady | MessageKind::EvictionCancelled));
+        let starts = self.events_of(pod).filter(|event| {
+            matches!(
+                event.message.kind,
+                MessageKind::NodeNotReady | MessageKind::EvictionCancelled
+            )
+        });
         !starts
             .filter_map(|event| event.last.ago?.checked_sub(deleted))
             .any(|stayed| stayed.abs_diff(tolerated.as_secs()) <= 30)

@@ -1,9 +1,9 @@
 //! Explains blockers that involve a pod's node, or the node that a volume is attached to.
 
 use super::DiagnosticBuilder;
-use crate::diagnostic::Cause;
 use crate::convert::workload_key;
-use crate::simulation::{Resolution, Objects};
+use crate::diagnostic::Cause;
+use crate::simulation::{Objects, Resolution};
 use crate::text::localized;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
@@ -13,14 +13,23 @@ use tsunagu_model::cluster::{Blocker, Rule};
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.
     pub(super) fn attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let (name, other, node, volume) =
-            (self.name, objects.pod.name(), objects.node.meta.name.as_str(), objects.volume.meta.name.as_str());
+        let (name, other, node, volume) = (
+            self.name,
+            objects.pod.name(),
+            objects.node.meta.name.as_str(),
+            objects.volume.meta.name.as_str(),
+        );
         let involved = [(Kind::Pod, other), (Kind::Node, node)];
-        let awaiting_detach = matches!(self.diagnostic.cause, Cause::ForceDetachWait | Cause::HeldByRunningPod);
+        let awaiting_detach = matches!(
+            self.diagnostic.cause,
+            Cause::ForceDetachWait | Cause::HeldByRunningPod
+        );
         match blocker.rule {
             Rule::NotAttached => {}
             Rule::AttachedElsewhere => self.attached_elsewhere(blocker, objects),
-            Rule::StillDesired if objects.pod.meta.deleted.is_some() => self.still_terminating(objects),
+            Rule::StillDesired if objects.pod.meta.deleted.is_some() => {
+                self.still_terminating(objects)
+            }
             Rule::StillDesired if blocker.refs.volume.is_none() => self.single_pod(objects),
             Rule::StillDesired => {
                 let sentence = match placeholder::is(node) {
@@ -48,7 +57,8 @@ impl DiagnosticBuilder<'_> {
             }
             Rule::RolloutWaiting => {
                 let old = self.outcome.other_objects(blocker).pod;
-                let deployment = Vec::from_iter(workload_key(&old).map(|(kind, _, name)| (kind, name)));
+                let deployment =
+                    Vec::from_iter(workload_key(&old).map(|(kind, _, name)| (kind, name)));
                 self.add_reason(
                     localized!(
                         "ローリングアップデートは、新しい Pod が Ready になるまで古い Pod を残します。",
@@ -58,7 +68,9 @@ impl DiagnosticBuilder<'_> {
                     &[old.lines(), lines(&old.owner)],
                 );
             }
-            Rule::TerminationUnconfirmed | Rule::StillInUse | Rule::OperationPending if awaiting_detach => {
+            Rule::TerminationUnconfirmed | Rule::StillInUse | Rule::OperationPending
+                if awaiting_detach =>
+            {
                 self.set_cause(
                     Cause::SlowButNormal,
                     localized!(
@@ -79,7 +91,10 @@ impl DiagnosticBuilder<'_> {
                 if other == name {
                     self.set_cause(
                         Cause::SlowButNormal,
-                        localized!("{name} は {node} で終了処理中です。", "{name} is terminating on {node}."),
+                        localized!(
+                            "{name} は {node} で終了処理中です。",
+                            "{name} is terminating on {node}."
+                        ),
                     );
                 }
                 self.add_reason(
@@ -91,7 +106,10 @@ impl DiagnosticBuilder<'_> {
                     &[objects.pod.lines()],
                 );
             }
-            Rule::OperationPending | Rule::ContainerCreating | Rule::NotReportedInUse | Rule::BackOff => {
+            Rule::OperationPending
+            | Rule::ContainerCreating
+            | Rule::NotReportedInUse
+            | Rule::BackOff => {
                 let attachment = self.evidence.attachment(volume, node);
                 if attachment.is_some_and(|attachment| !attachment.is_attached()) {
                     self.set_cause(
@@ -102,9 +120,15 @@ impl DiagnosticBuilder<'_> {
                         ),
                     );
                 }
-                let source_lines = attachment.map_or_else(|| self.pod_lines(), |attachment| lines(&attachment.attached));
+                let source_lines = attachment.map_or_else(
+                    || self.pod_lines(),
+                    |attachment| lines(&attachment.attached),
+                );
                 self.add_reason(
-                    localized!("エラーは報告されていません。", "No errors have been reported."),
+                    localized!(
+                        "エラーは報告されていません。",
+                        "No errors have been reported."
+                    ),
                     &involved[1..],
                     &[source_lines],
                 );
@@ -117,7 +141,11 @@ impl DiagnosticBuilder<'_> {
                         "{name} has a volume node affinity conflict: its PV is not accessible from {node}."
                     ),
                 );
-                let source_lines = [lines(&objects.volume.topology), lines(&objects.pod.node), self.message_lines(Kind::Pod, name)];
+                let source_lines = [
+                    lines(&objects.volume.topology),
+                    lines(&objects.pod.node),
+                    self.message_lines(Kind::Pod, name),
+                ];
                 self.add_reason(
                     localized!(
                         "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
@@ -136,9 +164,15 @@ impl DiagnosticBuilder<'_> {
                     ),
                 );
                 self.add_reason(
-                    localized!("PV は削除されましたが、Terminating のまま残っています。", "The PV was deleted and is still Terminating."),
+                    localized!(
+                        "PV は削除されましたが、Terminating のまま残っています。",
+                        "The PV was deleted and is still Terminating."
+                    ),
                     &[(Kind::Pv, volume)],
-                    &[lines(&objects.volume.meta.deleted), (objects.volume.meta.line, objects.volume.meta.line)],
+                    &[
+                        lines(&objects.volume.meta.deleted),
+                        (objects.volume.meta.line, objects.volume.meta.line),
+                    ],
                 );
             }
             Rule::StillAttached => {
@@ -150,7 +184,10 @@ impl DiagnosticBuilder<'_> {
                     ),
                 );
                 self.add_reason(
-                    localized!("まだノードにアタッチされています。", "It is still attached to a node."),
+                    localized!(
+                        "まだノードにアタッチされています。",
+                        "It is still attached to a node."
+                    ),
                     &involved[1..],
                     &[self.attachment_lines(volume, node)],
                 );
@@ -161,19 +198,38 @@ impl DiagnosticBuilder<'_> {
     }
 
     fn pod_lines(&self) -> tsunagu_kubectl::Lines {
-        self.outcome.hypothesis.cluster.pods.iter().next().map_or((0, 0), |pod| pod.lines())
+        self.outcome
+            .hypothesis
+            .cluster
+            .pods
+            .iter()
+            .next()
+            .map_or((0, 0), |pod| pod.lines())
     }
 
     pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> tsunagu_kubectl::Lines {
         let mut attachments = self.outcome.hypothesis.cluster.attachments.iter();
-        attachments.find(|attachment| text(&attachment.volume) == Some(volume) && text(&attachment.node) == Some(node))
-            .map_or((0, 0), |attachment| (attachment.meta.line, attachment.meta.line))
+        attachments
+            .find(|attachment| {
+                text(&attachment.volume) == Some(volume) && text(&attachment.node) == Some(node)
+            })
+            .map_or((0, 0), |attachment| {
+                (attachment.meta.line, attachment.meta.line)
+            })
     }
 
     fn attached_elsewhere(&mut self, blocker: &Blocker, objects: &Objects) {
         let (name, node) = (self.name, objects.node.meta.name.as_str());
-        let attached_node = blocker.refs.other_node.map(|id| self.outcome.node(id).meta.name).unwrap_or_default();
-        let message = self.outcome.hypothesis.message(Kind::Pod, name).map(|(message, _)| message);
+        let attached_node = blocker
+            .refs
+            .other_node
+            .map(|id| self.outcome.node(id).meta.name)
+            .unwrap_or_default();
+        let message = self
+            .outcome
+            .hypothesis
+            .message(Kind::Pod, name)
+            .map(|(message, _)| message);
         match message.map(|message| (message.kind, message.pods().first().copied())) {
             Some((_, Some(other)))
                 if self
@@ -215,10 +271,16 @@ impl DiagnosticBuilder<'_> {
         }
         let sentence = match (placeholder::is(node), placeholder::is(&attached_node)) {
             (true, true) => {
-                localized!("ボリュームは別のノードにアタッチされています。", "The volume is attached to another node.")
+                localized!(
+                    "ボリュームは別のノードにアタッチされています。",
+                    "The volume is attached to another node."
+                )
             }
             (true, false) => {
-                localized!("ボリュームは {attached_node} にアタッチされています。", "The volume is attached to {attached_node}.")
+                localized!(
+                    "ボリュームは {attached_node} にアタッチされています。",
+                    "The volume is attached to {attached_node}."
+                )
             }
             (false, true) => localized!(
                 "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
@@ -229,15 +291,27 @@ impl DiagnosticBuilder<'_> {
                 "{name} is scheduled on {node}, but its volume is attached to {attached_node}."
             ),
         };
-        let node_lines =
-            self.outcome.hypothesis.cluster.pods.get("", name).map_or((0, 0), |pod| lines(&pod.node));
+        let node_lines = self
+            .outcome
+            .hypothesis
+            .cluster
+            .pods
+            .get("", name)
+            .map_or((0, 0), |pod| lines(&pod.node));
         let source_lines = [
-            Some(self.message_lines(Kind::Pod, name)).filter(|source_lines| source_lines.0 > 0).unwrap_or(node_lines),
+            Some(self.message_lines(Kind::Pod, name))
+                .filter(|source_lines| source_lines.0 > 0)
+                .unwrap_or(node_lines),
             self.attachment_lines(&objects.volume.meta.name, &attached_node),
         ];
         self.add_reason(
             sentence,
-            &[(Kind::Pod, name), (Kind::Node, node), (Kind::Pv, &objects.volume.meta.name), (Kind::Node, &attached_node)],
+            &[
+                (Kind::Pod, name),
+                (Kind::Node, node),
+                (Kind::Pv, &objects.volume.meta.name),
+                (Kind::Node, &attached_node),
+            ],
             &source_lines,
         );
     }
@@ -260,8 +334,15 @@ impl DiagnosticBuilder<'_> {
         if self.outcome.unavailable_node(blocker).is_none() {
             return false;
         }
-        let (name, other, node) = (self.name, objects.pod.name(), objects.node.meta.name.as_str());
-        let (involved, status) = ([(Kind::Node, node), (Kind::Pod, other)], lines(&objects.node.status));
+        let (name, other, node) = (
+            self.name,
+            objects.pod.name(),
+            objects.node.meta.name.as_str(),
+        );
+        let (involved, status) = (
+            [(Kind::Node, node), (Kind::Pod, other)],
+            lines(&objects.node.status),
+        );
         let (is_subject, terminating) = (other == name, objects.pod.meta.deleted.is_some());
         let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
         if terminating && !has_no_claims && self.kind == Kind::Pod {
@@ -275,7 +356,9 @@ impl DiagnosticBuilder<'_> {
                     "{name} is waiting to be removed from {node}."
                 ),
             );
-        } else if self.diagnostic.resolution == Resolution::Itself || blocker.rule == Rule::StillInUse {
+        } else if self.diagnostic.resolution == Resolution::Itself
+            || blocker.rule == Rule::StillInUse
+        {
             self.set_cause(
                 Cause::ForceDetachWait,
                 localized!(
@@ -342,7 +425,11 @@ impl DiagnosticBuilder<'_> {
         }
         if let Some((Kind::Deployment, _, owner)) = workload_key(&objects.pod)
             && is_subject
-            && self.outcome.volumes(blocker).iter().all(|volume| volume.spec.access_modes.is_multi_attach_allowed())
+            && self
+                .outcome
+                .volumes(blocker)
+                .iter()
+                .all(|volume| volume.spec.access_modes.is_multi_attach_allowed())
         {
             self.set_stuck_outlook(localized!("この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。", "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."));
         }

@@ -2,10 +2,11 @@
 
 use super::{DiagnosticBuilder, displayed};
 use crate::diagnostic::Cause;
-use crate::simulation::{Resolution, Objects};
+use crate::simulation::{Objects, Resolution};
 use crate::text::{Text, format_list, localized};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, non_empty, lines, text,
+    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
+    text,
 };
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
@@ -14,7 +15,10 @@ impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
     pub(super) fn claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let (claim, name) = (&objects.claim, objects.claim.name());
-        let source_lines = [self.message_lines(Kind::Pvc, name), (claim.meta.line, claim.meta.line)];
+        let source_lines = [
+            self.message_lines(Kind::Pvc, name),
+            (claim.meta.line, claim.meta.line),
+        ];
         if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) {
             self.volume_mismatch(claim, volume, rule, &source_lines);
             return true;
@@ -24,7 +28,9 @@ impl DiagnosticBuilder<'_> {
                 self.not_provisioned(blocker.rule, claim, &source_lines)
             }
             Rule::WaitForFirstConsumer => self.first_consumer(claim, &source_lines),
-            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => self.lost(claim, source_lines[0]),
+            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => {
+                self.lost(claim, source_lines[0])
+            }
             Rule::VolumeLost => {
                 let wanted = text(&claim.volume).unwrap_or_default();
                 self.set_claim_cause(
@@ -53,7 +59,14 @@ impl DiagnosticBuilder<'_> {
                         "The volume for PVC {name} is being provisioned."
                     ),
                 );
-                self.add_reason(localized!("エラーは報告されていません。", "No errors have been reported."), &[], &source_lines);
+                self.add_reason(
+                    localized!(
+                        "エラーは報告されていません。",
+                        "No errors have been reported."
+                    ),
+                    &[],
+                    &source_lines,
+                );
             }
             Rule::SelectorUnsupported => {
                 self.set_claim_cause(
@@ -101,7 +114,10 @@ impl DiagnosticBuilder<'_> {
                     localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
                 );
                 self.add_reason(
-                    localized!("容量がまだ要求サイズに達していません。", "Its capacity has not yet reached the requested size."),
+                    localized!(
+                        "容量がまだ要求サイズに達していません。",
+                        "Its capacity has not yet reached the requested size."
+                    ),
                     &[],
                     &[lines(&claim.request)],
                 );
@@ -124,7 +140,10 @@ impl DiagnosticBuilder<'_> {
                     &[lines(&objects.volume.status)],
                 );
                 self.add_reason(
-                    localized!("{claim} にバインドされています。", "It is bound to {claim}."),
+                    localized!(
+                        "{claim} にバインドされています。",
+                        "It is bound to {claim}."
+                    ),
                     &[(Kind::Pvc, claim)],
                     &[lines(&objects.volume.claim)],
                 );
@@ -135,7 +154,11 @@ impl DiagnosticBuilder<'_> {
     }
 
     fn not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
-        let (observed, name, class) = (self.evidence.observed, claim.name(), text(&claim.class).unwrap_or_default());
+        let (observed, name, class) = (
+            self.evidence.observed,
+            claim.name(),
+            text(&claim.class).unwrap_or_default(),
+        );
         let named = [(Kind::StorageClass, class)];
         match rule {
             Rule::StorageClassNotFound => {
@@ -148,20 +171,27 @@ impl DiagnosticBuilder<'_> {
                     ),
                 );
                 self.add_reason(
-                    localized!("StorageClass {class} が見つかりません。", "StorageClass {class} was not found."),
+                    localized!(
+                        "StorageClass {class} が見つかりません。",
+                        "StorageClass {class} was not found."
+                    ),
                     &named,
                     source_lines,
                 );
                 let missing = |class: &&str| {
-                    observed.would_list(Kind::StorageClass, class) && observed.classes.get("", class).is_none()
+                    observed.would_list(Kind::StorageClass, class)
+                        && observed.classes.get("", class).is_none()
                 };
-                let others = observed
-                    .claims
-                    .iter()
-                    .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending));
+                let others = observed.claims.iter().filter(|other| {
+                    other.meta.name != name && other.status.is(ClaimStatus::Pending)
+                });
                 let others = others.filter_map(|other| {
                     Some((
-                        format!("{} ({})", other.meta.name, non_empty(&other.class).filter(missing)?),
+                        format!(
+                            "{} ({})",
+                            other.meta.name,
+                            non_empty(&other.class).filter(missing)?
+                        ),
                         lines(&other.class),
                     ))
                 });
@@ -208,7 +238,10 @@ impl DiagnosticBuilder<'_> {
                 self.set_claim_cause(
                     name,
                     Cause::NoMatchingVolume,
-                    localized!("PVC {name} に一致する PV がありません。", "No available PV matches PVC {name}."),
+                    localized!(
+                        "PVC {name} に一致する PV がありません。",
+                        "No available PV matches PVC {name}."
+                    ),
                 );
                 self.add_reason(
                     localized!(
@@ -241,15 +274,25 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    pub(super) fn volume_mismatch(&mut self, claim: &Claim, volume: &Volume, rule: Rule, source_lines: &[Lines]) {
+    pub(super) fn volume_mismatch(
+        &mut self,
+        claim: &Claim,
+        volume: &Volume,
+        rule: Rule,
+        source_lines: &[Lines],
+    ) {
         let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
         let released = volume.status.is(VolumeStatus::Released);
         let compared = |actual: TextFact, requested: TextFact, Text { ja, en }| {
-            let value_of =
-                |fact: &TextFact| (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned());
+            let value_of = |fact: &TextFact| {
+                (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())
+            };
             match value_of(&actual).zip(value_of(&requested)) {
                 Some((actual, requested)) => {
-                    localized!("{ja}(PV は {actual}、PVC は {requested})", "{en} (the PV has {actual}, the PVC requests {requested})")
+                    localized!(
+                        "{ja}(PV は {actual}、PVC は {requested})",
+                        "{en} (the PV has {actual}, the PVC requests {requested})"
+                    )
                 }
                 None => Text { ja, en },
             }
@@ -260,9 +303,15 @@ impl DiagnosticBuilder<'_> {
                 "still has a claimRef to {owner}, which was deleted"
             ),
             Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
-                localized!("claimRef で {owner} 用に予約されています", "is reserved for {owner} by its claimRef")
+                localized!(
+                    "claimRef で {owner} 用に予約されています",
+                    "is reserved for {owner} by its claimRef"
+                )
             }
-            Rule::VolumeAlreadyBound => localized!("すでに {owner} にバインドされています", "is already bound to {owner}"),
+            Rule::VolumeAlreadyBound => localized!(
+                "すでに {owner} にバインドされています",
+                "is already bound to {owner}"
+            ),
             Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
             Rule::VolumeTooSmall => compared(
                 displayed(&volume.capacity),
@@ -282,10 +331,16 @@ impl DiagnosticBuilder<'_> {
             Rule::AccessModesMismatch => compared(
                 displayed(&volume.modes),
                 displayed(&claim.modes),
-                localized!("要求されたアクセスモードに対応していません", "does not support the requested access mode"),
+                localized!(
+                    "要求されたアクセスモードに対応していません",
+                    "does not support the requested access mode"
+                ),
             ),
             _ if lines(&claim.selector).0 > 0 => {
-                localized!("ラベルが PVC の selector に一致しません", "has labels that do not match the PVC's selector")
+                localized!(
+                    "ラベルが PVC の selector に一致しません",
+                    "has labels that do not match the PVC's selector"
+                )
             }
             _ => {
                 self.set_next_step(
@@ -308,8 +363,20 @@ impl DiagnosticBuilder<'_> {
                 "No available PV matches PVC {name}. The closest match, {other}, {en}."
             ),
         };
-        self.set_claim_cause(name, if released { Cause::ReleasedPv } else { Cause::NoMatchingVolume }, sentence);
-        self.add_reason(localized!("{name} は Pending です。", "{name} is Pending."), &[], source_lines);
+        self.set_claim_cause(
+            name,
+            if released {
+                Cause::ReleasedPv
+            } else {
+                Cause::NoMatchingVolume
+            },
+            sentence,
+        );
+        self.add_reason(
+            localized!("{name} は Pending です。", "{name} is Pending."),
+            &[],
+            source_lines,
+        );
         let wanted = other;
         let sentence = if released {
             localized!(
@@ -317,18 +384,34 @@ impl DiagnosticBuilder<'_> {
                 "{wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
-            localized!("{wanted} は {name} の要求に一致しません。", "{wanted} does not match {name}.")
+            localized!(
+                "{wanted} は {name} の要求に一致しません。",
+                "{wanted} does not match {name}."
+            )
         };
         self.add_reason(
             sentence,
             &[(Kind::Pv, other)],
-            &[if lines(&volume.status).0 > 0 { lines(&volume.status) } else { source_lines[0] }],
+            &[if lines(&volume.status).0 > 0 {
+                lines(&volume.status)
+            } else {
+                source_lines[0]
+            }],
         );
     }
 
     fn first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
-        let (name, class) = (claim.name(), non_empty(&claim.class).unwrap_or(placeholder::CLASS));
-        let consumer = self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.mounts(name));
+        let (name, class) = (
+            claim.name(),
+            non_empty(&claim.class).unwrap_or(placeholder::CLASS),
+        );
+        let consumer = self
+            .outcome
+            .hypothesis
+            .cluster
+            .pods
+            .iter()
+            .find(|pod| pod.mounts(name));
         if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
             let (claim_name, name) = (name, pod.name());
             let event_lines = self.message_lines(Kind::Pod, name);
@@ -384,16 +467,24 @@ impl DiagnosticBuilder<'_> {
                 "It will be Bound within seconds once such a pod is created."
             ));
             // No pod is blocked by it.
-            if self.diagnostic.resolution == Resolution::Never && self.evidence.is_known_unused(claim) {
+            if self.diagnostic.resolution == Resolution::Never
+                && self.evidence.is_known_unused(claim)
+            {
                 self.diagnostic.resolution = Resolution::Healthy;
-                self.diagnostic.sentence =
-                    self.diagnostic.sentence.clone().and(&localized!("問題はありません。", "Nothing is wrong."));
+                self.diagnostic.sentence = self
+                    .diagnostic
+                    .sentence
+                    .clone()
+                    .and(&localized!("問題はありません。", "Nothing is wrong."));
             }
         }
     }
 
     pub(super) fn lost(&mut self, claim: &Claim, event_lines: Lines) {
-        let (name, volume) = (claim.name(), text(&claim.volume).unwrap_or(placeholder::VOLUME));
+        let (name, volume) = (
+            claim.name(),
+            text(&claim.volume).unwrap_or(placeholder::VOLUME),
+        );
         self.set_claim_cause(
             name,
             Cause::ClaimLost,
@@ -414,10 +505,18 @@ impl DiagnosticBuilder<'_> {
 
     fn in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
-        let consumers = || self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.mounts(name));
+        let consumers = || {
+            self.outcome
+                .hypothesis
+                .cluster
+                .pods
+                .iter()
+                .filter(|pod| pod.mounts(name))
+        };
         let names = format_list(&consumers().map(Pod::name).collect::<Vec<_>>());
-        let (objects, pod_lines): (Vec<_>, Vec<_>) =
-            consumers().map(|pod| ((Kind::Pod, pod.name()), pod.lines())).unzip();
+        let (objects, pod_lines): (Vec<_>, Vec<_>) = consumers()
+            .map(|pod| ((Kind::Pod, pod.name()), pod.lines()))
+            .unzip();
         let finished = consumers().find(|pod| pod.finished());
         self.set_cause(
             Cause::InUseProtection,
@@ -434,7 +533,11 @@ impl DiagnosticBuilder<'_> {
             &[],
             source_lines,
         );
-        self.add_reason(localized!("{names} が使用しています。", "It is used by {names}."), &objects, &pod_lines);
+        self.add_reason(
+            localized!("{names} が使用しています。", "It is used by {names}."),
+            &objects,
+            &pod_lines,
+        );
         if let Some((finished_name, source_lines)) = finished.map(|pod| (pod.name(), pod.lines())) {
             self.add_reason(
                 localized!(
@@ -450,5 +553,7 @@ impl DiagnosticBuilder<'_> {
 
 /// Returns the PVC in the `claimRef` of a PV.
 fn owner(volume: &Volume) -> &str {
-    non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
+    non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
+        claim.trim_start_matches('/')
+    })
 }

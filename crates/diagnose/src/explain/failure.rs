@@ -6,7 +6,9 @@ use crate::diagnostic::Cause;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use crate::text::{Text, localized};
-use tsunagu_kubectl::message::{Fault, Message, FilterReason, MessageKind, reasons, rules_out_storage};
+use tsunagu_kubectl::message::{
+    Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
+};
 use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Operation};
@@ -14,23 +16,31 @@ use tsunagu_model::cluster::{Blocker, Operation};
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
     pub(super) fn failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let Some(failure) =
-            blocker.refs.operation.and_then(|operation| self.outcome.hypothesis.failure(operation))
+        let Some(failure) = blocker
+            .refs
+            .operation
+            .and_then(|operation| self.outcome.hypothesis.failure(operation))
         else {
             return false;
         };
         match (&failure.symptom, failure.operation) {
-            (Symptom::Message(message, source_lines), Operation::Provision(_)) => self.provisioner(message, *source_lines, objects),
+            (Symptom::Message(message, source_lines), Operation::Provision(_)) => {
+                self.provisioner(message, *source_lines, objects)
+            }
             (Symptom::Message(message, _), _) if message.kind == MessageKind::Unschedulable => {
                 self.filtered_out(message, objects.pod.name())
             }
-            (Symptom::Message(message, source_lines), operation) => self.error(operation, message, *source_lines, objects),
+            (Symptom::Message(message, source_lines), operation) => {
+                self.error(operation, message, *source_lines, objects)
+            }
             (_, Operation::Schedule(_)) => self.not_scheduled(&objects.pod),
             (_, Operation::FinalizePod(_)) => self.finalizer(&objects.pod.meta),
             (_, Operation::FinalizeClaim(_)) => self.finalizer(&objects.claim.meta),
             (_, Operation::FinalizeVolume(_)) => self.finalizer(&objects.volume.meta),
             (_, Operation::Start(_)) => self.container_failure(&objects.pod),
-            (_, Operation::Unmount(_)) if self.kind == Kind::Pod && objects.pod.name() == self.name => {
+            (_, Operation::Unmount(_))
+                if self.kind == Kind::Pod && objects.pod.name() == self.name =>
+            {
                 self.unmount_stuck(objects)
             }
             _ => self.detach_overdue(objects),
@@ -41,26 +51,54 @@ impl DiagnosticBuilder<'_> {
     /// A full, read-only or unwritable volume crashes a container too, so only some statuses rule out storage.
     fn container_failure(&mut self, pod: &Pod) {
         let (name, namespace_flag) = (pod.name(), &self.namespace_flag);
-        let status = pod.status.value().cloned().unwrap_or_else(|| PodStatus::Other("BackOff".into()));
+        let status = pod
+            .status
+            .value()
+            .cloned()
+            .unwrap_or_else(|| PodStatus::Other("BackOff".into()));
         // Only a container that has run has a log.
         let command = match status {
-            PodStatus::CrashLoopBackOff => format!("kubectl logs {name}{namespace_flag} --previous"),
+            PodStatus::CrashLoopBackOff => {
+                format!("kubectl logs {name}{namespace_flag} --previous")
+            }
             PodStatus::InitCrashLoopBackOff | PodStatus::InitError | PodStatus::Error => {
                 format!("kubectl logs {name}{namespace_flag} --all-containers")
             }
             _ => format!("kubectl describe pod {name}{namespace_flag}"),
         };
-        self.set_next_step(command, localized!("コンテナが失敗する理由", "why the container fails"));
-        self.add_reason(localized!("ステータスは {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
+        self.set_next_step(
+            command,
+            localized!("コンテナが失敗する理由", "why the container fails"),
+        );
+        self.add_reason(
+            localized!("ステータスは {status} です。", "Its status is {status}."),
+            &[],
+            &[pod.lines()],
+        );
         let (cause, verdict) = if status.is_image_or_memory_failure() {
-            (Cause::NotStorage, localized!("ストレージの問題ではありません。", "Storage is not the problem."))
+            (
+                Cause::NotStorage,
+                localized!(
+                    "ストレージの問題ではありません。",
+                    "Storage is not the problem."
+                ),
+            )
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
             self.add_reason(
-                localized!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
+                localized!(
+                    "ログに I/O エラーがあります: {error}",
+                    "The logs show an I/O error: {error}"
+                ),
                 &[],
                 &[(line, line)],
             );
-            (Cause::Unknown, localized!("ボリュームが原因の可能性があります。", "A volume may be the cause."))
+            (
+                Cause::Unknown,
+                localized!(
+                    "ボリュームが原因の可能性があります。",
+                    "A volume may be the cause."
+                ),
+            )
         } else {
             (
                 Cause::Unknown,
@@ -95,39 +133,71 @@ impl DiagnosticBuilder<'_> {
 
     /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
     fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
-        let observed_pod = self.evidence.observed.pods.get(&pod.meta.namespace, placeholder::observed_name(pod.name()));
-        let Some(event) = observed_pod.and_then(|pod| self.evidence.latest_event(pod, &[MessageKind::Unschedulable])) else {
+        let observed_pod = self
+            .evidence
+            .observed
+            .pods
+            .get(&pod.meta.namespace, placeholder::observed_name(pod.name()));
+        let Some(event) = observed_pod.and_then(|pod| {
+            self.evidence
+                .latest_event(pod, &[MessageKind::Unschedulable])
+        }) else {
             return Cause::Unknown;
         };
         let message = &event.message.text;
-        if reasons(message).iter().any(|(reason, ..)| *reason == FilterReason::VolumeAffinity) {
+        if reasons(message)
+            .iter()
+            .any(|(reason, ..)| *reason == FilterReason::VolumeAffinity)
+        {
             self.add_reason(localized!("PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。", "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."), &[], &[event.lines]);
             return Cause::ZoneConflict;
         }
-        if rules_out_storage(message) { Cause::NotStorage } else { Cause::Unknown }
+        if rules_out_storage(message) {
+            Cause::NotStorage
+        } else {
+            Cause::Unknown
+        }
     }
 
-    fn error(&mut self, operation: Operation, message: &Message, source_lines: Lines, objects: &Objects) {
-        let (name, node, volume, error) =
-            (self.name, objects.node.meta.name.as_str(), objects.volume.meta.name.as_str(), message.error());
-        let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
+    fn error(
+        &mut self,
+        operation: Operation,
+        message: &Message,
+        source_lines: Lines,
+        objects: &Objects,
+    ) {
+        let (name, node, volume, error) = (
+            self.name,
+            objects.node.meta.name.as_str(),
+            objects.volume.meta.name.as_str(),
+            message.error(),
+        );
+        let node = message
+            .get("node")
+            .filter(|_| message.fault == Fault::DriverMissing)
+            .unwrap_or(node);
         let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
         let (driver_error, kubelet_error) = (
             localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
             localized!("kubelet のエラー: {error}", "Kubelet error: {error}"),
         );
         // A Secret that a CSI driver needs is part of the storage configuration.
-        let from_driver =
-            ["kubernetes.io/csi", "rpc error", "MountDevice"].iter().any(|marker| message.text.contains(marker));
+        let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
+            .iter()
+            .any(|marker| message.text.contains(marker));
         let (cause, sentence, reason) = match (operation, message.kind, message.fault) {
-            _ if let Some((kind, object_name)) = message.missing_object().filter(|_| !from_driver) => (
-                Cause::NotStorage,
-                localized!(
-                    "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for {kind} {object_name}. Storage is not the problem."
-                ),
-                kubelet_error,
-            ),
+            _ if let Some((kind, object_name)) =
+                message.missing_object().filter(|_| !from_driver) =>
+            {
+                (
+                    Cause::NotStorage,
+                    localized!(
+                        "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
+                        "{name} is waiting for {kind} {object_name}. Storage is not the problem."
+                    ),
+                    kubelet_error,
+                )
+            }
             (Operation::Mount(_), _, Fault::ClaimDeleted) => (
                 Cause::InUseProtection,
                 localized!(
@@ -169,7 +239,10 @@ impl DiagnosticBuilder<'_> {
                     "{name} は、Cluster Autoscaler がノードを追加するのを待っています。",
                     "{name} is waiting for the cluster autoscaler to add a node."
                 ),
-                localized!("クラスターのスケールアップが開始されました。", "A cluster scale-up was triggered."),
+                localized!(
+                    "クラスターのスケールアップが開始されました。",
+                    "A cluster scale-up was triggered."
+                ),
             ),
             (_, MessageKind::ChangingOwnership, _) => {
                 self.diagnostic.outlook = localized!(
@@ -189,12 +262,15 @@ impl DiagnosticBuilder<'_> {
                 )
             }
             (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => {
-                let driver = message
-                    .get("driver")
-                    .map_or(placeholder::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
+                let driver = message.get("driver").map_or(placeholder::DRIVER, |name| {
+                    name.trim_end_matches(['.', ',', ')', '"'])
+                });
                 self.set_next_step(
                     format!("kubectl describe csinode {node}"),
-                    localized!("ノードに登録されている CSI ドライバー", "which CSI drivers are registered on the node"),
+                    localized!(
+                        "ノードに登録されている CSI ドライバー",
+                        "which CSI drivers are registered on the node"
+                    ),
                 );
                 (
                     Cause::DriverMissing,
@@ -214,7 +290,10 @@ impl DiagnosticBuilder<'_> {
                     "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
                     "The volume for {name} cannot be attached because {node} has reached its volume attachment limit."
                 ),
-                localized!("クラウドプロバイダーのエラー: {error}", "Cloud provider error: {error}"),
+                localized!(
+                    "クラウドプロバイダーのエラー: {error}",
+                    "Cloud provider error: {error}"
+                ),
             ),
             (Operation::Attach(..), ..) => (
                 Cause::AttachFailed,
@@ -275,12 +354,18 @@ impl DiagnosticBuilder<'_> {
             ),
             (Operation::Expand(_), ..) => (
                 Cause::Resize,
-                localized!("PVC {name} の拡張に失敗しています。", "Volume expansion failed for PVC {name}."),
+                localized!(
+                    "PVC {name} の拡張に失敗しています。",
+                    "Volume expansion failed for PVC {name}."
+                ),
                 driver_error,
             ),
             (Operation::FinalizeVolume(_), ..) => (
                 Cause::Finalizer,
-                localized!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
+                localized!(
+                    "{name} の削除が完了していません。",
+                    "Deletion of {name} has not completed."
+                ),
                 driver_error,
             ),
             _ => (
@@ -295,7 +380,10 @@ impl DiagnosticBuilder<'_> {
         if matches!(operation, Operation::FinalizeVolume(_)) {
             self.set_next_step(
                 "kubectl get volumeattachment".into(),
-                localized!("ボリュームがまだアタッチされているか", "whether the volume is still attached"),
+                localized!(
+                    "ボリュームがまだアタッチされているか",
+                    "whether the volume is still attached"
+                ),
             );
         }
         self.set_cause(cause, sentence);
@@ -303,12 +391,19 @@ impl DiagnosticBuilder<'_> {
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
             "The operation is retried, but will not recover until the cause is fixed."
         ));
-        self.add_reason(reason, &[(Kind::Pv, volume), (Kind::Node, node)], &[source_lines]);
+        self.add_reason(
+            reason,
+            &[(Kind::Pv, volume), (Kind::Node, node)],
+            &[source_lines],
+        );
     }
 
     fn provisioner(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
-        let (name, error, provisioner) =
-            (objects.claim.name(), message.error(), message.get("provisioner").unwrap_or(placeholder::DRIVER));
+        let (name, error, provisioner) = (
+            objects.claim.name(),
+            message.error(),
+            message.get("provisioner").unwrap_or(placeholder::DRIVER),
+        );
         let failed = localized!(
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
@@ -325,10 +420,15 @@ impl DiagnosticBuilder<'_> {
                     "The provisioner has started, and no errors have been reported."
                 ),
             ),
-            MessageKind::ExternalProvisioning if self.diagnostic.resolution == crate::simulation::Resolution::Never => {
+            MessageKind::ExternalProvisioning
+                if self.diagnostic.resolution == crate::simulation::Resolution::Never =>
+            {
                 self.set_next_step(
                     "kubectl get pods -A".into(),
-                    localized!("{provisioner} のプロビジョナーの Pod が実行中か", "whether the provisioner pod for {provisioner} is running"),
+                    localized!(
+                        "{provisioner} のプロビジョナーの Pod が実行中か",
+                        "whether the provisioner pod for {provisioner} is running"
+                    ),
                 );
                 (
                     Cause::ProvisionerSilent,
@@ -348,7 +448,10 @@ impl DiagnosticBuilder<'_> {
                     "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
                     "PVC {name} is waiting for {provisioner} to provision its volume."
                 ),
-                localized!("{provisioner} からのイベントはまだありません。", "There are no events from {provisioner} yet."),
+                localized!(
+                    "{provisioner} からのイベントはまだありません。",
+                    "There are no events from {provisioner} yet."
+                ),
             ),
             MessageKind::Unschedulable => (
                 Cause::ProvisioningFailed,
@@ -368,7 +471,14 @@ impl DiagnosticBuilder<'_> {
             }
         };
         self.set_claim_cause(name, cause, sentence);
-        self.add_reason(reason, &[(Kind::StorageClass, text(&objects.claim.class).unwrap_or_default())], &[source_lines]);
+        self.add_reason(
+            reason,
+            &[(
+                Kind::StorageClass,
+                text(&objects.claim.class).unwrap_or_default(),
+            )],
+            &[source_lines],
+        );
     }
 
     /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
@@ -402,9 +512,15 @@ impl DiagnosticBuilder<'_> {
 
     fn not_scheduled(&mut self, pod: &Pod) {
         let name = pod.name();
-        let gate = pod.gates.as_ref().map(|gates| gates.value.join(", ")).filter(|gates| !gates.is_empty());
+        let gate = pod
+            .gates
+            .as_ref()
+            .map(|gates| gates.value.join(", "))
+            .filter(|gates| !gates.is_empty());
         let manifest = format!("kubectl get pod {name}{} -o yaml", self.namespace_flag);
-        let (sentence, reason, source_lines): (Text, Text, Lines) = if let Some(node) = text(&pod.nominated) {
+        let (sentence, reason, source_lines): (Text, Text, Lines) = if let Some(node) =
+            text(&pod.nominated)
+        {
             self.set_cause(
                 Cause::SlowButNormal,
                 localized!(
@@ -413,7 +529,10 @@ impl DiagnosticBuilder<'_> {
                 ),
             );
             return self.add_reason(
-                localized!("{node} が {name} の候補ノード(nominatedNodeName)です。", "{node} is the nominated node for {name}."),
+                localized!(
+                    "{node} が {name} の候補ノード(nominatedNodeName)です。",
+                    "{node} is the nominated node for {name}."
+                ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.nominated)],
             );
@@ -432,14 +551,20 @@ impl DiagnosticBuilder<'_> {
         } else if pod.status.is(PodStatus::SchedulingGated) {
             self.set_next_step(
                 manifest,
-                localized!("どのスケジューリングゲートか(spec.schedulingGates)", "which scheduling gate is set (spec.schedulingGates)"),
+                localized!(
+                    "どのスケジューリングゲートか(spec.schedulingGates)",
+                    "which scheduling gate is set (spec.schedulingGates)"
+                ),
             );
             (
                 localized!(
                     "{name} は、スケジューリングゲートが削除されるのを待っています。ストレージの問題ではありません。",
                     "{name} is waiting for a scheduling gate to be removed. Storage is not the problem."
                 ),
-                localized!("ステータスは SchedulingGated です。", "Its status is SchedulingGated."),
+                localized!(
+                    "ステータスは SchedulingGated です。",
+                    "Its status is SchedulingGated."
+                ),
                 pod.lines(),
             )
         } else if let Some(scheduler) = pod.other_scheduler() {
@@ -485,7 +610,10 @@ impl DiagnosticBuilder<'_> {
                 "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
                 "Deletion of {name} is blocked by finalizer {finalizers}."
             ),
-            None => localized!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
+            None => localized!(
+                "{name} の削除が完了していません。",
+                "Deletion of {name} has not completed."
+            ),
         };
         self.set_cause(Cause::Finalizer, sentence);
         self.add_reason(
@@ -503,12 +631,21 @@ impl DiagnosticBuilder<'_> {
         let (name, node) = (self.name, objects.node.meta.name.as_str());
         self.set_next_step(
             "kubectl describe volumeattachment".into(),
-            localized!("デタッチできない理由(Detach Error)", "why the detach fails (Detach Error)"),
+            localized!(
+                "デタッチできない理由(Detach Error)",
+                "why the detach fails (Detach Error)"
+            ),
         );
         if self.kind == Kind::Pv {
             let attachments = self.evidence.index.attachments(name).iter();
-            let (nodes, source_lines): (Vec<_>, Vec<_>) =
-                attachments.filter_map(|attachment| Some(((Kind::Node, text(&attachment.node)?), lines(&attachment.attached)))).unzip();
+            let (nodes, source_lines): (Vec<_>, Vec<_>) = attachments
+                .filter_map(|attachment| {
+                    Some((
+                        (Kind::Node, text(&attachment.node)?),
+                        lines(&attachment.attached),
+                    ))
+                })
+                .unzip();
             self.set_cause(
                 Cause::DetachFailed,
                 localized!(
@@ -534,9 +671,9 @@ impl DiagnosticBuilder<'_> {
         );
         self.set_stuck_outlook(localized!("正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。", "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
-        if let Some(last) =
-            pods.find(|pod| pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))
-        {
+        if let Some(last) = pods.find(|pod| {
+            pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some())
+        }) {
             let other = last.name();
             self.add_reason(
                 localized!(

@@ -14,35 +14,69 @@ impl Question {
                 "taint のあるノードが、現在は Ready に戻っているか",
                 "whether a tainted node has become Ready again"
             ),
-            Self::NodeReachable(node) => localized!("{node} が現在 Ready か", "whether {node} is currently Ready"),
+            Self::NodeReachable(node) => localized!(
+                "{node} が現在 Ready か",
+                "whether {node} is currently Ready"
+            ),
             Self::OutOfService(node) => localized!(
                 "{node} に out-of-service taint があるか",
                 "whether {node} has the out-of-service taint"
             ),
-            Self::NodeJoins => localized!("新しいノードがクラスターに参加するか", "whether a new node joins the cluster"),
-            Self::PodRuns(pod) => localized!("{pod} がまだ実行中か", "whether {pod} is still running"),
-            Self::PodFinishes(pod) => localized!("{pod} の処理が完了するか", "whether {pod} runs to completion"),
+            Self::NodeJoins => localized!(
+                "新しいノードがクラスターに参加するか",
+                "whether a new node joins the cluster"
+            ),
+            Self::PodRuns(pod) => {
+                localized!("{pod} がまだ実行中か", "whether {pod} is still running")
+            }
+            Self::PodFinishes(pod) => localized!(
+                "{pod} の処理が完了するか",
+                "whether {pod} runs to completion"
+            ),
             Self::PodOnNode(pod, node) => {
-                localized!("{pod} が実際に {node} 上にあるか", "whether {pod} is actually on {node}")
+                localized!(
+                    "{pod} が実際に {node} 上にあるか",
+                    "whether {pod} is actually on {node}"
+                )
             }
             Self::FreesCapacity(pod) => {
-                localized!("Terminating の {pod} が終了して空きができるか", "whether the termination of {pod} frees enough capacity")
+                localized!(
+                    "Terminating の {pod} が終了して空きができるか",
+                    "whether the termination of {pod} frees enough capacity"
+                )
             }
             Self::AttachedElsewhere => {
-                localized!("ボリュームが別のノードにアタッチされているか", "whether the volume is attached to another node")
+                localized!(
+                    "ボリュームが別のノードにアタッチされているか",
+                    "whether the volume is attached to another node"
+                )
             }
-            Self::DetachFails => localized!("デタッチが失敗しているか", "whether the detach is failing"),
+            Self::DetachFails => {
+                localized!("デタッチが失敗しているか", "whether the detach is failing")
+            }
             Self::VolumeAtNode(node) => {
-                localized!("PV のノードアフィニティが {node} に一致するか", "whether the PV's node affinity matches {node}")
+                localized!(
+                    "PV のノードアフィニティが {node} に一致するか",
+                    "whether the PV's node affinity matches {node}"
+                )
             }
             Self::ClaimPending(claim) => {
-                localized!("PVC {claim} が現在も Pending か", "whether PVC {claim} is still Pending")
+                localized!(
+                    "PVC {claim} が現在も Pending か",
+                    "whether PVC {claim} is still Pending"
+                )
             }
             Self::ClaimUsed(claim) => {
-                localized!("PVC {claim} を使う Pod があるか", "whether a pod is using PVC {claim}")
+                localized!(
+                    "PVC {claim} を使う Pod があるか",
+                    "whether a pod is using PVC {claim}"
+                )
             }
             Self::ClaimExists(claim) => {
-                localized!("PVC {claim} がまだ存在するか", "whether PVC {claim} still exists")
+                localized!(
+                    "PVC {claim} がまだ存在するか",
+                    "whether PVC {claim} still exists"
+                )
             }
             Self::DefaultClass => localized!(
                 "デフォルトの StorageClass が PVC に設定されるか",
@@ -56,10 +90,17 @@ impl Question {
                 "ストレージクラス {class} が動的プロビジョニングを行うか",
                 "whether the storage class {class} provisions volumes dynamically"
             ),
-            Self::VolumeReleased(volume) => localized!("{volume} が Released か", "whether {volume} is Released"),
-            Self::KeepsFailing(..) => localized!("このエラーが続いているか", "whether the error persists"),
+            Self::VolumeReleased(volume) => {
+                localized!("{volume} が Released か", "whether {volume} is Released")
+            }
+            Self::KeepsFailing(..) => {
+                localized!("このエラーが続いているか", "whether the error persists")
+            }
             Self::Blocked(_, name) => {
-                localized!("{name} をブロックしているものがあるか", "whether anything is blocking {name}")
+                localized!(
+                    "{name} をブロックしているものがあるか",
+                    "whether anything is blocking {name}"
+                )
             }
         }
     }
@@ -93,10 +134,13 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
 
     let mut answered = questions.to_vec();
     answered.retain(|question| {
-        question.kubectl_query().0 == verb && (*question == questions[0] || !matches!(question, Question::Blocked(..)))
+        question.kubectl_query().0 == verb
+            && (*question == questions[0] || !matches!(question, Question::Blocked(..)))
     });
-    let mut objects: Vec<(Kind, &str)> =
-        answered.iter().map(|question| (question.kubectl_query().1, question.kubectl_query().2)).collect();
+    let mut objects: Vec<(Kind, &str)> = answered
+        .iter()
+        .map(|question| (question.kubectl_query().1, question.kubectl_query().2))
+        .collect();
     // Only the pods and VolumeAttachments show which node that is.
     if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
         objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
@@ -122,7 +166,17 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     if verb == "get" && has(Kind::Pod) {
         command += " -o wide";
     }
-    let (ja, en): (Vec<_>, Vec<_>) =
-        answered.iter().take(2).map(|question| question.whether()).map(|text| (text.ja, text.en)).unzip();
-    is_safe(&command).then(|| NextStep { command, settles: Text { ja: ja.join("、"), en: en.join(", and ") } })
+    let (ja, en): (Vec<_>, Vec<_>) = answered
+        .iter()
+        .take(2)
+        .map(|question| question.whether())
+        .map(|text| (text.ja, text.en))
+        .unzip();
+    is_safe(&command).then(|| NextStep {
+        command,
+        settles: Text {
+            ja: ja.join("、"),
+            en: en.join(", and "),
+        },
+    })
 }

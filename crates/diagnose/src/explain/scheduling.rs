@@ -5,7 +5,9 @@ use crate::diagnostic::Cause;
 use crate::simulation::Objects;
 use crate::text::localized;
 use tsunagu_kubectl::message::reasons;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Topology, Pod, non_empty, lines, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, Pod, Topology, lines, non_empty, text,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_model::volume::AccessMode;
@@ -13,7 +15,11 @@ use tsunagu_model::volume::AccessMode;
 impl<'a> DiagnosticBuilder<'a> {
     /// Appends the explanation of a scheduling failure. Returns `false` if `blocker` is not one.
     pub(super) fn scheduling(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let (pod, name, namespace_flag) = (&objects.pod, objects.pod.name(), self.namespace_flag.clone());
+        let (pod, name, namespace_flag) = (
+            &objects.pod,
+            objects.pod.name(),
+            self.namespace_flag.clone(),
+        );
         let source_lines = self.message_lines(Kind::Pod, name);
         match blocker.rule {
             _ if blocker.refs.claim.is_some() => return false,
@@ -65,12 +71,16 @@ impl<'a> DiagnosticBuilder<'a> {
                 );
                 self.set_next_step(
                     format!("kubectl describe pvc {claim}{namespace_flag}"),
-                    localized!("どの Pod が使用しているか(Used By)", "which pods use the PVC (Used By)"),
+                    localized!(
+                        "どの Pod が使用しているか(Used By)",
+                        "which pods use the PVC (Used By)"
+                    ),
                 );
             }
-            Rule::VolumeLost => {
-                self.lost(&self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Lost)), source_lines)
-            }
+            Rule::VolumeLost => self.lost(
+                &self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Lost)),
+                source_lines,
+            ),
             Rule::ReadWriteOncePodConflict | Rule::ReadWriteOncePodInUse => {
                 self.set_cause(
                     Cause::Rwop,
@@ -79,7 +89,8 @@ impl<'a> DiagnosticBuilder<'a> {
                         "{name} is waiting for a ReadWriteOncePod PVC that is in use by another pod."
                     ),
                 );
-                let claim = self.find_claim(pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
+                let claim =
+                    self.find_claim(pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
                 self.add_reason(
                     localized!(
                         "ReadWriteOncePod の PVC は、同時に 1 つの Pod しか使用できません。",
@@ -110,23 +121,34 @@ impl<'a> DiagnosticBuilder<'a> {
                 );
                 let mut nodes = std::collections::BTreeMap::new();
                 for attachment in self.evidence.observed.attachments.iter() {
-                    nodes.entry(text(&attachment.node)).or_insert((0, lines(&attachment.node))).0 += 1;
+                    nodes
+                        .entry(text(&attachment.node))
+                        .or_insert((0, lines(&attachment.node)))
+                        .0 += 1;
                 }
                 if let Some((Some(node), (count, source_lines))) =
                     nodes.into_iter().max_by_key(|(_, (count, _))| *count)
                 {
                     self.add_reason(
-                        localized!("{node} には {count} 個のボリュームがアタッチされています。", "Volumes attached to {node}: {count}."),
+                        localized!(
+                            "{node} には {count} 個のボリュームがアタッチされています。",
+                            "Volumes attached to {node}: {count}."
+                        ),
                         &[(Kind::Node, node)],
                         &[source_lines],
                     );
                 }
                 self.set_next_step(
                     "kubectl describe csinode".into(),
-                    localized!("ノードのボリューム数の上限(allocatable.count)", "the node's volume limit (allocatable.count)"),
+                    localized!(
+                        "ノードのボリューム数の上限(allocatable.count)",
+                        "the node's volume limit (allocatable.count)"
+                    ),
                 );
             }
-            Rule::NoVolumeToBind if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) => {
+            Rule::NoVolumeToBind
+                if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) =>
+            {
                 let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 self.volume_mismatch(&claim, volume, rule, &[source_lines, lines(&claim.status)]);
             }
@@ -137,20 +159,41 @@ impl<'a> DiagnosticBuilder<'a> {
     }
 
     fn claims(&self, pod: &Pod) -> Vec<&'a Claim> {
-        pod.claim_names().filter_map(|name| self.outcome.hypothesis.cluster.claims.get("", name)).collect()
+        pod.claim_names()
+            .filter_map(|name| self.outcome.hypothesis.cluster.claims.get("", name))
+            .collect()
     }
 
     fn find_claim(&self, pod: &Pod, predicate: fn(&Claim) -> bool) -> Claim {
-        self.claims(pod).into_iter().find(|claim| predicate(claim)).cloned().unwrap_or_default()
+        self.claims(pod)
+            .into_iter()
+            .find(|claim| predicate(claim))
+            .cloned()
+            .unwrap_or_default()
     }
 
     pub(super) fn add_scheduler_reasons(&mut self, pod: &str) {
-        let Some((message, source_lines)) = self.outcome.hypothesis.message(Kind::Pod, pod) else { return };
-        let counted = |(_, count, summary)| if count > 0 { format!("{count} × {summary}") } else { summary };
-        let summary = reasons(&message.text).into_iter().map(counted).collect::<Vec<_>>().join(", ");
+        let Some((message, source_lines)) = self.outcome.hypothesis.message(Kind::Pod, pod) else {
+            return;
+        };
+        let counted = |(_, count, summary)| {
+            if count > 0 {
+                format!("{count} × {summary}")
+            } else {
+                summary
+            }
+        };
+        let summary = reasons(&message.text)
+            .into_iter()
+            .map(counted)
+            .collect::<Vec<_>>()
+            .join(", ");
         if !summary.is_empty() {
             self.add_reason(
-                localized!("スケジューラーの報告: {summary}", "The scheduler reports: {summary}"),
+                localized!(
+                    "スケジューラーの報告: {summary}",
+                    "The scheduler reports: {summary}"
+                ),
                 &[(Kind::Pod, pod)],
                 &[source_lines],
             );
@@ -165,10 +208,22 @@ impl<'a> DiagnosticBuilder<'a> {
         if outcome.root_blocker() != Some(blocker) {
             return;
         }
-        let accessible: Vec<_> = outcome.accessible_nodes(blocker).into_iter().map(|id| outcome.node(id)).collect();
-        let has_affinity = outcome.volumes(blocker).iter().any(|volume| volume.spec.node_affinity.is_some());
-        let unavailable = accessible.first().filter(|_| has_affinity && !accessible.iter().any(|node| node.is_schedulable()));
-        let affinity_conflict = matches!(blocker.rule, Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict);
+        let accessible: Vec<_> = outcome
+            .accessible_nodes(blocker)
+            .into_iter()
+            .map(|id| outcome.node(id))
+            .collect();
+        let has_affinity = outcome
+            .volumes(blocker)
+            .iter()
+            .any(|volume| volume.spec.node_affinity.is_some());
+        let unavailable = accessible
+            .first()
+            .filter(|_| has_affinity && !accessible.iter().any(|node| node.is_schedulable()));
+        let affinity_conflict = matches!(
+            blocker.rule,
+            Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
+        );
         if affinity_conflict || unavailable.is_some() {
             self.volume_affinity_conflict(pod);
         } else if outcome
@@ -186,7 +241,13 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             );
         }
-        match unavailable.map(|found| (found.meta.name.as_str(), found.is_not_ready(), lines(&found.status))) {
+        match unavailable.map(|found| {
+            (
+                found.meta.name.as_str(),
+                found.is_not_ready(),
+                lines(&found.status),
+            )
+        }) {
             Some((placeholder::LOST_NODE, ..)) => self.set_cause(
                 Cause::NodeDead,
                 localized!(
@@ -228,13 +289,20 @@ impl<'a> DiagnosticBuilder<'a> {
                     ),
                 );
                 self.add_reason(
-                    localized!("{node_name} は cordon されています。", "{node_name} is cordoned."),
+                    localized!(
+                        "{node_name} は cordon されています。",
+                        "{node_name} is cordoned."
+                    ),
                     &[(Kind::Node, node_name)],
                     &[source_lines],
                 );
             }
             None => {
-                let observed_pod = self.evidence.observed.pods.get(&pod.meta.namespace, placeholder::observed_name(name));
+                let observed_pod = self
+                    .evidence
+                    .observed
+                    .pods
+                    .get(&pod.meta.namespace, placeholder::observed_name(name));
                 for entry in observed_pod.into_iter().flat_map(|pod| &pod.selector) {
                     let label = format!("{}={}", entry.value.0, entry.value.1);
                     self.add_reason(
@@ -254,7 +322,11 @@ impl<'a> DiagnosticBuilder<'a> {
     fn volume_affinity_conflict(&mut self, pod: &Pod) {
         let name = pod.name();
         let mut topologies: Vec<String> = Vec::new();
-        for found in self.claims(pod).into_iter().filter(|claim| claim.status.is(ClaimStatus::Bound)) {
+        for found in self
+            .claims(pod)
+            .into_iter()
+            .filter(|claim| claim.status.is(ClaimStatus::Bound))
+        {
             let claim = found.name();
             match self.evidence.index.volume_of(found).and_then(|volume| volume.topology.as_ref()) {
                 Some(affinity) => {
@@ -308,8 +380,11 @@ impl<'a> DiagnosticBuilder<'a> {
 
     fn no_volume_to_bind(&mut self, pod: &Pod) {
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
-        let (name, claim_name, class_name) =
-            (pod.name(), claim.name(), non_empty(&claim.class).unwrap_or(placeholder::CLASS));
+        let (name, claim_name, class_name) = (
+            pod.name(),
+            claim.name(),
+            non_empty(&claim.class).unwrap_or(placeholder::CLASS),
+        );
         let source_lines = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.add_reason(
             localized!(
@@ -319,7 +394,14 @@ impl<'a> DiagnosticBuilder<'a> {
             &[(Kind::Pvc, claim_name)],
             &source_lines,
         );
-        let class = self.outcome.hypothesis.cluster.classes.get("", class_name).cloned().unwrap_or_default();
+        let class = self
+            .outcome
+            .hypothesis
+            .cluster
+            .classes
+            .get("", class_name)
+            .cloned()
+            .unwrap_or_default();
         let named = [(Kind::StorageClass, class_name)];
         if class.is_static() {
             self.set_cause(
@@ -345,7 +427,13 @@ impl<'a> DiagnosticBuilder<'a> {
                 "The storage class {class_name} cannot provision a volume in the topology of any node where {name} can run."
             ),
         );
-        match self.evidence.observed.classes.get("", class_name).and_then(|class| class.topology.as_ref()) {
+        match self
+            .evidence
+            .observed
+            .classes
+            .get("", class_name)
+            .and_then(|class| class.topology.as_ref())
+        {
             Some(allowed) => {
                 let topology = format_topology(allowed);
                 self.add_reason(
@@ -359,7 +447,10 @@ impl<'a> DiagnosticBuilder<'a> {
             }
             None => self.set_next_step(
                 format!("kubectl get storageclass {class_name} -o yaml"),
-                localized!("ボリュームをプロビジョニングできるトポロジー(allowedTopologies)", "where it can provision volumes (allowedTopologies)"),
+                localized!(
+                    "ボリュームをプロビジョニングできるトポロジー(allowedTopologies)",
+                    "where it can provision volumes (allowedTopologies)"
+                ),
             ),
         }
     }
@@ -370,10 +461,15 @@ impl<'a> DiagnosticBuilder<'a> {
         if placeholder::is(other) {
             return self.set_next_step(
                 format!("kubectl describe pvc{namespace_flag}"),
-                localized!("どの Pod が使用しているか(Used By)", "which pod uses the PVC (Used By)"),
+                localized!(
+                    "どの Pod が使用しているか(Used By)",
+                    "which pod uses the PVC (Used By)"
+                ),
             );
         }
-        let claim = self.find_claim(&holder.pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
+        let claim = self.find_claim(&holder.pod, |claim| {
+            claim.modes.is(AccessMode::ReadWriteOncePod)
+        });
         let claim = claim.name();
         self.set_cause(
             Cause::Rwop,
@@ -390,14 +486,22 @@ impl<'a> DiagnosticBuilder<'a> {
     }
 
     fn claim_missing(&mut self, pod: &Pod) {
-        let (name, observed, namespace_flag) = (pod.name(), self.evidence.observed, &self.namespace_flag);
+        let (name, observed, namespace_flag) =
+            (pod.name(), self.evidence.observed, &self.namespace_flag);
         self.set_next_step(
             format!("kubectl get pvc{namespace_flag}"),
             localized!("どの PVC が存在するか", "which PVCs exist"),
         );
         let claim = pod
             .claim_names()
-            .find(|name| self.outcome.hypothesis.cluster.claims.get("", name).is_none())
+            .find(|name| {
+                self.outcome
+                    .hypothesis
+                    .cluster
+                    .claims
+                    .get("", name)
+                    .is_none()
+            })
             .unwrap_or(placeholder::CLAIM);
         self.set_cause(
             Cause::ClaimMissing,
@@ -414,17 +518,27 @@ impl<'a> DiagnosticBuilder<'a> {
             &[(Kind::Pvc, claim)],
             &[
                 self.message_lines(Kind::Pod, name),
-                lines(&pod.claims.iter().flatten().find(|mount| mount.value == claim).cloned()),
+                lines(
+                    &pod.claims
+                        .iter()
+                        .flatten()
+                        .find(|mount| mount.value == claim)
+                        .cloned(),
+                ),
             ],
         );
         let others = || {
-            observed.claims
-                .iter()
-                .map(|other| (&other.meta.namespace, &other.meta.name, (other.meta.line, other.meta.line)))
+            observed.claims.iter().map(|other| {
+                (
+                    &other.meta.namespace,
+                    &other.meta.name,
+                    (other.meta.line, other.meta.line),
+                )
+            })
         };
-        if let Some((namespace, _, source_lines)) = others()
-            .find(|(namespace, other, _)| *other == claim && !namespace.is_empty() && **namespace != pod.meta.namespace)
-        {
+        if let Some((namespace, _, source_lines)) = others().find(|(namespace, other, _)| {
+            *other == claim && !namespace.is_empty() && **namespace != pod.meta.namespace
+        }) {
             self.add_reason(
                 localized!(
                     "同じ名前の PVC が Namespace {namespace} にありますが、Pod は別の Namespace の PVC を使用できません。",
@@ -433,8 +547,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 &[],
                 &[source_lines],
             );
-        } else if let Some((_, other_name, source_lines)) =
-            others().find(|(_, other, _)| *other != claim && !other.is_empty() && is_similar(other, claim))
+        } else if let Some((_, other_name, source_lines)) = others()
+            .find(|(_, other, _)| *other != claim && !other.is_empty() && is_similar(other, claim))
         {
             self.add_reason(
                 localized!(
@@ -450,8 +564,11 @@ impl<'a> DiagnosticBuilder<'a> {
 
 /// Formats the values of topology requirements, such as `zone-2`.
 fn format_topology(topologies: &Topology) -> String {
-    let mut values: Vec<&str> =
-        topologies.value.iter().flat_map(|(_, values)| values.iter().map(String::as_str)).collect();
+    let mut values: Vec<&str> = topologies
+        .value
+        .iter()
+        .flat_map(|(_, values)| values.iter().map(String::as_str))
+        .collect();
     values.dedup();
     values.join(", ")
 }
@@ -459,6 +576,12 @@ fn format_topology(topologies: &Topology) -> String {
 /// Returns whether one name contains the other, or they differ only in their last one or two
 /// characters.
 fn is_similar(name: &str, other: &str) -> bool {
-    let common_prefix = name.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
-    name.contains(other) || other.contains(name) || (common_prefix >= 3 && common_prefix + 2 >= name.len().max(other.len()))
+    let common_prefix = name
+        .bytes()
+        .zip(other.bytes())
+        .take_while(|(a, b)| a == b)
+        .count();
+    name.contains(other)
+        || other.contains(name)
+        || (common_prefix >= 3 && common_prefix + 2 >= name.len().max(other.len()))
 }

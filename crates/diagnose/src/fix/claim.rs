@@ -3,19 +3,21 @@
 
 use super::simulation::working_class;
 use super::{Context, Intent, Plan};
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::convert::name;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::text::{Text, format_list, localized};
 use tsunagu_kubectl::observed::{
-    self, Claim, ClaimStatus, StorageClass, Observation, Pod, VolumeMode, VolumeStatus, non_empty, is_multi_node, text,
+    self, Claim, ClaimStatus, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
+    is_multi_node, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
-    self, ClaimId, ClaimSpec, Command, Goal, Label, Blocker, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
+    self, Blocker, ClaimId, ClaimSpec, Command, Goal, Label, Operation, PodSpec, Rule, VolumeId,
+    VolumeSpec,
 };
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::{VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
 const MAX_TYPO_DISTANCE: usize = 2;
@@ -27,12 +29,12 @@ impl<'a> Context<'a> {
             plans.extend(self.create_missing(blocker));
             return Some(());
         }
-        let is_blocked = |claim: &cluster::Claim| !claim.bound || claim.deletion_timestamp.is_some();
+        let is_blocked =
+            |claim: &cluster::Claim| !claim.bound || claim.deletion_timestamp.is_some();
         let mut claims = self.outcome.claims(blocker);
-        let id = blocker
-            .refs
-            .claim
-            .or_else(|| claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked)))?;
+        let id = blocker.refs.claim.or_else(|| {
+            claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
+        })?;
         if blocker.rule == Rule::VolumeBound {
             plans.push(self.migrate(blocker, id)?);
             return Some(());
@@ -54,18 +56,30 @@ impl<'a> Context<'a> {
                         "{class} という名前の StorageClass を作成する。",
                         "Create a StorageClass named {class}."
                     ),
-                    [Action::manual(Command::CreateStorageClass(working_class(spec.class.clone()?)?))],
+                    [Action::manual(Command::CreateStorageClass(working_class(
+                        spec.class.clone()?,
+                    )?))],
                 ));
             }
             Rule::NoStorageClass => {
                 let best = self.best_class(claim, |_| true);
-                plans.extend(self.reprovision(claim, best, localized!("storageClassName", "a storageClassName")));
+                plans.extend(self.reprovision(
+                    claim,
+                    best,
+                    localized!("storageClassName", "a storageClassName"),
+                ));
                 plans.extend(
                     best.filter(|_| self.input.default_class().is_none() && !claim.classless)
                         .map(set_default_class),
                 );
             }
-            Rule::NoVolumeToBind if !self.cluster().classes.get("", class).is_some_and(StorageClass::is_static) => {
+            Rule::NoVolumeToBind
+                if !self
+                    .cluster()
+                    .classes
+                    .get("", class)
+                    .is_some_and(StorageClass::is_static) =>
+            {
                 let wanted = localized!(
                     "allowedTopologies に一致するノードがある StorageClass",
                     "a StorageClass whose allowedTopologies include a node"
@@ -76,14 +90,18 @@ impl<'a> Context<'a> {
             Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
                 plans.extend(create_volume(spec))
             }
-            Rule::SelectorUnsupported => {
-                plans.extend(self.reprovision(claim, None, localized!("空の selector", "no selector")))
-            }
+            Rule::SelectorUnsupported => plans.extend(self.reprovision(
+                claim,
+                None,
+                localized!("空の selector", "no selector"),
+            )),
             Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
                 plans.extend(match self.consumers(claim).next() {
-                    Some(pod) => {
-                        self.remove_node_name(ObjectRef::from_object(pod).pod(world).filter(|_| pod.node_name().is_some())?)
-                    }
+                    Some(pod) => self.remove_node_name(
+                        ObjectRef::from_object(pod)
+                            .pod(world)
+                            .filter(|_| pod.node_name().is_some())?,
+                    ),
                     None => start_consumer(claim, spec),
                 })
             }
@@ -95,9 +113,14 @@ impl<'a> Context<'a> {
 
     /// Returns the StorageClass that a PVC most likely should have, among those that can provision
     /// it.
-    fn best_class(&self, claim: &Claim, allowed: impl Fn(&StorageClass) -> bool) -> Option<&'a str> {
+    fn best_class(
+        &self,
+        claim: &Claim,
+        allowed: impl Fn(&StorageClass) -> bool,
+    ) -> Option<&'a str> {
         let distance = |class: &StorageClass| {
-            let unknown = non_empty(&claim.class).filter(|wanted| self.input.classes.get("", wanted).is_none());
+            let unknown = non_empty(&claim.class)
+                .filter(|wanted| self.input.classes.get("", wanted).is_none());
             let distance = unknown.map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
             distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
         };
@@ -105,15 +128,25 @@ impl<'a> Context<'a> {
         // A file share needs no attachment, unlike block storage, and binds immediately, unlike
         // node-local storage.
         let shareable = |class: &StorageClass| {
-            let mut volumes =
-                self.input.volumes.iter().filter(|volume| text(&volume.class) == Some(&class.meta.name));
-            driver(class).is_some_and(|driver| driver.attaches == Some(false)) && !has_delayed_binding(class)
-                || volumes
-                    .any(|volume| is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block))
+            let mut volumes = self
+                .input
+                .volumes
+                .iter()
+                .filter(|volume| text(&volume.class) == Some(&class.meta.name));
+            driver(class).is_some_and(|driver| driver.attaches == Some(false))
+                && !has_delayed_binding(class)
+                || volumes.any(|volume| {
+                    is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block)
+                })
         };
-        let classes = self.input.classes.iter().filter(|class| !class.is_static() && allowed(class));
-        let classes = classes
-            .filter(|class| !is_multi_node(&claim.modes) || shareable(class) || distance(class).is_some());
+        let classes = self
+            .input
+            .classes
+            .iter()
+            .filter(|class| !class.is_static() && allowed(class));
+        let classes = classes.filter(|class| {
+            !is_multi_node(&claim.modes) || shareable(class) || distance(class).is_some()
+        });
         let best = classes.min_by_key(|class| {
             (
                 distance(class).unwrap_or(usize::MAX),
@@ -128,19 +161,31 @@ impl<'a> Context<'a> {
     /// Recreates a PVC so that it gets a new volume of `class`. Without a class, the user has to
     /// supply what `wanted` describes.
     fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
-        let Text { ja, en } =
-            class.map_or(wanted, |class| localized!("StorageClass {class}", "StorageClass {class}"));
+        let Text { ja, en } = class.map_or(wanted, |class| {
+            localized!("StorageClass {class}", "StorageClass {class}")
+        });
         let (name, object) = (claim.name(), ObjectRef::from_object(claim));
         let class = class.map_or_else(placeholder, String::from);
-        let sentence = localized!("{ja} を指定して PVC {name} を再作成する。", "Recreate PVC {name} with {en}.");
+        let sentence = localized!(
+            "{ja} を指定して PVC {name} を再作成する。",
+            "Recreate PVC {name} with {en}."
+        );
         if let Some(plan) = self.reprovision_from_template(claim, &class, sentence.clone()) {
             return Some(plan);
         }
         let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
-        let steps = [Action::Save(manifest.clone()), Action::DeleteClaim(object), Action::Create(manifest)];
+        let steps = [
+            Action::Save(manifest.clone()),
+            Action::DeleteClaim(object),
+            Action::Create(manifest),
+        ];
         let mut plan = Plan::new(sentence, [check_unchanged(claim)].into_iter().chain(steps));
         if self.may_have_template(claim) {
-            plan.actions = plan.actions.into_iter().map(Action::without_command).collect();
+            plan.actions = plan
+                .actions
+                .into_iter()
+                .map(Action::without_command)
+                .collect();
             plan.warn(localized!(
                 "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
                 "If the PVC comes from a template, change that first, or the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
@@ -154,14 +199,23 @@ impl<'a> Context<'a> {
     pub(super) fn unsupported_access_mode(&self, id: ClaimId, error: &str) -> Option<Plan> {
         // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
         let error = error.to_lowercase().replace([' ', '_', '-'], "");
-        let rejected = ["volumecapabilit", "accessmode", "multinode"].iter().any(|term| error.contains(term));
-        let claim = self.claim(id).filter(|claim| rejected && is_multi_node(&claim.modes))?;
-        let current = self.input.classes.get("", text(&claim.class).unwrap_or_default());
+        let rejected = ["volumecapabilit", "accessmode", "multinode"]
+            .iter()
+            .any(|term| error.contains(term));
+        let claim = self
+            .claim(id)
+            .filter(|claim| rejected && is_multi_node(&claim.modes))?;
+        let current = self
+            .input
+            .classes
+            .get("", text(&claim.class).unwrap_or_default());
         let other_driver = |class: &StorageClass| {
             current.is_some_and(|current| text(&current.provisioner) != text(&class.provisioner))
         };
-        let wanted =
-            localized!("複数ノードに対応する StorageClass", "a StorageClass that supports multi-node access");
+        let wanted = localized!(
+            "複数ノードに対応する StorageClass",
+            "a StorageClass that supports multi-node access"
+        );
         let mut plan = self.reprovision(claim, self.best_class(claim, other_driver), wanted)?;
         plan.warn(localized!(
             "ファイル共有はブロックストレージと性能やロックの動作が異なります。1 ノードで足りるなら、代わりに ReadWriteOnce にしてください。",
@@ -172,48 +226,87 @@ impl<'a> Context<'a> {
 
     /// Whether a controller might recreate the PVC unchanged.
     fn may_have_template(&self, claim: &'a Claim) -> bool {
-        let numbered = claim.name().rsplit_once('-').is_some_and(|(_, last)| last.parse::<u32>().is_ok());
+        let numbered = claim
+            .name()
+            .rsplit_once('-')
+            .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
         claim.owner.is_some()
             || self.template_consumer(claim).is_some()
-            || self.consumers(claim).any(|pod| pod.ephemeral.contains(&claim.meta.name))
-            || numbered && self.consumers(claim).all(|pod| self.input_owner(pod).is_none())
+            || self
+                .consumers(claim)
+                .any(|pod| pod.ephemeral.contains(&claim.meta.name))
+            || numbered
+                && self
+                    .consumers(claim)
+                    .all(|pod| self.input_owner(pod).is_none())
     }
 
     /// Makes a StatefulSet recreate a PVC, and its siblings that are Pending with the same
     /// StorageClass. Returns `None` if the PVC does not come from a simulated template.
-    fn reprovision_from_template(&self, claim: &'a Claim, class: &str, sentence: Text) -> Option<Plan> {
-        let (world, consumer) = (self.outcome.forecast.world(), self.template_consumer(claim)?);
+    fn reprovision_from_template(
+        &self,
+        claim: &'a Claim,
+        class: &str,
+        sentence: Text,
+    ) -> Option<Plan> {
+        let (world, consumer) = (
+            self.outcome.forecast.world(),
+            self.template_consumer(claim)?,
+        );
         let workload = self.workload(consumer)?;
         let (id, set) = (workload.pod.pod(world)?, workload.object.name.clone());
-        let templates = &world.workload(world.pod(id)?.owner?.workload)?.spec.claim_templates;
-        let claim_name = |template: &ClaimSpec, pod: &Pod| format!("{}-{}", template.name, pod.name());
-        let (index, template) =
-            templates.iter().enumerate().find(|(_, candidate)| claim_name(candidate, consumer) == claim.meta.name)?;
+        let templates = &world
+            .workload(world.pod(id)?.owner?.workload)?
+            .spec
+            .claim_templates;
+        let claim_name =
+            |template: &ClaimSpec, pod: &Pod| format!("{}-{}", template.name, pod.name());
+        let (index, template) = templates
+            .iter()
+            .enumerate()
+            .find(|(_, candidate)| claim_name(candidate, consumer) == claim.meta.name)?;
         let manifest = self.input.stateful_sets.get(&claim.meta.namespace, &set);
         let declared = manifest.and_then(|set| set.claim_templates.get(index));
 
         let affected = self.replicas(id).filter_map(|(_, pod)| {
-            let other = self.cluster().claims.get(&claim.meta.namespace, &claim_name(template, pod))?;
-            let same_problem = other.status.is(ClaimStatus::Pending) && text(&other.class) == text(&claim.class);
+            let other = self
+                .cluster()
+                .claims
+                .get(&claim.meta.namespace, &claim_name(template, pod))?;
+            let same_problem =
+                other.status.is(ClaimStatus::Pending) && text(&other.class) == text(&claim.class);
             (same_problem || other.meta.name == claim.meta.name).then_some((pod, other))
         });
         let affected: Vec<_> = affected.collect();
-        let mut plan = Plan::new(sentence, affected.iter().map(|(_, claim)| check_unchanged(claim)));
+        let mut plan = Plan::new(
+            sentence,
+            affected.iter().map(|(_, claim)| check_unchanged(claim)),
+        );
         if template.class != name(class) {
-            plan.actions.push(Action::SetTemplateClass { workload, index, class: class.into() });
+            plan.actions.push(Action::SetTemplateClass {
+                workload,
+                index,
+                class: class.into(),
+            });
             plan.sentence = plan.sentence.and(&localized!(
                 "volumeClaimTemplates は変更できないため、statefulset/{set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
                 "Because volumeClaimTemplates are immutable, also recreate statefulset/{set} (--cascade=orphan keeps its pods running)."
             ));
         }
         for (pod, claim) in affected {
-            plan.actions
-                .extend([Action::DeleteClaim(ObjectRef::from_object(claim)), Action::DeletePod(ObjectRef::from_object(pod))]);
+            plan.actions.extend([
+                Action::DeleteClaim(ObjectRef::from_object(claim)),
+                Action::DeletePod(ObjectRef::from_object(pod)),
+            ]);
         }
         if placeholder::is(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
-            plan.actions = plan.actions.into_iter().map(Action::without_command).collect();
+            plan.actions = plan
+                .actions
+                .into_iter()
+                .map(Action::without_command)
+                .collect();
         }
         Some(plan)
     }
@@ -221,7 +314,11 @@ impl<'a> Context<'a> {
     /// Abandons a volume that is in the wrong topology. If the pod has several, the input has to
     /// show which one.
     pub(super) fn replace_volumes(&self, blocker: &Blocker) -> impl Iterator<Item = Plan> {
-        let claims: Vec<_> = self.outcome.claims(blocker).filter_map(|id| self.claim(id)).collect();
+        let claims: Vec<_> = self
+            .outcome
+            .claims(blocker)
+            .filter_map(|id| self.claim(id))
+            .collect();
         let only = claims.len() == 1;
         claims.into_iter().filter_map(move |claim| {
             let volume = text(&claim.volume).and_then(|name| self.input.volumes.get("", name));
@@ -230,15 +327,21 @@ impl<'a> Context<'a> {
             }
             // The deletion would hang on any other consumer, so commands require that the input
             // shows them all.
-            let mut others = self
-                .input
-                .pods
-                .iter()
-                .filter(|pod| pod.node_name().is_some() && pod.meta.namespace == claim.meta.namespace);
+            let mut others = self.input.pods.iter().filter(|pod| {
+                pod.node_name().is_some() && pod.meta.namespace == claim.meta.namespace
+            });
             let unused = self.input.lists(observed::Kind::Pod)
                 && others.all(|pod| pod.claims.is_some() && !pod.mounts(claim.name()));
-            let wanted = localized!("WaitForFirstConsumer の StorageClass", "a WaitForFirstConsumer StorageClass");
-            self.reprovision(claim, self.best_class(claim, has_delayed_binding).filter(|_| unused), wanted)
+            let wanted = localized!(
+                "WaitForFirstConsumer の StorageClass",
+                "a WaitForFirstConsumer StorageClass"
+            );
+            self.reprovision(
+                claim,
+                self.best_class(claim, has_delayed_binding)
+                    .filter(|_| unused),
+                wanted,
+            )
         })
     }
 
@@ -247,15 +350,27 @@ impl<'a> Context<'a> {
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
-        plans.push(Plan { sentence, ..create_volume(spec)? });
-        let mut plan = self.reprovision(claim, None, localized!("空の volumeName", "no volumeName"))?;
-        let holders = self.consumers(claim).filter(|pod| pod.node_name().is_some());
-        plan.actions.splice(..0, holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()));
+        plans.push(Plan {
+            sentence,
+            ..create_volume(spec)?
+        });
+        let mut plan =
+            self.reprovision(claim, None, localized!("空の volumeName", "no volumeName"))?;
+        let holders = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some());
+        plan.actions.splice(
+            ..0,
+            holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
+        );
         plan.warn(localized!(
             "新しいボリュームは空です。バックアップから復元してください。",
             "The new volume is empty: restore the data from a backup."
         ));
-        plans.push(Plan { intent: Intent::AbandonVolume, ..plan });
+        plans.push(Plan {
+            intent: Intent::AbandonVolume,
+            ..plan
+        });
         Some(())
     }
 
@@ -263,8 +378,14 @@ impl<'a> Context<'a> {
     /// protective steps then rebind the PV.
     fn terminating(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
         let (name, finalize) = (claim.name(), Operation::FinalizeClaim(id));
-        let holders: Vec<&Pod> = self.consumers(claim).filter(|pod| pod.node_name().is_some()).collect();
-        let mut actions: Vec<_> = holders.iter().map(|pod| Action::DeletePod(ObjectRef::from_object(*pod))).collect();
+        let holders: Vec<&Pod> = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some())
+            .collect();
+        let mut actions: Vec<_> = holders
+            .iter()
+            .map(|pod| Action::DeletePod(ObjectRef::from_object(*pod)))
+            .collect();
         if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
             let sentence = localized!(
                 "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
@@ -280,15 +401,24 @@ impl<'a> Context<'a> {
         );
         let delete = Plan::new(sentence, actions.clone());
         let world = &self.outcome.world;
-        let mut nodes = holders.iter().filter_map(|pod| world.pod(ObjectRef::from_object(*pod).pod(world)?)?.node_id());
-        if let Some(node) =
-            nodes.find(|id| world.node(*id).is_some_and(|node| !node.ready() && node.removed_at.is_none()))
-        {
+        let mut nodes = holders.iter().filter_map(|pod| {
+            world
+                .pod(ObjectRef::from_object(*pod).pod(world)?)?
+                .node_id()
+        });
+        if let Some(node) = nodes.find(|id| {
+            world
+                .node(*id)
+                .is_some_and(|node| !node.ready() && node.removed_at.is_none())
+        }) {
             return plans.extend(
-                self.recover_node(&self.outcome.node(node).meta.name).map(|next| delete.clone().then(next)),
+                self.recover_node(&self.outcome.node(node).meta.name)
+                    .map(|next| delete.clone().then(next)),
             );
         }
-        let mut ids = holders.iter().filter_map(|pod| ObjectRef::from_object(*pod).pod(world));
+        let mut ids = holders
+            .iter()
+            .filter_map(|pod| ObjectRef::from_object(*pod).pod(world));
         if ids.any(|pod| self.for_stuck_unmount(pod, plans)) {
             return;
         }
@@ -299,10 +429,16 @@ impl<'a> Context<'a> {
                 "If you no longer need the PVC or its data, just delete {pods}."
             );
             // Print no command that deletes a pod that nothing would recreate.
-            if holders.iter().any(|pod| !pod.finished() && pod.controller().is_none()) {
+            if holders
+                .iter()
+                .any(|pod| !pod.finished() && pod.controller().is_none())
+            {
                 actions = actions.into_iter().map(Action::without_command).collect();
             }
-            plans.push(Plan { intent: Intent::FinishDeletion, ..Plan::new(sentence, actions) });
+            plans.push(Plan {
+                intent: Intent::FinishDeletion,
+                ..Plan::new(sentence, actions)
+            });
         }
     }
 
@@ -327,7 +463,10 @@ impl<'a> Context<'a> {
     fn create_missing(&self, blocker: &Blocker) -> Option<Plan> {
         let world = &self.outcome.world;
         let pod = &world.pod(blocker.refs.pod?)?.spec;
-        let missing = pod.claims.iter().find(|name| world.claim_named(&pod.namespace, name).is_none())?;
+        let missing = pod
+            .claims
+            .iter()
+            .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
         // The PVC is still Terminating in the input. The protective steps recreate it.
         if self
             .cluster()
@@ -349,7 +488,10 @@ impl<'a> Context<'a> {
             name: missing.to_string(),
         };
         let create = [Action::CreateMissingClaim(claim.clone())];
-        let Some(volume) = self.input.former_volume(pod.namespace.as_str(), missing.as_str()) else {
+        let Some(volume) = self
+            .input
+            .former_volume(pod.namespace.as_str(), missing.as_str())
+        else {
             let sentence = localized!(
                 "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
                 "Create the PVC in the pod's namespace, or correct the pod's claimName."
@@ -361,16 +503,25 @@ impl<'a> Context<'a> {
             ));
             return Some(plan);
         };
-        let deleting = volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
+        let deleting =
+            volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
         let volume = volume.meta.name.clone();
         if deleting {
             let sentence = localized!(
                 "PV {volume} は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。再クレームポリシーを Retain にして、再バインドする。",
                 "PV {volume} is being deleted, but may still have the data of PVC {missing}. Set its reclaim policy to Retain, then rebind it."
             );
-            let retain = Action::RetainVolume(VolumeRef { name: volume, claim });
-            let actions = [retain].into_iter().chain(create.map(Action::without_command));
-            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, actions) });
+            let retain = Action::RetainVolume(VolumeRef {
+                name: volume,
+                claim,
+            });
+            let actions = [retain]
+                .into_iter()
+                .chain(create.map(Action::without_command));
+            return Some(Plan {
+                warnings: vec![super::rebinding()],
+                ..Plan::new(sentence, actions)
+            });
         }
         let sentence = localized!(
             "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドする。",
@@ -378,9 +529,18 @@ impl<'a> Context<'a> {
         );
         if self.cluster().volumes.get("", &volume).is_none() {
             let manual_steps = create.map(Action::without_command);
-            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, manual_steps) });
+            return Some(Plan {
+                warnings: vec![super::rebinding()],
+                ..Plan::new(sentence, manual_steps)
+            });
         }
-        Some(Plan::new(sentence, [Action::RebindReleased(VolumeRef { name: volume, claim })]))
+        Some(Plan::new(
+            sentence,
+            [Action::RebindReleased(VolumeRef {
+                name: volume,
+                claim,
+            })],
+        ))
     }
 
     /// Handles a PV that nearly matches the PVC.
@@ -391,7 +551,10 @@ impl<'a> Context<'a> {
         observed_volume: &observed::Volume,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
-        let (spec, volume) = (&self.outcome.world.claim(id)?.spec, self.outcome.world.volume(volume_id)?);
+        let (spec, volume) = (
+            &self.outcome.world.claim(id)?.spec,
+            self.outcome.world.volume(volume_id)?,
+        );
         let (claim, name) = (self.claim(id)?, &observed_volume.meta.name);
         plans.extend(create_volume(spec).filter(|_| spec.volume_name.is_none()));
         if observed_volume.status.is(VolumeStatus::Released) {
@@ -399,25 +562,49 @@ impl<'a> Context<'a> {
                 "{name} の古い claimRef を、この PVC に書き換える。データは残ります。",
                 "Point the stale claimRef of {name} at this PVC. Its data is kept."
             );
-            let assign =
-                Action::AssignReleased(VolumeRef { name: name.clone(), claim: ObjectRef::from_object(claim) });
-            plans.push_mut(Plan::new(sentence, [assign])).warn(localized!(
-                "この PVC から、前の所有者のデータを読み書きできるようになります。",
-                "This PVC can then read and overwrite the previous owner's data."
-            ));
+            let assign = Action::AssignReleased(VolumeRef {
+                name: name.clone(),
+                claim: ObjectRef::from_object(claim),
+            });
+            plans
+                .push_mut(Plan::new(sentence, [assign]))
+                .warn(localized!(
+                    "この PVC から、前の所有者のデータを読み書きできるようになります。",
+                    "This PVC can then read and overwrite the previous owner's data."
+                ));
         }
         if volume.is_unclaimed() {
-            let VolumeSpec { class, size, access_modes: modes, block, .. } = volume.spec.clone();
-            let matching = ClaimSpec { class, size, access_modes: modes, block, selector: Vec::new(), ..spec.clone() };
+            let VolumeSpec {
+                class,
+                size,
+                access_modes: modes,
+                block,
+                ..
+            } = volume.spec.clone();
+            let matching = ClaimSpec {
+                class,
+                size,
+                access_modes: modes,
+                block,
+                selector: Vec::new(),
+                ..spec.clone()
+            };
             plans.push(Plan::new(
-                localized!("{name} に一致するように PVC を再作成する。", "Recreate the PVC so that it matches {name}."),
+                localized!(
+                    "{name} に一致するように PVC を再作成する。",
+                    "Recreate the PVC so that it matches {name}."
+                ),
                 [
                     Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),
                     Action::manual(Command::CreateClaim(matching)),
                 ],
             ));
         } else if spec.volume_name.is_some() {
-            plans.extend(self.reprovision(claim, None, localized!("別の volumeName", "another volumeName")));
+            plans.extend(self.reprovision(
+                claim,
+                None,
+                localized!("別の volumeName", "another volumeName"),
+            ));
         }
         Some(())
     }
@@ -430,14 +617,19 @@ fn has_delayed_binding(class: &StorageClass) -> bool {
 /// Returns a step that checks that a PVC is still as the input shows it, before it is deleted.
 fn check_unchanged(claim: &Claim) -> Action {
     match non_empty(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
-        Some(volume) => Action::CheckBound(VolumeRef { name: volume.into(), claim: ObjectRef::from_object(claim) }),
+        Some(volume) => Action::CheckBound(VolumeRef {
+            name: volume.into(),
+            claim: ObjectRef::from_object(claim),
+        }),
         None => Action::CheckPending(ObjectRef::from_object(claim)),
     }
 }
 
 fn set_default_class(class: &str) -> Plan {
-    let sentence =
-        localized!("{class} をデフォルトの StorageClass にする。", "Make {class} the default StorageClass.");
+    let sentence = localized!(
+        "{class} をデフォルトの StorageClass にする。",
+        "Make {class} the default StorageClass."
+    );
     let mut plan = Plan::new(sentence, [Action::SetDefaultClass(class.into())]);
     plan.warn(localized!(
         "クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
@@ -447,18 +639,30 @@ fn set_default_class(class: &str) -> Plan {
 }
 
 fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
-    let pod =
-        PodSpec { namespace: spec.namespace.clone(), ..PodSpec::new(new_name()?, vec![spec.name.clone()]) };
+    let pod = PodSpec {
+        namespace: spec.namespace.clone(),
+        ..PodSpec::new(new_name()?, vec![spec.name.clone()])
+    };
     let name = claim.name();
     Some(Plan::new(
-        localized!("PVC {name} を使う Pod を起動する。", "Start a pod that uses PVC {name}."),
-        [Command::RegisterNode(Node::ready(new_name()?).spec), Command::CreatePod(pod)].map(Action::manual),
+        localized!(
+            "PVC {name} を使う Pod を起動する。",
+            "Start a pod that uses PVC {name}."
+        ),
+        [
+            Command::RegisterNode(Node::ready(new_name()?).spec),
+            Command::CreatePod(pod),
+        ]
+        .map(Action::manual),
     ))
 }
 
 fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
     Some(Plan::new(
-        localized!("PVC に一致する PV を作成する。", "Create a PV that matches the PVC."),
+        localized!(
+            "PVC に一致する PV を作成する。",
+            "Create a PV that matches the PVC."
+        ),
         [Action::manual(matching_volume(claim)?)],
     ))
 }
@@ -473,12 +677,41 @@ fn new_name() -> Option<Name> {
 }
 
 fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
-    let ClaimSpec { class, size, access_modes: modes, block, volume_name: volume, selector, namespace, name: claim, .. } = claim.clone();
+    let ClaimSpec {
+        class,
+        size,
+        access_modes: modes,
+        block,
+        volume_name: volume,
+        selector,
+        namespace,
+        name: claim,
+        ..
+    } = claim.clone();
     let labels = selector
         .iter()
         .filter(|requirement| !requirement.matches(&[]))
-        .map(|requirement| Label::new(&requirement.key, requirement.values.first().map_or("", |value| value)))
+        .map(|requirement| {
+            Label::new(
+                &requirement.key,
+                requirement.values.first().map_or("", |value| value),
+            )
+        })
         .collect();
-    let plain = Volume::bound(volume.or(new_name())?, name(placeholder::DRIVER)?, namespace, claim).spec;
-    Some(Command::CreateVolume(VolumeSpec { class, size, access_modes: modes, block, labels, claim_ref: None, ..plain }))
+    let plain = Volume::bound(
+        volume.or(new_name())?,
+        name(placeholder::DRIVER)?,
+        namespace,
+        claim,
+    )
+    .spec;
+    Some(Command::CreateVolume(VolumeSpec {
+        class,
+        size,
+        access_modes: modes,
+        block,
+        labels,
+        claim_ref: None,
+        ..plain
+    }))
 }

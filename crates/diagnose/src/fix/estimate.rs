@@ -2,16 +2,19 @@
 
 use super::join;
 use super::simulation::{Simulation, related};
-use crate::diagnostic::action::Action;
-use crate::diagnostic::{Diagnostic, Cause, Fix};
 use crate::convert::Index;
+use crate::diagnostic::action::Action;
+use crate::diagnostic::{Cause, Diagnostic, Fix};
 use crate::simulation::coverage::{Coverage, Gap};
-use crate::simulation::{Resolution, Outcome};
+use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 
 /// Removes the duration of a fix that depends on something unmodelled, and says why.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
-    let Some(gap) = fix.after.and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next()) else {
+    let Some(gap) = fix
+        .after
+        .and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next())
+    else {
         return;
     };
     let caveat = localized!(
@@ -28,11 +31,18 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     if diagnostic.resolution != Resolution::Itself {
         return;
     }
-    let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !gap.is_omission()) else { return };
+    let Some(gap) = gaps(index, outcome, &[])
+        .into_iter()
+        .find(|gap| !gap.is_omission())
+    else {
+        return;
+    };
     (diagnostic.resolution, diagnostic.within) = (Resolution::Unknown, None);
-    diagnostic.outlook =
-        localized!("自動的に解消するかどうかは判定できません。", "Cannot tell whether this will resolve on its own.")
-            .and(&gap.sentence());
+    diagnostic.outlook = localized!(
+        "自動的に解消するかどうかは判定できません。",
+        "Cannot tell whether this will resolve on its own."
+    )
+    .and(&gap.sentence());
     if diagnostic.cause == Cause::SlowButNormal {
         diagnostic.cause = Cause::Unknown;
     }
@@ -41,15 +51,20 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
 /// Returns the gaps around every pod that has to be scheduled or replaced after `actions`.
 fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let before = outcome.forecast.world();
-    let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else { return Vec::new() };
-    let scheduled = end
-        .pods()
-        .filter(|(id, pod)| pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none()));
+    let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else {
+        return Vec::new();
+    };
+    let scheduled = end.pods().filter(|(id, pod)| {
+        pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
+    });
     let scheduled = Vec::from_iter(scheduled);
     let mut coverage = Coverage::new(index);
     for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
         let deleted = end.pod(id).is_some_and(|pod| !pod.is_active());
-        if !scheduled.iter().any(|(new_id, new)| *new_id == id || deleted && related(old, new)) {
+        if !scheduled
+            .iter()
+            .any(|(new_id, new)| *new_id == id || deleted && related(old, new))
+        {
             continue;
         }
         match index
@@ -64,6 +79,8 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
         }
     }
     // The diagnosis judges provisioners and failing volumes from their events.
-    coverage.gaps.retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));
+    coverage
+        .gaps
+        .retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));
     coverage.gaps
 }

@@ -6,23 +6,35 @@ use crate::hypothesis::Symptom;
 use crate::text::localized;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
-use tsunagu_model::cluster::{Command, Goal, Blocker, Operation, PodId};
+use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
 impl Context<'_> {
     /// Proposes the repair of a terminating pod's unmount. Returns `false` unless that is failing.
     pub(super) fn for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
         let cause = self.outcome.world.pod_blockers(pod).pop();
         cause.is_some_and(|blocker| {
-            blocker.refs.operation == Some(Operation::Unmount(pod)) && self.for_failure(&blocker, plans).is_some()
+            blocker.refs.operation == Some(Operation::Unmount(pod))
+                && self.for_failure(&blocker, plans).is_some()
         })
     }
 
     pub(super) fn for_failure(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         let objects = self.outcome.objects(&blocker.refs);
-        let failure =
-            self.outcome.hypothesis.failure(blocker.refs.operation?).filter(|failure| failure.persistent)?;
-        let (operation, node, empty) = (failure.operation, &objects.node.meta.name, Message::default());
-        let message = if let Symptom::Message(message, _) = &failure.symptom { message } else { &empty };
+        let failure = self
+            .outcome
+            .hypothesis
+            .failure(blocker.refs.operation?)
+            .filter(|failure| failure.persistent)?;
+        let (operation, node, empty) = (
+            failure.operation,
+            &objects.node.meta.name,
+            Message::default(),
+        );
+        let message = if let Symptom::Message(message, _) = &failure.symptom {
+            message
+        } else {
+            &empty
+        };
         if let Operation::Provision(claim) = operation
             && let Some(plan) = self.unsupported_access_mode(claim, &message.text)
         {
@@ -39,13 +51,20 @@ impl Context<'_> {
                 "Correct the image name and tag, or the registry credentials."
             ),
             (Operation::Schedule(_), MessageKind::Unschedulable, _) => {
-                localized!("スケジューラーが報告している原因を解消する。", "Resolve the reasons that the scheduler reports.")
+                localized!(
+                    "スケジューラーが報告している原因を解消する。",
+                    "Resolve the reasons that the scheduler reports."
+                )
             }
             (Operation::Start(_), MessageKind::Other, _) => {
-                localized!("コンテナが起動できない原因を修正する。", "Fix the problem that prevents the container from running.")
+                localized!(
+                    "コンテナが起動できない原因を修正する。",
+                    "Fix the problem that prevents the container from running."
+                )
             }
             (Operation::Schedule(_), ..)
-                if objects.pod.gates.is_some() || objects.pod.status.is(PodStatus::SchedulingGated) =>
+                if objects.pod.gates.is_some()
+                    || objects.pod.status.is(PodStatus::SchedulingGated) =>
             {
                 localized!(
                     "スケジューリングゲートを設定したコントローラーまたは担当者に、ゲートを削除してもらう。",
@@ -61,7 +80,10 @@ impl Context<'_> {
                 "Install or repair the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
             ),
             (_, MessageKind::Unschedulable, _) => {
-                localized!("ストレージの空き容量を確保するか、容量を追加する。", "Free up or add storage capacity.")
+                localized!(
+                    "ストレージの空き容量を確保するか、容量を追加する。",
+                    "Free up or add storage capacity."
+                )
             }
             (Operation::Provision(_), _, Fault::Full) => localized!(
                 "不要なボリューム(Released の PV)を削除して空き容量を確保するか、クォータを引き上げる。",
@@ -72,7 +94,10 @@ impl Context<'_> {
                 "Get the CSI driver's DaemonSet pod running on {node}. Check the node's taints, and the pod's nodeSelector and logs."
             ),
             (Operation::Attach(..), _, Fault::TooMany) => {
-                localized!("{node} から不要なボリュームをデタッチする。", "Detach a volume that {node} does not need.")
+                localized!(
+                    "{node} から不要なボリュームをデタッチする。",
+                    "Detach a volume that {node} does not need."
+                )
             }
             _ if let Some(path) = message.get("path") => localized!(
                 "ノード上に {path} を作成するか、Pod の hostPath を修正する。",
@@ -95,7 +120,9 @@ impl Context<'_> {
                 "Fix the cause of the error. If the driver supports only offline expansion, stop the pods temporarily."
             ),
             (
-                Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_),
+                Operation::FinalizePod(_)
+                | Operation::FinalizeClaim(_)
+                | Operation::FinalizeVolume(_),
                 MessageKind::Other,
                 _,
             ) => localized!(
@@ -115,7 +142,10 @@ impl Context<'_> {
             .iter()
             .map(|other| other.operation)
             .filter(|other| std::mem::discriminant(other) == std::mem::discriminant(&operation));
-        plans.push(Plan::new(sentence, same_kind.map(Command::Repair).map(Action::manual)));
+        plans.push(Plan::new(
+            sentence,
+            same_kind.map(Command::Repair).map(Action::manual),
+        ));
         match (operation, self.outcome.goal) {
             (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
                 let sentence = localized!(
@@ -124,7 +154,10 @@ impl Context<'_> {
                 );
                 plans.push(Plan::new(
                     sentence,
-                    [Action::Cordon(node.clone()), Action::DeletePod(ObjectRef::from_object(self.pod(pod)?))],
+                    [
+                        Action::Cordon(node.clone()),
+                        Action::DeletePod(ObjectRef::from_object(self.pod(pod)?)),
+                    ],
                 ));
             }
             // There is no command: `kubectl drain` would hang on the pod that cannot be unmounted.
@@ -134,11 +167,17 @@ impl Context<'_> {
                     "{node} のほかの Pod を移してから、{node} を再起動する。",
                     "Move the other pods off {node}, then reboot it."
                 );
-                let reboot = [Command::PowerOff(id), Command::Repair(operation), Command::PowerOn(id)];
-                plans.push_mut(Plan::new(sentence, reboot.map(Action::manual))).warn(localized!(
-                    "Pod を強制削除しても、ボリュームはデタッチされません。",
-                    "Force deleting the pod does not detach the volume."
-                ));
+                let reboot = [
+                    Command::PowerOff(id),
+                    Command::Repair(operation),
+                    Command::PowerOn(id),
+                ];
+                plans
+                    .push_mut(Plan::new(sentence, reboot.map(Action::manual)))
+                    .warn(localized!(
+                        "Pod を強制削除しても、ボリュームはデタッチされません。",
+                        "Force deleting the pod does not detach the volume."
+                    ));
             }
             _ => {}
         }

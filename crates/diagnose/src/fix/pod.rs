@@ -1,14 +1,15 @@
 //! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
 use super::{Context, Intent, Plan, script};
-use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::convert::name;
+use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::text::{Text, localized};
 use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
-    Command, Goal, HOSTNAME, Label, Blocker, NodeSpec, Operation, Operator, PodId, PodPhase, Rule, Taint,
+    Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase, Rule,
+    Taint,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::AccessMode;
@@ -22,14 +23,21 @@ impl Context<'_> {
             return self.for_unavailable_node(node, blocker, plans);
         }
         // A failing volume operation would fail for a pod of the old revision too.
-        let template_matters =
-            matches!(blocker.refs.operation, None | Some(Operation::Schedule(_) | Operation::Start(_)));
-        plans.extend(self.roll_back().filter(|_| template_matters && self.outcome.within.is_none()));
+        let template_matters = matches!(
+            blocker.refs.operation,
+            None | Some(Operation::Schedule(_) | Operation::Start(_))
+        );
+        plans.extend(
+            self.roll_back()
+                .filter(|_| template_matters && self.outcome.within.is_none()),
+        );
         match blocker.rule {
             Rule::StillDesired => self.holder(blocker.refs.pod?, plans)?,
             Rule::ReadWriteOncePodInUse => self.holder(blocker.refs.other_pod?, plans)?,
             Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
-            Rule::MountNodeAffinityMismatch => plans.extend(self.remove_node_name(blocker.refs.pod?)),
+            Rule::MountNodeAffinityMismatch => {
+                plans.extend(self.remove_node_name(blocker.refs.pod?))
+            }
             Rule::MaxVolumeCount => {
                 self.restore_nodes(blocker, plans);
                 plans.push(Plan::new(
@@ -75,10 +83,16 @@ impl Context<'_> {
         let (object, name) = (ObjectRef::from_object(pod), pod.name());
         if self.outcome.world.pod(id)?.owner.is_none() {
             let manifest = Manifest::Pod(object.clone(), edit);
-            let actions =
-                [Action::Save(manifest.clone()), Action::DeletePod(object), Action::Create(manifest)];
+            let actions = [
+                Action::Save(manifest.clone()),
+                Action::DeletePod(object),
+                Action::Create(manifest),
+            ];
             return Some(match self.input_owner(pod) {
-                Some(None) => (localized!("{name} を再作成して", "Recreate {name}"), actions.into()),
+                Some(None) => (
+                    localized!("{name} を再作成して", "Recreate {name}"),
+                    actions.into(),
+                ),
                 _ => (
                     localized!(
                         "{name} (コントローラーがあればそのテンプレート) を変更して",
@@ -89,7 +103,10 @@ impl Context<'_> {
             });
         }
         let Some(workload) = self.workload(pod) else {
-            let owner = WorkloadRef { object: object.clone(), pod: object.clone() };
+            let owner = WorkloadRef {
+                object: object.clone(),
+                pod: object.clone(),
+            };
             let target = match pod.controller() {
                 Some((Kind::Job, job)) => localized!(
                     "job/{job} (Pod テンプレートは変更不可) を再作成して",
@@ -102,18 +119,28 @@ impl Context<'_> {
             };
             return Some((
                 target,
-                [Action::EditTemplate(owner, edit), Action::DeletePod(object)].map(Action::without_command).into(),
+                [Action::EditTemplate(owner, edit), Action::DeletePod(object)]
+                    .map(Action::without_command)
+                    .into(),
             ));
         };
         let owner = workload.object.kind.object(&workload.object.name);
         let actions = self.roll_out(id, Action::EditTemplate(workload, edit));
-        Some((localized!("{owner} の Pod テンプレートを変更して", "Change the pod template of {owner}"), actions))
+        Some((
+            localized!(
+                "{owner} の Pod テンプレートを変更して",
+                "Change the pod template of {owner}"
+            ),
+            actions,
+        ))
     }
 
     /// Completes a template change: a StatefulSet does not replace a pod that has never become Ready.
     fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
         let world = &self.outcome.world;
-        let stateful = change.rolls_out().is_some_and(|workload| workload.kind == Kind::StatefulSet);
+        let stateful = change
+            .rolls_out()
+            .is_some_and(|workload| workload.kind == Kind::StatefulSet);
         let stuck = |pod: &ObjectRef| {
             stateful
                 && pod
@@ -121,8 +148,14 @@ impl Context<'_> {
                     .and_then(|id| world.pod(id))
                     .is_some_and(|pod| pod.phase == PodPhase::Pending)
         };
-        let pods = self.replicas(id).map(|(_, pod)| ObjectRef::from_object(pod)).filter(stuck);
-        [change].into_iter().chain(pods.map(Action::DeletePod)).collect()
+        let pods = self
+            .replicas(id)
+            .map(|(_, pod)| ObjectRef::from_object(pod))
+            .filter(stuck);
+        [change]
+            .into_iter()
+            .chain(pods.map(Action::DeletePod))
+            .collect()
     }
 
     pub(super) fn remove_node_name(&self, id: PodId) -> Option<Plan> {
@@ -137,10 +170,19 @@ impl Context<'_> {
     }
 
     pub(super) fn recreate_when_gone(&self) -> Option<Plan> {
-        let Goal::Pod(id) = self.outcome.goal else { return None };
-        let pod =
-            self.pod(id).filter(|_| self.outcome.world.pod(id).is_some_and(|pod| pod.owner.is_none()))?;
-        let (manifest, name) = (Manifest::Pod(ObjectRef::from_object(pod), PodEdit::Reschedule), pod.name());
+        let Goal::Pod(id) = self.outcome.goal else {
+            return None;
+        };
+        let pod = self.pod(id).filter(|_| {
+            self.outcome
+                .world
+                .pod(id)
+                .is_some_and(|pod| pod.owner.is_none())
+        })?;
+        let (manifest, name) = (
+            Manifest::Pod(ObjectRef::from_object(pod), PodEdit::Reschedule),
+            pod.name(),
+        );
         Some(Plan::new(
             localized!(
                 "{name} にはコントローラーがないため、削除されたら再作成する。",
@@ -153,23 +195,34 @@ impl Context<'_> {
     /// Returns a workload to the revision that still has a Ready pod, which need not be the previous one.
     fn roll_back(&self) -> Option<Plan> {
         let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
-        let current = world.workload(world.pod(waiting)?.owner?.workload)?.revision;
+        let current = world
+            .workload(world.pod(waiting)?.owner?.workload)?
+            .revision;
         let (_, working) = self.replicas(waiting).find(|(id, _)| {
-            world
-                .pod(*id)
-                .is_some_and(|pod| pod.ready && pod.owner.is_some_and(|owner| owner.revision != current))
+            world.pod(*id).is_some_and(|pod| {
+                pod.ready && pod.owner.is_some_and(|owner| owner.revision != current)
+            })
         })?;
         let workload = self.workload(working)?;
         let (kind, pod) = (workload.object.kind, working.name());
         let name = kind.object(&workload.object.name);
-        let history =
-            if kind == Kind::StatefulSet { working.revision_hash()? } else { working.controller()?.1 };
+        let history = if kind == Kind::StatefulSet {
+            working.revision_hash()?
+        } else {
+            working.controller()?.1
+        };
         Some(Plan::new(
             localized!(
                 "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
                 "Roll {name} back to the revision that {pod} is running. This reverts all later template changes."
             ),
-            self.roll_out(waiting, Action::RollBack { workload, history: history.into() }),
+            self.roll_out(
+                waiting,
+                Action::RollBack {
+                    workload,
+                    history: history.into(),
+                },
+            ),
         ))
     }
 
@@ -193,10 +246,17 @@ impl Context<'_> {
             .map(|pod| &pod.meta)
             .chain(cluster.claims.iter().map(|claim| &claim.meta))
             .next()?;
-        let quotas = self.input.quotas.iter().filter(|quota| quota.meta.namespace == first.namespace);
+        let quotas = self
+            .input
+            .quotas
+            .iter()
+            .filter(|quota| quota.meta.namespace == first.namespace);
         let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
         let lift = |quota: &&str| {
-            Some(Action::manual(Command::DeleteQuota(name(first.namespace_or_default())?, name(quota)?)))
+            Some(Action::manual(Command::DeleteQuota(
+                name(first.namespace_or_default())?,
+                name(quota)?,
+            )))
         };
         let list = names.join(", ");
         let sentence = localized!(
@@ -206,7 +266,12 @@ impl Context<'_> {
         (!names.is_empty()).then(|| Plan::new(sentence, names.iter().filter_map(lift)))
     }
 
-    fn for_unavailable_node(&self, id: NodeId, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    fn for_unavailable_node(
+        &self,
+        id: NodeId,
+        blocker: &Blocker,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
         let found = self.outcome.node(id);
         let node = &found.meta.name;
         if found.status.is_none() {
@@ -217,13 +282,24 @@ impl Context<'_> {
         let pod = self.pod(blocker.refs.pod.filter(|_| self.outcome.within.is_none())?)?;
         let name = pod.name();
         let mut sentence = localized!("{name} を強制削除する。", "Force delete {name}.");
-        if self.outcome.world.attachments().iter().any(|attachment| attachment.node == id) {
+        if self
+            .outcome
+            .world
+            .attachments()
+            .iter()
+            .any(|attachment| attachment.node == id)
+        {
             sentence = sentence.and(&localized!(
                 "ボリュームは 6 分後に強制デタッチされます。",
                 "Its volume is force detached 6 minutes later."
             ));
         }
-        plans.push_mut(Plan::new(sentence, [Action::ForceDeletePod(ObjectRef::from_object(pod))])).warn(fencing(node));
+        plans
+            .push_mut(Plan::new(
+                sentence,
+                [Action::ForceDeletePod(ObjectRef::from_object(pod))],
+            ))
+            .warn(fencing(node));
         Some(())
     }
 
@@ -268,12 +344,15 @@ impl Context<'_> {
 
     fn delete_holder(&self, holder: &Pod) -> Plan {
         let (object, name) = (ObjectRef::from_object(holder), holder.name());
-        let sentence =
-            localized!("{name} を削除して、ボリュームを解放する。", "Delete {name} to release the volume.");
+        let sentence = localized!(
+            "{name} を削除して、ボリュームを解放する。",
+            "Delete {name} to release the volume."
+        );
         let mut plan = Plan::new(sentence, [Action::DeletePod(object.clone())]);
         if holder.controller().is_none() {
             let file = script::file(&object);
-            plan.actions.insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
+            plan.actions
+                .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is(name) {
                 plan.warn(localized!(
                     "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
@@ -293,7 +372,10 @@ impl Context<'_> {
     /// Handles two pods of one workload that compete for a volume.
     fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
         let owner = |id| self.outcome.world.pod(id)?.owner;
-        let (kind, name) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
+        let (kind, name) = (
+            workload.object.kind,
+            workload.object.kind.object(&workload.object.name),
+        );
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }
@@ -314,7 +396,10 @@ impl Context<'_> {
         ));
         // If each replica is simulated on its own, scaling down means stopping the blocked one.
         if owner(waiting)?.workload != owner(holder)?.workload {
-            plan.actions.insert(0, Action::manual(Command::Scale(owner(waiting)?.workload, 0)));
+            plan.actions.insert(
+                0,
+                Action::manual(Command::Scale(owner(waiting)?.workload, 0)),
+            );
         }
         Some(plan)
     }
@@ -324,11 +409,18 @@ impl Context<'_> {
         let (world, mut keys) = (&self.outcome.world, Vec::new());
         let labels = &world.node(node)?.labels;
         let template_pod = self.pod_like(pod)?;
-        let owner = self.workload(template_pod).and_then(|WorkloadRef { object, .. }| {
-            self.input.workloads(object.kind).get(&object.namespace, &object.name)
-        });
-        for (key, value) in
-            owner.map_or(template_pod, |owner| &owner.template).selector.iter().map(|fact| &fact.value)
+        let owner = self
+            .workload(template_pod)
+            .and_then(|WorkloadRef { object, .. }| {
+                self.input
+                    .workloads(object.kind)
+                    .get(&object.namespace, &object.name)
+            });
+        for (key, value) in owner
+            .map_or(template_pod, |owner| &owner.template)
+            .selector
+            .iter()
+            .map(|fact| &fact.value)
         {
             if Label::find(labels, key) != Some(value) {
                 keys.push(key.clone());
@@ -339,16 +431,28 @@ impl Context<'_> {
 
     fn colocate(&self, waiting: PodId, holder: PodId) -> Option<Plan> {
         let world = &self.outcome.world;
-        let id = world
-            .pod(holder)?
-            .node_id()
-            .filter(|id| world.pod(waiting).is_some_and(|pod| pod.node_id() != Some(*id)))?;
+        let id = world.pod(holder)?.node_id().filter(|id| {
+            world
+                .pod(waiting)
+                .is_some_and(|pod| pod.node_id() != Some(*id))
+        })?;
         let host = Label::find(&world.node(id)?.labels, HOSTNAME)?;
-        let edit = PodEdit::Selector { remove: self.conflicting_keys(waiting, id)?, host: Some(host.into()) };
+        let edit = PodEdit::Selector {
+            remove: self.conflicting_keys(waiting, id)?,
+            host: Some(host.into()),
+        };
         let (Text { ja, en }, mut actions) = self.edit_pod(waiting, edit)?;
-        let (node, other) = (self.outcome.node(id).meta.name, self.outcome.pod_name(holder));
+        let (node, other) = (
+            self.outcome.node(id).meta.name,
+            self.outcome.pod_name(holder),
+        );
         // The hostname label can differ from the name of the node.
-        if self.input.nodes.get("", &node).is_none_or(|node| node.labels.is_empty()) {
+        if self
+            .input
+            .nodes
+            .get("", &node)
+            .is_none_or(|node| node.labels.is_empty())
+        {
             actions = actions.into_iter().map(Action::without_command).collect();
         }
         let mut plan = Plan::new(
@@ -367,7 +471,11 @@ impl Context<'_> {
 
     /// Returns the running pods that mount one of the pod's single-node volumes.
     fn holders(&self, blocker: &Blocker) -> impl Iterator<Item = PodId> {
-        let volumes = self.outcome.volumes(blocker).into_iter().filter(|volume| !volume.spec.access_modes.is_multi_attach_allowed());
+        let volumes = self
+            .outcome
+            .volumes(blocker)
+            .into_iter()
+            .filter(|volume| !volume.spec.access_modes.is_multi_attach_allowed());
         volumes
             .flat_map(|volume| &volume.writes)
             .filter(|session| session.end.is_none())
@@ -378,32 +486,43 @@ impl Context<'_> {
     fn foreign_holder(&self, blocker: &Blocker) -> Option<PodId> {
         let workload = |id| Some(self.outcome.world.pod(id)?.owner?.workload);
         let own = workload(blocker.refs.pod?);
-        self.holders(blocker).find(|id| own.is_none() || workload(*id) != own)
+        self.holders(blocker)
+            .find(|id| own.is_none() || workload(*id) != own)
     }
 
     /// Removes the fewest `nodeSelector` keys that let the pod run where its volumes are.
     fn relax_selector(&self, blocker: &Blocker) -> Option<Plan> {
         let pod = blocker.refs.pod?;
-        let options = self.outcome.accessible_nodes(blocker).into_iter().filter_map(|node| {
-            Some((
-                !self.outcome.node(node).is_schedulable(),
-                self.conflicting_keys(pod, node).filter(|keys| !keys.is_empty())?,
-            ))
-        });
+        let options = self
+            .outcome
+            .accessible_nodes(blocker)
+            .into_iter()
+            .filter_map(|node| {
+                Some((
+                    !self.outcome.node(node).is_schedulable(),
+                    self.conflicting_keys(pod, node)
+                        .filter(|keys| !keys.is_empty())?,
+                ))
+            });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
         // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even that node.
-        let shareable = self
-            .outcome
-            .volumes(blocker)
-            .iter()
-            .all(|volume| !volume.spec.access_modes.contains(AccessMode::ReadWriteOncePod));
+        let shareable = self.outcome.volumes(blocker).iter().all(|volume| {
+            !volume
+                .spec
+                .access_modes
+                .contains(AccessMode::ReadWriteOncePod)
+        });
         if let Some(holder) = self.foreign_holder(blocker).filter(|_| shareable) {
             return self.colocate(pod, holder);
         }
         let keys = remove.join(", ");
-        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
+        let (Text { ja, en }, actions) =
+            self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
         let mut plan = Plan::new(
-            localized!("{ja}、nodeSelector から {keys} を削除する。", "{en} to remove {keys} from its nodeSelector."),
+            localized!(
+                "{ja}、nodeSelector から {keys} を削除する。",
+                "{en} to remove {keys} from its nodeSelector."
+            ),
             actions,
         );
         plan.warn(localized!(
@@ -416,15 +535,22 @@ impl Context<'_> {
     /// Removes a required node affinity that rules out every node with access to the pod's volumes.
     fn relax_affinity(&self, blocker: &Blocker) -> Option<Plan> {
         let (world, pod) = (&self.outcome.world, blocker.refs.pod?);
-        let (scheduling, accessible) = (&world.pod(pod)?.spec.scheduling, self.outcome.accessible_nodes(blocker));
+        let (scheduling, accessible) = (
+            &world.pod(pod)?.spec.scheduling,
+            self.outcome.accessible_nodes(blocker),
+        );
         let mut nodes = accessible.iter().filter_map(|id| world.node(*id));
-        if accessible.is_empty() || nodes.any(|node| scheduling.matches_node(node.spec.name.as_str(), &node.labels))
+        if accessible.is_empty()
+            || nodes.any(|node| scheduling.matches_node(node.spec.name.as_str(), &node.labels))
         {
             return None;
         }
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::RemoveNodeAffinity)?;
         let mut plan = Plan::new(
-            localized!("{ja}、必須の nodeAffinity を削除する。", "{en} to remove its required nodeAffinity."),
+            localized!(
+                "{ja}、必須の nodeAffinity を削除する。",
+                "{en} to remove its required nodeAffinity."
+            ),
             actions,
         );
         plan.warn(localized!(
@@ -436,7 +562,10 @@ impl Context<'_> {
 
     /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's decision.
     fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
-        self.outcome.world.pod(pod).filter(|pod| pod.spec.scheduling.depends_on_other_pods())?;
+        self.outcome
+            .world
+            .pod(pod)
+            .filter(|pod| pod.spec.scheduling.depends_on_other_pods())?;
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Unconstrain)?;
         let sentence = localized!(
             "{ja}、Pod アフィニティ、トポロジー分散制約、hostPort の条件を緩める。",
@@ -458,29 +587,55 @@ impl Context<'_> {
             .flatten()
             .take(matching.into())
             .flat_map(|term| &term.expressions);
-        let required =
-            volume_requirements.chain(affinity).filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
-        let mut labels: Vec<Label> =
-            required.map(|requirement| Label::new(&requirement.key, requirement.values.first().map_or("", |value| value))).collect();
+        let required = volume_requirements
+            .chain(affinity)
+            .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
+        let mut labels: Vec<Label> = required
+            .map(|requirement| {
+                Label::new(
+                    &requirement.key,
+                    requirement.values.first().map_or("", |value| value),
+                )
+            })
+            .collect();
         // No new node has the hostname of an existing one.
-        labels.extend(pod.node_selector.iter().filter(|label| matching && *label.key != *HOSTNAME).cloned());
+        labels.extend(
+            pod.node_selector
+                .iter()
+                .filter(|label| matching && *label.key != *HOSTNAME)
+                .cloned(),
+        );
         // Unless the pod or its volumes require otherwise, the node is in a new topology domain.
-        for key in pod.scheduling.pod_anti_affinity.iter().map(|term| &term.topology_key) {
+        for key in pod
+            .scheduling
+            .pod_anti_affinity
+            .iter()
+            .map(|term| &term.topology_key)
+        {
             if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
                 labels.push(Label::new(key, placeholder::SPARE_NODE));
             }
         }
         // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
-        let peers = self.outcome.accessible_nodes(blocker).into_iter().filter_map(|id| self.outcome.world.node(id));
-        let peer =
-            peers.min_by_key(|node| !pod.scheduling.matches_node(node.spec.name.as_str(), &node.labels));
+        let peers = self
+            .outcome
+            .accessible_nodes(blocker)
+            .into_iter()
+            .filter_map(|id| self.outcome.world.node(id));
+        let peer = peers.min_by_key(|node| {
+            !pod.scheduling
+                .matches_node(node.spec.name.as_str(), &node.labels)
+        });
         for label in peer.into_iter().flat_map(|node| &node.labels) {
             if *label.key != *HOSTNAME && Label::find(&labels, &label.key).is_none() {
                 labels.push(label.clone());
             }
         }
         let node = Node::ready(name(&placeholder::nth(placeholder::SPARE_NODE, 1))?);
-        Some(Action::manual(Command::RegisterNode(NodeSpec { labels, ..node.spec })))
+        Some(Action::manual(Command::RegisterNode(NodeSpec {
+            labels,
+            ..node.spec
+        })))
     }
 
     /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns whether there is one.
@@ -491,7 +646,10 @@ impl Context<'_> {
                 .accessible_nodes(blocker)
                 .into_iter()
                 .filter_map(|id| {
-                    let (state, node) = (self.outcome.world.node(id)?, self.outcome.node(id).meta.name);
+                    let (state, node) = (
+                        self.outcome.world.node(id)?,
+                        self.outcome.node(id).meta.name,
+                    );
                     if !state.ready() {
                         Some(restart(&node))
                     } else if state.out_of_service.is_some() {
@@ -503,8 +661,11 @@ impl Context<'_> {
                         ))
                     } else {
                         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-                        let taint =
-                            state.spec.taints.iter().find(|taint| !pod.scheduling.tolerates(taint))?;
+                        let taint = state
+                            .spec
+                            .taints
+                            .iter()
+                            .find(|taint| !pod.scheduling.tolerates(taint))?;
                         is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
                     }
                 })
@@ -515,26 +676,48 @@ impl Context<'_> {
 
     fn for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         let (pod, unavailable) = (blocker.refs.pod?, self.restore_nodes(blocker, plans));
-        let relaxed = self.relax_selector(blocker).or_else(|| self.relax_affinity(blocker));
+        let relaxed = self
+            .relax_selector(blocker)
+            .or_else(|| self.relax_affinity(blocker));
         plans.extend(relaxed.clone());
         // A suitable node does not help while another pod holds the volume.
-        let active = |id: &PodId| self.outcome.world.pod(*id).is_some_and(|holder| holder.is_active());
+        let active = |id: &PodId| {
+            self.outcome
+                .world
+                .pod(*id)
+                .is_some_and(|holder| holder.is_active())
+        };
         if let Some(holder) = self.holders(blocker).find(active) {
             self.holder(holder, plans);
         }
         // During a rolling update, the old pod may be what takes up the only suitable node.
         if relaxed.is_none() && !unavailable && self.roll_back().is_some() {
-            let workload =
-                self.workload(self.pod_like(pod)?).filter(|workload| workload.object.kind == Kind::Deployment);
+            let workload = self
+                .workload(self.pod_like(pod)?)
+                .filter(|workload| workload.object.kind == Kind::Deployment);
             plans.extend(workload.map(use_recreate_strategy));
         }
-        let mut topology =
-            self.cluster().volumes.iter().flat_map(|volume| &volume.topology).flat_map(|topology| &topology.value);
+        let mut topology = self
+            .cluster()
+            .volumes
+            .iter()
+            .flat_map(|volume| &volume.topology)
+            .flat_map(|topology| &topology.value);
         let local = topology.any(|(key, _)| key == HOSTNAME);
-        let has_affinity = self.outcome.volumes(blocker).iter().any(|volume| volume.spec.node_affinity.is_some());
-        if !(matches!(blocker.rule, Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict) || unavailable && has_affinity) {
-            let sentence =
-                localized!("Pod の要件を満たすノードを追加する。", "Add a node that meets the pod's requirements.");
+        let has_affinity = self
+            .outcome
+            .volumes(blocker)
+            .iter()
+            .any(|volume| volume.spec.node_affinity.is_some());
+        if !(matches!(
+            blocker.rule,
+            Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
+        ) || unavailable && has_affinity)
+        {
+            let sentence = localized!(
+                "Pod の要件を満たすノードを追加する。",
+                "Add a node that meets the pod's requirements."
+            );
             plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
             plans.extend(self.relax_constraints(pod).filter(|_| relaxed.is_none()));
         } else if !unavailable {
@@ -550,12 +733,16 @@ impl Context<'_> {
                 "Run the pod where its volume is: provide a node with capacity there, and a nodeSelector and affinity that allow it."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
-            plans.push(Plan::new(sentence, [self.add_node(blocker, false)?].into_iter().chain(edit)));
+            plans.push(Plan::new(
+                sentence,
+                [self.add_node(blocker, false)?].into_iter().chain(edit),
+            ));
             // A volume is not abandoned just because its node is full or tainted.
             if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
-                plans.extend(
-                    self.replace_volumes(blocker).map(|plan| Plan { intent: Intent::AbandonVolume, ..plan }),
-                );
+                plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
+                    intent: Intent::AbandonVolume,
+                    ..plan
+                }));
             }
         } else if !local {
             let sentence = localized!(
@@ -570,7 +757,10 @@ impl Context<'_> {
 
 fn restart(node: &str) -> Plan {
     Plan::new(
-        localized!("{node} か、その kubelet を再起動する。", "Restart {node} or its kubelet."),
+        localized!(
+            "{node} か、その kubelet を再起動する。",
+            "Restart {node} or its kubelet."
+        ),
         [Action::RestartNode(node.into())],
     )
 }
@@ -583,9 +773,15 @@ fn fencing(node: &str) -> Text {
 }
 
 fn remove_taint(node: &str, key: &str) -> Plan {
-    let remove = Action::RemoveTaint { node: node.into(), key: key.into() };
+    let remove = Action::RemoveTaint {
+        node: node.into(),
+        key: key.into(),
+    };
     let mut plan = Plan::new(
-        localized!("{node} から taint {key} を削除する。", "Remove the taint {key} from {node}."),
+        localized!(
+            "{node} から taint {key} を削除する。",
+            "Remove the taint {key} from {node}."
+        ),
         [remove],
     );
     plan.warn(localized!(
@@ -608,6 +804,9 @@ fn use_recreate_strategy(deployment: WorkloadRef) -> Plan {
         "Change the strategy of deployment/{name} to Recreate, so that the old pod terminates first."
     );
     let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(deployment)]);
-    plan.warn(localized!("更新のたびにダウンタイムが発生します。", "Every rollout then causes downtime."));
+    plan.warn(localized!(
+        "更新のたびにダウンタイムが発生します。",
+        "Every rollout then causes downtime."
+    ));
     plan
 }

@@ -9,7 +9,9 @@ use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::simulation::data_loss::Loss;
 use crate::text::{Text, format_list, localized};
 use std::cell::LazyCell;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -26,7 +28,11 @@ impl Context<'_> {
         let deleted = self.deleted_volumes(&end);
 
         let scales = self.retain_claims(&mut plan);
-        let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
+        let end = if scales {
+            Simulation::run(before, &plan.actions)?.settled()
+        } else {
+            end
+        };
         self.restore_claims(&mut plan, &end);
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
@@ -36,8 +42,13 @@ impl Context<'_> {
         // Nothing is started that a quota would keep from finishing.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
         // The scheduler would reject a pod whose PVC is still missing.
-        if plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_))) {
-            plan.actions.sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
+        if plan
+            .actions
+            .iter()
+            .any(|action| matches!(action, Action::ReserveVolume(_)))
+        {
+            plan.actions
+                .sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
         }
         let released = !scales && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
@@ -48,7 +59,12 @@ impl Context<'_> {
             self.retain_unsimulated(&plan, &deleted),
             self.retain_volumes(&deleted),
         ];
-        Some(retain.into_iter().flatten().fold(plan, |plan, retain| retain.then(plan)))
+        Some(
+            retain
+                .into_iter()
+                .flatten()
+                .fold(plan, |plan, retain| retain.then(plan)),
+        )
     }
 
     /// Returns the PVs that are deleted or about to be deleted in `end`, except generic ephemeral
@@ -69,9 +85,21 @@ impl Context<'_> {
             (_, count) => localized!("{count} 個の PV", "{count} PVs"),
         };
         let retain = |(id, loss): &(VolumeId, Loss)| {
-            let claim = self.outcome.forecast.world().volume(*id).and_then(|volume| volume.claim);
-            let claim = ObjectRef::from_object(claim.and_then(|id| self.claim(id)).unwrap_or(&Claim::default()));
-            Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim })
+            let claim = self
+                .outcome
+                .forecast
+                .world()
+                .volume(*id)
+                .and_then(|volume| volume.claim);
+            let claim = ObjectRef::from_object(
+                claim
+                    .and_then(|id| self.claim(id))
+                    .unwrap_or(&Claim::default()),
+            );
+            Action::RetainVolume(VolumeRef {
+                name: loss.volume.clone(),
+                claim,
+            })
         };
         let mut plan = Plan::new(
             localized!(
@@ -80,7 +108,8 @@ impl Context<'_> {
             ),
             volumes.iter().map(retain),
         );
-        plan.warnings.extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
+        plan.warnings
+            .extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
         Some(plan)
     }
 
@@ -89,17 +118,29 @@ impl Context<'_> {
     fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let (input, cluster) = (self.input, self.cluster());
         let may_own = |pod: &&Pod| {
-            self.input_owner(pod).is_some_and(|owner| owner.is_none_or(|owner| owner.kind == Kind::Job))
+            self.input_owner(pod)
+                .is_some_and(|owner| owner.is_none_or(|owner| owner.kind == Kind::Job))
         };
         let retain = |(pod, name): (&Pod, &str)| {
-            let claim =
-                cluster.claims.get(&pod.meta.namespace, name).filter(|claim| !self.is_unbound(claim))?;
-            let volume =
-                non_empty(&claim.volume).filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
-            let known =
-                input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| claim.request.is_some());
-            (!known && !self.is_retained(volume, deleted) && !pod.ephemeral.iter().any(|own| own == name))
-                .then(|| Action::RetainVolume(VolumeRef { name: volume.into(), claim: ObjectRef::from_object(claim) }))
+            let claim = cluster
+                .claims
+                .get(&pod.meta.namespace, name)
+                .filter(|claim| !self.is_unbound(claim))?;
+            let volume = non_empty(&claim.volume)
+                .filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
+            let known = input
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_some_and(|claim| claim.request.is_some());
+            (!known
+                && !self.is_retained(volume, deleted)
+                && !pod.ephemeral.iter().any(|own| own == name))
+            .then(|| {
+                Action::RetainVolume(VolumeRef {
+                    name: volume.into(),
+                    claim: ObjectRef::from_object(claim),
+                })
+            })
         };
         let claims = self
             .terminated_pods(end)
@@ -109,7 +150,8 @@ impl Context<'_> {
             "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
             "Set the PV's reclaim policy to Retain: the input does not show whether its PVC is deleted with the pod (ownerReferences)."
         );
-        Some(Plan::new(sentence, claims.filter_map(retain))).filter(|retain| !retain.actions.is_empty())
+        Some(Plan::new(sentence, claims.filter_map(retain)))
+            .filter(|retain| !retain.actions.is_empty())
     }
 
     /// Warns of the PVCs that only a running pod keeps from being deleted in `end`.
@@ -120,7 +162,9 @@ impl Context<'_> {
                     && pod.spec.namespace == claim.spec.namespace
                     && pod.spec.claims.contains(&claim.spec.name)
             };
-            claim.deletion_timestamp.is_some() && !claim.removed && end.pods().any(|(_, pod)| holds(pod))
+            claim.deletion_timestamp.is_some()
+                && !claim.removed
+                && end.pods().any(|(_, pod)| holds(pod))
         });
         held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
             let name = claim.name();
@@ -137,24 +181,40 @@ impl Context<'_> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
         let status_known = |pod: &Pod, name: &str| {
-            input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| {
-                let volume = input.volumes.get("", text(&claim.volume).unwrap_or_default());
-                self.is_unbound(claim)
-                    || (claim.capacity.is_some()
-                        || claim.status.value().is_some_and(|status| *status != ClaimStatus::Bound))
-                        && (volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv))
-            })
+            input
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_some_and(|claim| {
+                    let volume = input
+                        .volumes
+                        .get("", text(&claim.volume).unwrap_or_default());
+                    self.is_unbound(claim)
+                        || (claim.capacity.is_some()
+                            || claim
+                                .status
+                                .value()
+                                .is_some_and(|status| *status != ClaimStatus::Bound))
+                            && (volume.is_some_and(|volume| volume.status.is_some())
+                                || input.lists(Kind::Pv))
+                })
         };
         let unverified = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
-            Some(pod) if pod.claims.is_some() => !pod.claim_names().all(|name| status_known(pod, name)),
+            Some(pod) if pod.claims.is_some() => {
+                !pod.claim_names().all(|name| status_known(pod, name))
+            }
             _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
         };
         let terminated = self.terminated_pods(end).find(|pod| unverified(pod));
-        let whole_node = plan.actions.iter().any(|action| action.clears_node().is_some());
+        let whole_node = plan
+            .actions
+            .iter()
+            .any(|action| action.clears_node().is_some());
         let scope = match terminated {
             _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
             Some(pod) => in_namespace(
-                Some(pod.meta.namespace.as_str()).filter(|name| is_plain(name)).unwrap_or_default(),
+                Some(pod.meta.namespace.as_str())
+                    .filter(|name| is_plain(name))
+                    .unwrap_or_default(),
             ),
             None => return None,
         };
@@ -169,7 +229,11 @@ impl Context<'_> {
     /// PVCs outside it, and those that a failing Job owns, since each is simulated with only one of the Job's pods.
     fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
-        let stopped = |pod: &&Pod| plan.actions.iter().any(|action| action.may_stop(input, pod));
+        let stopped = |pod: &&Pod| {
+            plan.actions
+                .iter()
+                .any(|action| action.may_stop(input, pod))
+        };
         // Few inputs have a PVC for which this is needed.
         let stopped = LazyCell::new(|| Vec::from_iter(input.pods.iter().filter(stopped)));
         let at_risk = |claim: &Claim| {
@@ -180,22 +244,31 @@ impl Context<'_> {
             // Without a list of pods, any replica of a workload may be missing from the input.
             let mut workloads = plan.actions.iter().filter_map(Action::workload);
             stopped.iter().any(may_mount)
-                || !input.lists(Kind::Pod) && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
+                || !input.lists(Kind::Pod)
+                    && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
         };
         let fails_with_job = |claim: &Claim| {
             claim.is_owned_by_job()
                 && stopped.iter().any(|pod| {
                     pod.meta.namespace == claim.meta.namespace
                         && pod.owner.value().and_then(Option::as_ref) == claim.owner.value()
-                        && input.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
+                        && input
+                            .last_attempt(pod)
+                            .is_some_and(|job| job.deleted_when_finished)
                 })
         };
         let retain = |claim: &Claim| {
             let name = non_empty(&claim.volume)?;
-            let terminating =
-                claim.status.is(ClaimStatus::Terminating) && self.cluster().volumes.get("", name).is_none();
-            ((terminating && at_risk(claim) || fails_with_job(claim)) && !self.is_retained(name, deleted))
-                .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::from_object(claim) }))
+            let terminating = claim.status.is(ClaimStatus::Terminating)
+                && self.cluster().volumes.get("", name).is_none();
+            ((terminating && at_risk(claim) || fails_with_job(claim))
+                && !self.is_retained(name, deleted))
+            .then(|| {
+                Action::RetainVolume(VolumeRef {
+                    name: name.into(),
+                    claim: ObjectRef::from_object(claim),
+                })
+            })
         };
         let sentence = localized!(
             "Pod が停止すると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
@@ -215,8 +288,20 @@ impl Context<'_> {
     /// A paused Deployment rolls nothing out, and resuming it releases changes that only its owner can judge.
     fn check_paused(&self, plan: &mut Plan) {
         for action in &mut plan.actions {
-            let Some(ObjectRef { kind, namespace, name }) = action.rolls_out() else { continue };
-            if self.input.workloads(*kind).get(namespace, name).is_some_and(|workload| workload.paused) {
+            let Some(ObjectRef {
+                kind,
+                namespace,
+                name,
+            }) = action.rolls_out()
+            else {
+                continue;
+            };
+            if self
+                .input
+                .workloads(*kind)
+                .get(namespace, name)
+                .is_some_and(|workload| workload.paused)
+            {
                 plan.warnings.push(localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
                     "deployment/{name} is paused: review its pending changes, then resume it (rollout resume)."
@@ -228,32 +313,55 @@ impl Context<'_> {
 
     /// An operator would revert a change to a workload that it owns, so the change belongs in its resource.
     fn check_operators(&self, plan: &mut Plan) {
-        let owned = plan.actions.iter().filter_map(|action| action.inner().workload()).find_map(|object| {
-            let workload = self.input.workloads(object.kind).get(&object.namespace, &object.name)?;
-            Some((object.kind.object(&object.name), workload.operator()?))
-        });
-        let Some((workload, owner)) = owned else { return };
+        let owned = plan
+            .actions
+            .iter()
+            .filter_map(|action| action.inner().workload())
+            .find_map(|object| {
+                let workload = self
+                    .input
+                    .workloads(object.kind)
+                    .get(&object.namespace, &object.name)?;
+                Some((object.kind.object(&object.name), workload.operator()?))
+            });
+        let Some((workload, owner)) = owned else {
+            return;
+        };
         plan.warn(localized!(
             "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
             "{workload} is managed by {owner} (metadata.ownerReferences). Make the change there, or its operator will revert it."
         ));
-        for action in plan.actions.iter_mut().filter(|action| action.workload().is_some()) {
+        for action in plan
+            .actions
+            .iter_mut()
+            .filter(|action| action.workload().is_some())
+        {
             *action = action.clone().without_command();
         }
     }
 
     /// A PVC with another controller's finalizer may never go away, so no pod is stopped to wait for that.
     fn check_finalizers(&self, plan: &mut Plan) {
-        let held = plan.actions.iter().filter_map(Action::awaited_claim).find_map(|object| {
-            let claim = self.input.claims.get(&object.namespace, &object.name)?;
-            Some((claim.name(), claim.meta.foreign_finalizers()?))
-        });
-        let Some((claim, finalizers)) = held else { return };
+        let held = plan
+            .actions
+            .iter()
+            .filter_map(Action::awaited_claim)
+            .find_map(|object| {
+                let claim = self.input.claims.get(&object.namespace, &object.name)?;
+                Some((claim.name(), claim.meta.foreign_finalizers()?))
+            });
+        let Some((claim, finalizers)) = held else {
+            return;
+        };
         plan.warn(localized!(
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. Its deletion hangs until the controller that set it removes it, so check on that controller first."
         ));
-        for action in plan.actions.iter_mut().filter(|action| !action.is_independent()) {
+        for action in plan
+            .actions
+            .iter_mut()
+            .filter(|action| !action.is_independent())
+        {
             *action = action.clone().without_command();
         }
     }
@@ -263,8 +371,17 @@ impl Context<'_> {
     fn retain_claims(&self, plan: &mut Plan) -> bool {
         let length = plan.actions.len();
         for action in plan.actions.clone() {
-            let Action::Scale(workload, _) = action.inner() else { continue };
-            let ObjectRef { kind: Kind::StatefulSet, namespace, name } = &workload.object else { continue };
+            let Action::Scale(workload, _) = action.inner() else {
+                continue;
+            };
+            let ObjectRef {
+                kind: Kind::StatefulSet,
+                namespace,
+                name,
+            } = &workload.object
+            else {
+                continue;
+            };
             plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| set.when_scaled.value()) {
                 Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
                 Some(_) => localized!(
@@ -276,7 +393,8 @@ impl Context<'_> {
                     "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
                 ),
             });
-            plan.actions.insert(0, Action::RetainClaims(workload.clone()));
+            plan.actions
+                .insert(0, Action::RetainClaims(workload.clone()));
         }
         plan.actions.len() > length
     }
@@ -286,7 +404,9 @@ impl Context<'_> {
         let before = self.outcome.forecast.world();
         for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
             let object = ObjectRef::from_object(claim);
-            let disappears = old.bound && !before.is_claim_lost(id) && end.claim(id).is_some_and(|claim| claim.removed);
+            let disappears = old.bound
+                && !before.is_claim_lost(id)
+                && end.claim(id).is_some_and(|claim| claim.removed);
             // A pod that has exited but is still Terminating is replaced, unless it belongs to a Job.
             let replaced = |pod: &Pod| {
                 pod.meta.deleted.is_some()
@@ -294,25 +414,39 @@ impl Context<'_> {
                         .input_owner(pod)
                         .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
             };
-            let needed = self
-                .consumers(claim)
-                .any(|pod| (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name));
+            let needed = self.consumers(claim).any(|pod| {
+                (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
+            });
             // It is deleted only some time after its Job has failed.
             let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
-            if !disappears || !needed || owned_by_job || plan.has(&Action::DeleteClaim(object.clone())) {
+            if !disappears
+                || !needed
+                || owned_by_job
+                || plan.has(&Action::DeleteClaim(object.clone()))
+            {
                 continue;
             }
-            let Some(volume) = non_empty(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
+            let Some(volume) = non_empty(&claim.volume).filter(|_| !self.is_unbound(claim)) else {
+                continue;
+            };
             if plan.cannot_rebind.iter().any(|name| name == volume) {
                 continue;
             }
-            plan.actions
-                .insert(0, Action::ReserveVolume(VolumeRef { name: volume.into(), claim: object.clone() }));
+            plan.actions.insert(
+                0,
+                Action::ReserveVolume(VolumeRef {
+                    name: volume.into(),
+                    claim: object.clone(),
+                }),
+            );
             let name = claim.name();
             if let Some(consumer) = self.template_consumer(claim) {
                 if self.input.controller_of(consumer).is_none() {
                     let file = script::file(&object);
-                    plan.actions.insert(0, Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)));
+                    plan.actions.insert(
+                        0,
+                        Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)),
+                    );
                     plan.warn(localized!(
                         "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
                         "PVC {name} is assumed to come from volumeClaimTemplates that still match its PV. If it is not recreated, create it from {file}."
@@ -341,14 +475,20 @@ impl Context<'_> {
             let object = ObjectRef::from_object(pod);
             // On an unreachable node, a Terminating pod was evicted. Elsewhere it was deleted on
             // purpose.
-            let evicted = old.node_id().and_then(|node| before.node(node)).is_some_and(|node| !node.ready());
-            let blocks_goal =
-                matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
-            let wanted = !old.is_finished() && if evicted { !blocks_goal } else { old.is_active() };
-            let saved = plan
-                .actions
-                .iter()
-                .any(|action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object));
+            let evicted = old
+                .node_id()
+                .and_then(|node| before.node(node))
+                .is_some_and(|node| !node.ready());
+            let blocks_goal = matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
+            let wanted = !old.is_finished()
+                && if evicted {
+                    !blocks_goal
+                } else {
+                    old.is_active()
+                };
+            let saved = plan.actions.iter().any(
+                |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
+            );
             if old.owner.is_some() || !wanted || saved || object.pod(end).is_some() {
                 continue;
             }
@@ -357,7 +497,8 @@ impl Context<'_> {
                 Some(None) => plan.recreate(manifest),
                 None if !evicted => {
                     plan.actions.insert(0, Action::Save(manifest.clone()));
-                    plan.actions.push(Action::Create(manifest).without_command());
+                    plan.actions
+                        .push(Action::Create(manifest).without_command());
                 }
                 _ => continue,
             }
@@ -374,25 +515,38 @@ impl Context<'_> {
 
     /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has `deleted` it.
     fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
-        self.input.volumes.get("", volume).is_some_and(|pv| pv.reclaim.is(ReclaimPolicy::Retain))
+        self.input
+            .volumes
+            .get("", volume)
+            .is_some_and(|pv| pv.reclaim.is(ReclaimPolicy::Retain))
             || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 
     /// Returns the scheduled pods that are gone in `end`.
     fn terminated_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
-        let pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
-        pods.filter(|((id, old), _)| old.node_id().is_some() && end.pod(*id).is_some_and(|pod| pod.removed))
-            .map(|(_, pod)| pod)
+        let pods = self
+            .outcome
+            .forecast
+            .world()
+            .pods()
+            .zip(self.cluster().pods.iter());
+        pods.filter(|((id, old), _)| {
+            old.node_id().is_some() && end.pod(*id).is_some_and(|pod| pod.removed)
+        })
+        .map(|(_, pod)| pod)
     }
 
     fn shares_claim(&self, id: PodId, other: &Pod) -> bool {
-        self.pod(id).is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
+        self.pod(id)
+            .is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
     }
 }
 
 impl Plan {
     fn has(&self, action: &Action) -> bool {
-        self.actions.iter().any(|existing| existing.inner() == action)
+        self.actions
+            .iter()
+            .any(|existing| existing.inner() == action)
     }
 
     fn describe(&mut self, sentence: Text) {

@@ -33,8 +33,15 @@ pub(super) struct Script {
 
 impl Script {
     pub(super) fn new(input: &ObservedState, actions: &[Action]) -> Script {
-        let kubectl = Kubectl { input, options: cluster_options(input), namespace_unknown: Cell::new(false) };
-        let printable = actions.iter().take_while(|action| kubectl.commands(action).is_some()).count();
+        let kubectl = Kubectl {
+            input,
+            options: cluster_options(input),
+            namespace_unknown: Cell::new(false),
+        };
+        let printable = actions
+            .iter()
+            .take_while(|action| kubectl.commands(action).is_some())
+            .count();
         // Nothing is deleted or stopped for a fix that the user still has to work out.
         let open_ended = actions[printable..]
             .iter()
@@ -42,30 +49,46 @@ impl Script {
         // A repair lets a Terminating pod finish, so its PV has to be reserved by then.
         let repairs = actions.iter().any(|action| manual_step(action).is_repair());
         let withheld = |action: &Action| {
-            open_ended && action.is_destructive() && !(repairs && matches!(action, Action::ReserveVolume(_)))
+            open_ended
+                && action.is_destructive()
+                && !(repairs && matches!(action, Action::ReserveVolume(_)))
         };
-        let printable = actions[..printable].iter().take_while(|action| !withheld(action)).count();
+        let printable = actions[..printable]
+            .iter()
+            .take_while(|action| !withheld(action))
+            .count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
-        let mut printed: Vec<_> =
-            prefix.iter().chain(rest.iter().filter(|action| action.is_independent())).collect();
-        while printed.pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_))).is_some()
-        {
-        }
+        let mut printed: Vec<_> = prefix
+            .iter()
+            .chain(rest.iter().filter(|action| action.is_independent()))
+            .collect();
+        while printed
+            .pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_)))
+            .is_some()
+        {}
 
         let restarts = |action: &Action| matches!(action, Action::RestartNode(_));
         let omitted = rest.iter().filter(|action| {
             !matches!(action, Action::AwaitClaim(_))
                 && (!action.is_independent() || kubectl.commands(action).is_none())
         });
-        let is_deferred = |action: &&Action| !restarts(action) && kubectl.commands(action).is_some();
+        let is_deferred =
+            |action: &&Action| !restarts(action) && kubectl.commands(action).is_some();
         let deferred = omitted.clone().filter(is_deferred).cloned().collect();
-        let mut manual_steps: Vec<_> =
-            prefix.iter().filter(|action| restarts(action)).chain(omitted).map(manual_step).collect();
+        let mut manual_steps: Vec<_> = prefix
+            .iter()
+            .filter(|action| restarts(action))
+            .chain(omitted)
+            .map(manual_step)
+            .collect();
         manual_steps.dedup();
 
         kubectl.namespace_unknown.set(false);
-        let lines: Vec<String> =
-            printed.iter().filter_map(|action| kubectl.commands(action)).flatten().collect();
+        let lines: Vec<String> = printed
+            .iter()
+            .filter_map(|action| kubectl.commands(action))
+            .flatten()
+            .collect();
         Script {
             deferred,
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
@@ -81,9 +104,9 @@ fn manual_step(action: &Action) -> ManualStep {
     match action {
         Action::RestartNode(_) => ManualStep::StartNode,
         Action::Manual(effect) => match **effect {
-            Command::Repair(Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_)) => {
-                ManualStep::RepairDriver
-            }
+            Command::Repair(
+                Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_),
+            ) => ManualStep::RepairDriver,
             Command::RegisterNode(_) => ManualStep::AddNode,
             Command::DeleteQuota(..) => ManualStep::RaiseQuota,
             _ => ManualStep::Other,
@@ -105,7 +128,9 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
     };
     let unfinished = actions[..end].iter().position(|action| match action {
         Action::Save(manifest) => recreated_later(manifest.object()),
-        Action::CheckPending(claim) | Action::CheckBound(VolumeRef { claim, .. }) => recreated_later(claim),
+        Action::CheckPending(claim) | Action::CheckBound(VolumeRef { claim, .. }) => {
+            recreated_later(claim)
+        }
         _ => false,
     });
     unfinished.map_or(end, |start| complete_prefix(actions, start))
@@ -121,9 +146,10 @@ struct Kubectl<'a> {
 impl Kubectl<'_> {
     fn commands(&self, action: &Action) -> Option<Vec<String>> {
         let arguments = match action {
-            Action::RetainVolume(volume) => {
-                patch(&self.volume(volume)?, r#"{"persistentVolumeReclaimPolicy":"Retain"}"#)
-            }
+            Action::RetainVolume(volume) => patch(
+                &self.volume(volume)?,
+                r#"{"persistentVolumeReclaimPolicy":"Retain"}"#,
+            ),
             Action::ReserveVolume(volume) => return self.reserve(volume),
             Action::AssignReleased(volume) => return self.assign_released(volume),
             Action::RebindReleased(volume) => return self.rebind_released(volume),
@@ -143,29 +169,50 @@ impl Kubectl<'_> {
                 return self.save(manifest.object(), "merge", &manifest_patch(manifest)?);
             }
             Action::Create(manifest) => {
-                let wait =
-                    format!("wait {} --for=delete --timeout={TIMEOUT}s", self.object(manifest.object())?);
+                let wait = format!(
+                    "wait {} --for=delete --timeout={TIMEOUT}s",
+                    self.object(manifest.object())?
+                );
                 return Some(vec![self.command(&wait), self.create(manifest.object())?]);
             }
             Action::DeleteClaim(claim) => format!("delete {} --wait=false", self.object(claim)?),
             Action::AwaitClaim(_) => return Some(Vec::new()),
-            Action::DeletePod(pod) => format!("delete {} --wait=false --ignore-not-found", self.object(pod)?),
+            Action::DeletePod(pod) => format!(
+                "delete {} --wait=false --ignore-not-found",
+                self.object(pod)?
+            ),
             Action::ForceDeletePod(pod) => {
-                format!("delete {} --force --grace-period=0 --wait=false", self.object(pod)?)
+                format!(
+                    "delete {} --force --grace-period=0 --wait=false",
+                    self.object(pod)?
+                )
             }
             Action::Cordon(node) => format!("cordon {}", name(node)?),
             Action::Uncordon(node) => format!("uncordon {}", name(node)?),
             Action::TaintOutOfService(node) => {
-                format!("taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite", name(node)?)
+                format!(
+                    "taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite",
+                    name(node)?
+                )
             }
             Action::RemoveTaint { node, key } => {
-                format!("taint nodes {} {}-", name(node)?, is_plain(key).then_some(key)?)
+                format!(
+                    "taint nodes {} {}-",
+                    name(node)?,
+                    is_plain(key).then_some(key)?
+                )
             }
             Action::RestartNode(node) => {
-                format!("wait node {} --for=condition=Ready --timeout=10m", name(node)?)
+                format!(
+                    "wait node {} --for=condition=Ready --timeout=10m",
+                    name(node)?
+                )
             }
             Action::Scale(workload, replicas) => {
-                format!("scale {} --replicas={replicas}", self.object(&workload.object)?)
+                format!(
+                    "scale {} --replicas={replicas}",
+                    self.object(&workload.object)?
+                )
             }
             Action::RetainClaims(workload) => patch(
                 &self.object(&workload.object)?,
@@ -182,10 +229,16 @@ impl Kubectl<'_> {
             Action::RollBack { workload, history } => {
                 return self.roll_back(&workload.object, history);
             }
-            Action::SetTemplateClass { workload, index, class } => {
+            Action::SetTemplateClass {
+                workload,
+                index,
+                class,
+            } => {
                 return self.set_template_class(&workload.object, *index, class);
             }
-            Action::CreateMissingClaim(_) | Action::WithoutCommand(_) | Action::Manual(_) => return None,
+            Action::CreateMissingClaim(_) | Action::WithoutCommand(_) | Action::Manual(_) => {
+                return None;
+            }
         };
         Some(vec![self.command(&arguments)])
     }
@@ -205,17 +258,28 @@ impl Kubectl<'_> {
 
     /// Returns the arguments that select an object, such as `pod web-0 -n shop`.
     fn object(&self, object: &ObjectRef) -> Option<String> {
-        Some(format!("{} {}{}", object.kind.short(), name(&object.name)?, self.namespace(object)?))
+        Some(format!(
+            "{} {}{}",
+            object.kind.short(),
+            name(&object.name)?,
+            self.namespace(object)?
+        ))
     }
 
     /// Returns a shell word that expands to a field of a live object.
     fn lookup(&self, object: &str, path: &str) -> String {
-        format!("\"$({})\"", self.command(&format!("get {object} -o jsonpath='{{{path}}}'")))
+        format!(
+            "\"$({})\"",
+            self.command(&format!("get {object} -o jsonpath='{{{path}}}'"))
+        )
     }
 
     fn volume(&self, volume: &VolumeRef) -> Option<String> {
         if placeholder::is(&volume.name) {
-            return Some(format!("pv {}", self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")));
+            return Some(format!(
+                "pv {}",
+                self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")
+            ));
         }
         Some(format!("pv {}", name(&volume.name)?))
     }
@@ -223,7 +287,10 @@ impl Kubectl<'_> {
     /// Reserves a PV, after checking that its PVC is still being deleted. On a second run, the
     /// patch would make the PVC's successor Lost.
     fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
-        let claim = self.input.claims.get(&volume.claim.namespace, &volume.claim.name);
+        let claim = self
+            .input
+            .claims
+            .get(&volume.claim.namespace, &volume.claim.name);
         let field = match claim {
             Some(claim) if claim.meta.deleted.is_none() && claim.owner.is_some() => {
                 r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
@@ -231,33 +298,53 @@ impl Kubectl<'_> {
             _ => ".metadata.deletionTimestamp",
         };
         Some(vec![
-            format!("test -n {}", self.lookup(&self.object(&volume.claim)?, field)),
+            format!(
+                "test -n {}",
+                self.lookup(&self.object(&volume.claim)?, field)
+            ),
             self.command(&patch(&self.volume(volume)?, RESERVE)),
         ])
     }
 
     /// Fails if the object has changed its phase since the input was captured.
     fn check_phase(&self, object: &str, phase: &str) -> String {
-        self.command(&format!("wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"))
+        self.command(&format!(
+            "wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"
+        ))
     }
 
     /// Names the PVC in the `claimRef`: without one, any other Pending PVC could take the PV and its data.
-    fn assign_released(&self, VolumeRef { name: volume, claim }: &VolumeRef) -> Option<Vec<String>> {
+    fn assign_released(
+        &self,
+        VolumeRef {
+            name: volume,
+            claim,
+        }: &VolumeRef,
+    ) -> Option<Vec<String>> {
         let namespace = match name(&claim.namespace) {
             Some(namespace) => namespace.into(),
-            None => format!("'{}'", self.lookup(&self.object(claim)?, ".metadata.namespace")),
+            None => format!(
+                "'{}'",
+                self.lookup(&self.object(claim)?, ".metadata.namespace")
+            ),
         };
         let (volume, claim) = (format!("pv {}", name(volume)?), name(&claim.name)?);
         let reference = format!(
             r#"{{"claimRef":{{"namespace":"{namespace}","name":"{claim}","uid":null,"resourceVersion":null}}}}"#
         );
-        Some(vec![self.check_phase(&volume, "Released"), self.command(&patch(&volume, &reference))])
+        Some(vec![
+            self.check_phase(&volume, "Released"),
+            self.command(&patch(&volume, &reference)),
+        ])
     }
 
     /// Creates the PVC first, so that the PV stays untouched if that fails.
     fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
-        let (object, claim) = (format!("pv {}", name(&volume.name)?), name(&volume.claim.name)?);
+        let (object, claim) = (
+            format!("pv {}", name(&volume.name)?),
+            name(&volume.claim.name)?,
+        );
         // The tag keeps kubectl from taking flow-style YAML for JSON.
         let template = format!(
             r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
@@ -283,11 +370,17 @@ impl Kubectl<'_> {
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
             self.object(object)?
         );
-        let dry_run =
-            self.command(&format!("create --dry-run=server -f {}{}", file(object), self.namespace(object)?));
+        let dry_run = self.command(&format!(
+            "create --dry-run=server -f {}{}",
+            file(object),
+            self.namespace(object)?
+        ));
         Some(vec![
             format!("manifest=$({})", self.command(&copy)),
-            format!(r#"(umask 077; printf '%s\n' "$manifest" > {})"#, file(object)),
+            format!(
+                r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
+                file(object)
+            ),
             // kubectl fails in both cases, which must not decide the result under `pipefail`.
             format!(
                 "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
@@ -296,32 +389,58 @@ impl Kubectl<'_> {
     }
 
     fn create(&self, object: &ObjectRef) -> Option<String> {
-        Some(self.command(&format!("create -f {}{}", file(object), self.namespace(object)?)))
+        Some(self.command(&format!(
+            "create -f {}{}",
+            file(object),
+            self.namespace(object)?
+        )))
     }
 
     fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
-        let (target, namespace) = (workload.kind.object(name(&workload.name)?), self.namespace(workload)?);
+        let (target, namespace) = (
+            workload.kind.object(name(&workload.name)?),
+            self.namespace(workload)?,
+        );
         // kubectl rejects an empty value, so a failed lookup rolls nothing back.
-        let lookup = |kind, path| Some(self.lookup(&format!("{kind} {}{namespace}", name(history)?), path));
-        let revision =
-            match self.input.replica_sets.get(&workload.namespace, history).and_then(|set| set.revision) {
-                _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
-                Some(revision) => revision.to_string(),
-                None => lookup("replicaset", r".metadata.annotations.deployment\.kubernetes\.io/revision")?,
-            };
-        Some(vec![self.command(&format!("rollout undo {target}{namespace} --to-revision={revision}"))])
+        let lookup =
+            |kind, path| Some(self.lookup(&format!("{kind} {}{namespace}", name(history)?), path));
+        let revision = match self
+            .input
+            .replica_sets
+            .get(&workload.namespace, history)
+            .and_then(|set| set.revision)
+        {
+            _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
+            Some(revision) => revision.to_string(),
+            None => lookup(
+                "replicaset",
+                r".metadata.annotations.deployment\.kubernetes\.io/revision",
+            )?,
+        };
+        Some(vec![self.command(&format!(
+            "rollout undo {target}{namespace} --to-revision={revision}"
+        ))])
     }
 
-    fn set_template_class(&self, set: &ObjectRef, index: usize, class: &str) -> Option<Vec<String>> {
+    fn set_template_class(
+        &self,
+        set: &ObjectRef,
+        index: usize,
+        class: &str,
+    ) -> Option<Vec<String>> {
         let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
         let mut commands = self.save(
             set,
             "json",
-            &format!(r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#, name(class)?),
+            &format!(
+                r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
+                name(class)?
+            ),
         )?;
-        commands.push(
-            self.command(&format!("delete {} --cascade=orphan --timeout={TIMEOUT}s", self.object(set)?)),
-        );
+        commands.push(self.command(&format!(
+            "delete {} --cascade=orphan --timeout={TIMEOUT}s",
+            self.object(set)?
+        )));
         commands.push(self.create(set)?);
         Some(commands)
     }
@@ -329,8 +448,18 @@ impl Kubectl<'_> {
 
 /// Returns the file to which an object's manifest is saved.
 pub(super) fn file(object: &ObjectRef) -> String {
-    let parts = ["tsunagu", &object.namespace, object.kind.short(), &object.name, "yaml"];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(".")
+    let parts = [
+        "tsunagu",
+        &object.namespace,
+        object.kind.short(),
+        &object.name,
+        "yaml",
+    ];
+    parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .collect::<Vec<_>>()
+        .join(".")
 }
 
 fn name(name: &str) -> Option<&str> {
@@ -376,7 +505,9 @@ fn manifest_patch(manifest: &Manifest) -> Option<String> {
             )
         }
         Manifest::Claim(_, ClaimEdit::Rebind) => {
-            format!(r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#)
+            format!(
+                r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#
+            )
         }
         Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
             r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,

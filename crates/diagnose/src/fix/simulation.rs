@@ -1,20 +1,21 @@
 //! Runs the actions of a fix in the simulator and collects the results.
 
 use super::script::TIMEOUT;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::convert::name;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, StorageClass, Command, DataLoss, TaintEffect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
-    Taint, VolumeSpec, Eta, WorkloadId, WorkloadKind, WorkloadSpec, World, observed,
+    ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
+    StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    observed,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes 12 minutes.
 const SETTLE: Millis = Millis::minutes(30);
@@ -37,12 +38,14 @@ impl Trial {
     /// Returns `None` if a step is rejected or times out.
     pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
         let (mut times, mut stuck) = (Vec::new(), None);
-        let (mut losses, mut stopped, mut restarted) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let (mut losses, mut stopped, mut restarted) =
+            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for before in outcome.forecast.worlds() {
             let mut run = Simulation::run(before, actions)?;
             let limit = SETTLE + outcome.hypothesis.timings.container_stop.latest;
             let reached = run.world.run_until(limit, |world| {
-                world.is_goal_reached(outcome.goal, before) || awaits_first_pod(world, before, outcome.goal)
+                world.is_goal_reached(outcome.goal, before)
+                    || awaits_first_pod(world, before, outcome.goal)
             });
             let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
             let mut time = run.world.now();
@@ -53,18 +56,38 @@ impl Trial {
 
             let end = run.settled();
             losses.extend(losses_between(before, &end));
-            for (id, pod) in before.pods().filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running)) {
+            for (id, pod) in before
+                .pods()
+                .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running))
+            {
                 let count = |world: &World| {
-                    world.pods().filter(|(_, other)| is_running(other) && related(pod, other)).count()
+                    world
+                        .pods()
+                        .filter(|(_, other)| is_running(other) && related(pod, other))
+                        .count()
                 };
-                if count(&end) < count(before) { &mut stopped } else { &mut restarted }.insert(id);
+                if count(&end) < count(before) {
+                    &mut stopped
+                } else {
+                    &mut restarted
+                }
+                .insert(id);
             }
             let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
             let unreached = (!reached).then_some(outcome.goal);
-            let goal = unreached.filter(|goal| !end.goal_blockers(*goal).is_empty()).or(waiting).or(unreached);
+            let goal = unreached
+                .filter(|goal| !end.goal_blockers(*goal).is_empty())
+                .or(waiting)
+                .or(unreached);
             stuck = stuck.or(goal.map(|goal| (end, goal)));
         }
-        Some(Trial { ready: Eta::from_runs(&times), losses, stopped, restarted, stuck })
+        Some(Trial {
+            ready: Eta::from_runs(&times),
+            losses,
+            stopped,
+            restarted,
+            stuck,
+        })
     }
 }
 
@@ -72,7 +95,10 @@ impl Trial {
 /// and still is.
 pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
     let doomed = before.volumes().filter(|(id, _)| after.is_doomed(*id));
-    let doomed = doomed.map(|(volume, _)| DataLoss { volume, kind: LossKind::Doomed });
+    let doomed = doomed.map(|(volume, _)| DataLoss {
+        volume,
+        kind: LossKind::Doomed,
+    });
     doomed.chain(after.data_loss_since(before)).collect()
 }
 
@@ -80,9 +106,12 @@ pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss
 fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
     let Goal::Claim(id) = goal else { return false };
     let unused = |world: &World| {
-        let current =
-            before.claim(id).and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
-        let chain = current.map(|id| world.goal_blockers(Goal::Claim(id))).unwrap_or_default();
+        let current = before
+            .claim(id)
+            .and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
+        let chain = current
+            .map(|id| world.goal_blockers(Goal::Claim(id)))
+            .unwrap_or_default();
         matches!(&chain[..], [blocker] if blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none())
     };
     unused(world) && !unused(before)
@@ -105,18 +134,27 @@ pub(super) fn related(pod: &Pod, other: &Pod) -> bool {
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
-        Goal::Claim(claim) => {
-            before.claim(claim).is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name))
-        }
+        Goal::Claim(claim) => before
+            .claim(claim)
+            .is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name)),
         Goal::Volume(_) => false,
     };
-    let mut waiting = world.pods().filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
+    let mut waiting = world
+        .pods()
+        .filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
     let lacks_replicas = |(_, pod): &(PodId, &Pod)| {
         let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
         workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
     };
-    let waiting = waiting.find(|(_, pod)| before.pods().filter(is_affected).any(|(_, own)| related(own, pod)));
-    waiting.or_else(|| before.pods().filter(is_affected).find(lacks_replicas)).map(|(id, _)| id)
+    let waiting = waiting.find(|(_, pod)| {
+        before
+            .pods()
+            .filter(is_affected)
+            .any(|(_, own)| related(own, pod))
+    });
+    waiting
+        .or_else(|| before.pods().filter(is_affected).find(lacks_replicas))
+        .map(|(id, _)| id)
 }
 
 /// A simulated cluster to which actions have been applied.
@@ -130,8 +168,14 @@ pub(crate) struct Simulation<'a> {
 impl<'a> Simulation<'a> {
     /// Returns `None` if a step is rejected or times out.
     pub(crate) fn run(before: &'a World, actions: &[Action]) -> Option<Simulation<'a>> {
-        let mut simulation = Simulation { before, world: before.clone(), commands: Vec::new() };
-        actions.iter().try_for_each(|action| simulation.perform(action))?;
+        let mut simulation = Simulation {
+            before,
+            world: before.clone(),
+            commands: Vec::new(),
+        };
+        actions
+            .iter()
+            .try_for_each(|action| simulation.perform(action))?;
         Some(simulation)
     }
 
@@ -149,7 +193,8 @@ impl<'a> Simulation<'a> {
                     namespace: claim.namespace.clone(),
                     ..PodSpec::new(claim.name.clone(), Vec::new())
                 };
-                self.world.rejecting_quota(&no_pod, std::slice::from_ref(claim))
+                self.world
+                    .rejecting_quota(&no_pod, std::slice::from_ref(claim))
             }
             _ => None,
         };
@@ -164,7 +209,8 @@ impl<'a> Simulation<'a> {
     fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
         let start = self.world.now();
         let met = self.world.run_until(Millis::secs(TIMEOUT), condition);
-        self.commands.push(Command::Advance(self.world.now() - start));
+        self.commands
+            .push(Command::Advance(self.world.now() - start));
         met.then_some(())
     }
 
@@ -173,12 +219,21 @@ impl<'a> Simulation<'a> {
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
             Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
-            Action::RetainVolume(pv) => Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain),
+            Action::RetainVolume(pv) => {
+                Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain)
+            }
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
             Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
             Action::RebindReleased(pv) => {
                 let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
-                let VolumeSpec { name, class, size, access_modes: modes, block, .. } = self.before.volume(id)?.spec.clone();
+                let VolumeSpec {
+                    name,
+                    class,
+                    size,
+                    access_modes: modes,
+                    block,
+                    ..
+                } = self.before.volume(id)?.spec.clone();
                 let spec = ClaimSpec {
                     class,
                     size,
@@ -214,22 +269,30 @@ impl<'a> Simulation<'a> {
             }
             Action::AwaitClaim(claim) => return self.await_claim(claim),
             Action::DeletePod(pod) => {
-                return pod.pod(&self.world).map_or(Some(()), |id| self.apply(Command::DeletePod(id)));
+                return pod
+                    .pod(&self.world)
+                    .map_or(Some(()), |id| self.apply(Command::DeletePod(id)));
             }
             Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
             Action::Cordon(name) => Command::Cordon(node(name)?),
             Action::Uncordon(name) => Command::Uncordon(node(name)?),
-            Action::TaintOutOfService(name) => Command::TaintOutOfService(node(name)?, TaintEffect::NoExecute),
+            Action::TaintOutOfService(name) => {
+                Command::TaintOutOfService(node(name)?, TaintEffect::NoExecute)
+            }
             Action::RemoveTaint { node: name, key } if key == Taint::OUT_OF_SERVICE => {
                 Command::RemoveOutOfServiceTaint(node(name)?)
             }
-            Action::RemoveTaint { node: name, key } => Command::RemoveTaint(node(name)?, key.as_str().into()),
+            Action::RemoveTaint { node: name, key } => {
+                Command::RemoveTaint(node(name)?, key.as_str().into())
+            }
             Action::RestartNode(name) => {
                 let id = node(name)?;
                 self.apply(Command::PowerOn(id))?;
                 Command::Connect(id)
             }
-            Action::Scale(workload, replicas) => Command::Scale(self.workload(workload)?, *replicas),
+            Action::Scale(workload, replicas) => {
+                Command::Scale(self.workload(workload)?, *replicas)
+            }
             Action::RetainClaims(workload) => {
                 self.update(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
             }
@@ -238,7 +301,11 @@ impl<'a> Simulation<'a> {
             }
             Action::EditTemplate(workload, edit) => self.edit_template(workload, edit)?,
             Action::RollBack { workload, .. } => self.roll_back(workload)?,
-            Action::SetTemplateClass { workload, index, class } => {
+            Action::SetTemplateClass {
+                workload,
+                index,
+                class,
+            } => {
                 let class = self.class(class)?.name;
                 self.update(workload, |spec| {
                     if let Some(template) = spec.claim_templates.get_mut(*index) {
@@ -249,7 +316,10 @@ impl<'a> Simulation<'a> {
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
                 let class = Some(self.class(&placeholder::nth(placeholder::CLASS, 1))?.name);
-                Command::CreateClaim(ClaimSpec { class, ..observed::Claim::pending(namespace, claim).spec })
+                Command::CreateClaim(ClaimSpec {
+                    class,
+                    ..observed::Claim::pending(namespace, claim).spec
+                })
             }
             Action::WithoutCommand(action) => return self.perform(action),
             Action::Manual(effect) => Command::clone(effect),
@@ -258,10 +328,19 @@ impl<'a> Simulation<'a> {
     }
 
     fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
-        Some(self.before.pod(workload.pod.pod(self.before)?)?.owner?.workload)
+        Some(
+            self.before
+                .pod(workload.pod.pod(self.before)?)?
+                .owner?
+                .workload,
+        )
     }
 
-    fn update(&self, workload: &WorkloadRef, change: impl FnOnce(&mut WorkloadSpec)) -> Option<Command> {
+    fn update(
+        &self,
+        workload: &WorkloadRef,
+        change: impl FnOnce(&mut WorkloadSpec),
+    ) -> Option<Command> {
         let id = self.workload(workload)?;
         let current = self.world.workload(id)?;
         let mut spec = current.spec.clone();
@@ -272,9 +351,15 @@ impl<'a> Simulation<'a> {
     fn edit_template(&self, workload: &WorkloadRef, edit: &PodEdit) -> Option<Command> {
         let id = self.workload(workload)?;
         let current = self.world.workload(id)?;
-        let newest =
-            current.old_templates.iter().map(|(revision, _)| *revision).fold(current.revision, u32::max);
-        let spec = WorkloadSpec { template: edited(&current.template, edit), ..current.spec.clone() };
+        let newest = current
+            .old_templates
+            .iter()
+            .map(|(revision, _)| *revision)
+            .fold(current.revision, u32::max);
+        let spec = WorkloadSpec {
+            template: edited(&current.template, edit),
+            ..current.spec.clone()
+        };
         Some(Command::ReplaceWorkload(id, spec.into(), newest + 1))
     }
 
@@ -285,7 +370,11 @@ impl<'a> Simulation<'a> {
             template: PodSpec::clone(current.template_of(owner.revision)),
             ..current.spec.clone()
         };
-        Some(Command::ReplaceWorkload(owner.workload, spec.into(), owner.revision))
+        Some(Command::ReplaceWorkload(
+            owner.workload,
+            spec.into(),
+            owner.revision,
+        ))
     }
 
     /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
@@ -294,7 +383,11 @@ impl<'a> Simulation<'a> {
         if !self.world.classes().iter().any(|class| class.name == name) {
             self.apply(Command::CreateStorageClass(working_class(name.clone())?))?;
         }
-        self.world.classes().iter().find(|class| class.name == name).cloned()
+        self.world
+            .classes()
+            .iter()
+            .find(|class| class.name == name)
+            .cloned()
     }
 
     fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
@@ -315,22 +408,32 @@ impl<'a> Simulation<'a> {
     /// simulation.
     fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
         let has_template = self.world.workloads().any(|(_, set)| {
-            set.spec
-                .claim_templates
-                .iter()
-                .any(|template| claim.name.starts_with(&format!("{}-{}-", template.name, set.name())))
+            set.spec.claim_templates.iter().any(|template| {
+                claim
+                    .name
+                    .starts_with(&format!("{}-{}-", template.name, set.name()))
+            })
         });
-        if has_template { Some(()) } else { self.create_claim(claim, &ClaimEdit::Rebind) }
+        if has_template {
+            Some(())
+        } else {
+            self.create_claim(claim, &ClaimEdit::Rebind)
+        }
     }
 }
 
 fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
-    let mut spec = PodSpec { node_name: None, ..spec.clone() };
+    let mut spec = PodSpec {
+        node_name: None,
+        ..spec.clone()
+    };
     match edit {
         PodEdit::Reschedule => {}
         PodEdit::Selector { remove, host } => {
-            spec.node_selector.retain(|label| !remove.iter().any(|key| **key == *label.key));
-            spec.node_selector.extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
+            spec.node_selector
+                .retain(|label| !remove.iter().any(|key| **key == *label.key));
+            spec.node_selector
+                .extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
         }
         PodEdit::RemoveNodeAffinity => Arc::make_mut(&mut spec.scheduling).node_affinity = None,
         PodEdit::Unconstrain => {

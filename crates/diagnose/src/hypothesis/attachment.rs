@@ -4,9 +4,11 @@
 use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, Symptom};
-use crate::evidence::{PodLifecycle, NodeHealth, may_finish, owner};
+use crate::evidence::{NodeHealth, PodLifecycle, may_finish, owner};
 use tsunagu_kubectl::message::{Fault, MessageKind};
-use tsunagu_kubectl::observed::{AccessModeList, Event, Kind, Pod, Volume, VolumeStatus, When, non_empty};
+use tsunagu_kubectl::observed::{
+    AccessModeList, Event, Kind, Pod, Volume, VolumeStatus, When, non_empty,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
@@ -24,31 +26,54 @@ struct HeldVolume<'s> {
 }
 
 impl HypothesisBuilder<'_> {
-    pub(super) fn held_by_other_node(&mut self, pod: &Pod, id: PodId, volume: Option<&str>, event: Option<&Event>) {
+    pub(super) fn held_by_other_node(
+        &mut self,
+        pod: &Pod,
+        id: PodId,
+        volume: Option<&str>,
+        event: Option<&Event>,
+    ) {
         let evidence = self.evidence;
         let own_node = pod.node_name().unwrap_or_default();
         let (claim, volume) = self.referenced_volume(id, volume);
-        assume(&mut self.volume(volume).modes, AccessModeList::of([AccessMode::ReadWriteOnce]));
+        assume(
+            &mut self.volume(volume).modes,
+            AccessModeList::of([AccessMode::ReadWriteOnce]),
+        );
         let attached = evidence
             .attached_elsewhere(&self.volume(volume).meta.name, own_node)
             .and_then(|attachment| non_empty(&attachment.node));
         let holder = self.holder(pod, &claim, attached, event);
         let node = match (attached, &holder) {
             (Some(node), _) => node.into(),
-            (None, Some((holder, _))) if own_node.is_empty() || evidence.node_of(holder).0 != own_node => {
+            (None, Some((holder, _)))
+                if own_node.is_empty() || evidence.node_of(holder).0 != own_node =>
+            {
                 self.resolve_node(holder, placeholder::OTHER_NODE)
             }
             _ => {
                 let named = event.map(|event| event.message.pods()).unwrap_or_default();
-                let mut nodes =
-                    named.iter().filter_map(|name| self.observed.pods.get(self.namespace, name)?.node_name());
-                nodes.find(|node| *node != own_node).unwrap_or(placeholder::OTHER_NODE).into()
+                let mut nodes = named
+                    .iter()
+                    .filter_map(|name| self.observed.pods.get(self.namespace, name)?.node_name());
+                nodes
+                    .find(|node| *node != own_node)
+                    .unwrap_or(placeholder::OTHER_NODE)
+                    .into()
             }
         };
         self.attach(volume, &node);
-        let held_by_other_node = HeldVolume { pod, volume, node, event };
-        let Some((holder, mut state)) = holder else { return self.released(&held_by_other_node, None) };
-        let in_doubt = state != PodLifecycle::Running || evidence.node_lost_evidence(&holder).is_some();
+        let held_by_other_node = HeldVolume {
+            pod,
+            volume,
+            node,
+            event,
+        };
+        let Some((holder, mut state)) = holder else {
+            return self.released(&held_by_other_node, None);
+        };
+        let in_doubt =
+            state != PodLifecycle::Running || evidence.node_lost_evidence(&holder).is_some();
         let reachable = self.node_reachable(&held_by_other_node.node, Some(&holder), in_doubt);
         let finishes = reachable
             && state == PodLifecycle::Running
@@ -62,17 +87,27 @@ impl HypothesisBuilder<'_> {
         let others = evidence
             .index
             .consumers(self.namespace, &claim)
-            .filter(|other| other.node_name() == Some(&held_by_other_node.node) && other.status.is_some() && !other.finished());
+            .filter(|other| {
+                other.node_name() == Some(&held_by_other_node.node)
+                    && other.status.is_some()
+                    && !other.finished()
+            });
         for other in others.take(MAX_NEIGHBORS) {
             let other = self.add_neighbor(other);
             self.mount(other, &claim);
         }
         match state {
             PodLifecycle::Terminating if !reachable && holder.running != Some(false) => {
-                let replaced = pod.meta.creation_timestamp.max_age().or(event.and_then(|event| event.first.max_age()));
+                let replaced = pod
+                    .meta
+                    .creation_timestamp
+                    .max_age()
+                    .or(event.and_then(|event| event.first.max_age()));
                 self.maybe_out_of_service(&holder, &held_by_other_node.node, replaced);
             }
-            PodLifecycle::Terminating | PodLifecycle::Finished | PodLifecycle::Stopped if !finishes => {
+            PodLifecycle::Terminating | PodLifecycle::Finished | PodLifecycle::Stopped
+                if !finishes =>
+            {
                 self.released(&held_by_other_node, Some((&holder, holder_id)))
             }
             _ => {}
@@ -93,8 +128,15 @@ impl HypothesisBuilder<'_> {
         let mut named = event.map(|event| event.message.pods()).unwrap_or_default();
         // The replacement pod of a StatefulSet has the same name as the old one.
         named.retain(|name| *name != pod.meta.name);
-        let on_that_node = |other: &&Pod| other.node_name().zip(node).is_none_or(|(other_node, node)| other_node == node);
-        let known = named.iter().filter_map(|name| observed.pods.get(self.namespace, name));
+        let on_that_node = |other: &&Pod| {
+            other
+                .node_name()
+                .zip(node)
+                .is_none_or(|(other_node, node)| other_node == node)
+        };
+        let known = named
+            .iter()
+            .filter_map(|name| observed.pods.get(self.namespace, name));
         // The pod that the event names may have been replaced by its ReplicaSet.
         let set = named
             .iter()
@@ -108,17 +150,21 @@ impl HypothesisBuilder<'_> {
                     && owner(other.name()).as_ref() == Some(&set)
             })
         });
-        let known = known.chain(evidence.consumer_on_other_node(pod, claim)).chain(successor).filter(on_that_node);
+        let known = known
+            .chain(evidence.consumer_on_other_node(pod, claim))
+            .chain(successor)
+            .filter(on_that_node);
         let known = known.min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running);
-        if let Some((holder, state)) = known.and_then(|holder| Some((holder, evidence.confirmed_lifecycle(holder)?))) {
+        if let Some((holder, state)) =
+            known.and_then(|holder| Some((holder, evidence.confirmed_lifecycle(holder)?)))
+        {
             // The pod list has the holder but no starting pod, so the event may be from another
             // time.
             let no_pod_is_starting = pod.meta.name.is_empty()
                 && observed.lists(Kind::Pod)
-                && !observed
-                    .pods
-                    .iter()
-                    .any(|other| other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled);
+                && !observed.pods.iter().any(|other| {
+                    other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
+                });
             let stays = state != PodLifecycle::Terminating
                 || !no_pod_is_starting
                 || self.assume_likely(Question::PodRuns(holder.name().into()));
@@ -131,39 +177,68 @@ impl HypothesisBuilder<'_> {
                     && node.is_some()
                     && other.node_name() == node
                     && other.meta.name != pod.meta.name
-                    && matches!(evidence.lifecycle(other), PodLifecycle::Running | PodLifecycle::Terminating)
+                    && matches!(
+                        evidence.lifecycle(other),
+                        PodLifecycle::Running | PodLifecycle::Terminating
+                    )
             })
         };
-        let is_truncated = |name: &str| observed.pods.iter().any(|other| other.meta.name.starts_with(name));
+        let is_truncated = |name: &str| {
+            observed
+                .pods
+                .iter()
+                .any(|other| other.meta.name.starts_with(name))
+        };
         let name = match (event.map(|event| event.message.kind), named.first()) {
             (Some(MessageKind::AttachedElsewhere), _) => None,
             (Some(MessageKind::UsedByOthers), _) => Some(placeholder::OTHER_POD),
-            (_, Some(name)) => (!observed.would_list(Kind::Pod, name) || is_truncated(name)).then_some(*name),
-            (_, None) => {
-                unchecked().map(Pod::name).or((!observed.lists(Kind::Pod)).then_some(placeholder::OTHER_POD))
+            (_, Some(name)) => {
+                (!observed.would_list(Kind::Pod, name) || is_truncated(name)).then_some(*name)
             }
+            (_, None) => unchecked()
+                .map(Pod::name)
+                .or((!observed.lists(Kind::Pod)).then_some(placeholder::OTHER_POD)),
         }?;
-        self.assume_likely(Question::PodRuns(name.into()))
-            .then(|| (observed_or_default(&observed.pods, self.namespace, name), PodLifecycle::Running))
+        self.assume_likely(Question::PodRuns(name.into())).then(|| {
+            (
+                observed_or_default(&observed.pods, self.namespace, name),
+                PodLifecycle::Running,
+            )
+        })
     }
 
     /// Handles a volume that no pod on the other node needs any more, or soon will not. The elapsed
     /// time shows whether the detach is progressing.
     fn released(&mut self, held_by_other_node: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
-        let &HeldVolume { pod, volume, event, .. } = held_by_other_node;
-        let key = (self.volume(volume).meta.name.clone(), held_by_other_node.node.clone());
+        let &HeldVolume {
+            pod, volume, event, ..
+        } = held_by_other_node;
+        let key = (
+            self.volume(volume).meta.name.clone(),
+            held_by_other_node.node.clone(),
+        );
         let watched = self.observed.released.get(&key).copied();
         // The pod that the event names was deleted at some point since, possibly just now.
-        let was_in_use =
-            event.is_some_and(|event| matches!(event.message.kind, MessageKind::UsedByPods | MessageKind::UsedByOthers));
+        let was_in_use = event.is_some_and(|event| {
+            matches!(
+                event.message.kind,
+                MessageKind::UsedByPods | MessageKind::UsedByOthers
+            )
+        });
         // The controller attempts to attach to the new node only after a detach from the old node
         // has failed.
-        let tried = pod.node_name().and_then(|own_node| self.evidence.attachment(&key.0, own_node));
-        if tried.is_some_and(|attachment| attachment.meta.creation_timestamp.ago > Some(super::PERSISTENT_ERROR_SECS)) {
+        let tried = pod
+            .node_name()
+            .and_then(|own_node| self.evidence.attachment(&key.0, own_node));
+        if tried.is_some_and(|attachment| {
+            attachment.meta.creation_timestamp.ago > Some(super::PERSISTENT_ERROR_SECS)
+        }) {
             self.fails(Operation::Detach(volume), Symptom::State);
         }
         if !self.node_reachable(&held_by_other_node.node, holder.map(|(pod, _)| pod), true) {
-            let since = event.and_then(|event| event.last.max_age()).or(pod.meta.creation_timestamp.max_age());
+            let since = event
+                .and_then(|event| event.last.max_age())
+                .or(pod.meta.creation_timestamp.max_age());
             let forced = MAX_WAIT_FOR_UNMOUNT.as_secs();
             if watched.is_none() {
                 self.hypothesis.head_start += since.unwrap_or(forced).min(forced);
@@ -174,23 +249,36 @@ impl HypothesisBuilder<'_> {
             }
             return;
         }
-        let terminating = holder.filter(|(holder, _)| self.evidence.lifecycle(holder) == PodLifecycle::Terminating);
+        let terminating = holder
+            .filter(|(holder, _)| self.evidence.lifecycle(holder) == PodLifecycle::Terminating);
         // The detach has been requested, but the driver may be slow.
-        let detaching =
-            self.evidence.attachment(&key.0, &key.1).and_then(|attachment| Some(attachment.meta.deleted.as_ref()?.value));
-        if let Some(requested) = detaching.filter(|requested| requested.ago <= Some(super::PERSISTENT_ERROR_SECS)) {
+        let detaching = self
+            .evidence
+            .attachment(&key.0, &key.1)
+            .and_then(|attachment| Some(attachment.meta.deleted.as_ref()?.value));
+        if let Some(requested) =
+            detaching.filter(|requested| requested.ago <= Some(super::PERSISTENT_ERROR_SECS))
+        {
             let detach = &mut self.hypothesis.timings.detach;
-            (detach.typical, detach.latest) = (Millis::secs(super::SLOW_CALL_SECS), Millis::secs(super::SLOW_CALL_SECS));
-            if requested.max_age().is_none_or(|max_age| max_age > super::SLOW_CALL_SECS) {
+            (detach.typical, detach.latest) = (
+                Millis::secs(super::SLOW_CALL_SECS),
+                Millis::secs(super::SLOW_CALL_SECS),
+            );
+            if requested
+                .max_age()
+                .is_none_or(|max_age| max_age > super::SLOW_CALL_SECS)
+            {
                 self.may_fail(Operation::Detach(volume), Question::DetachFails);
             }
             return;
         }
         // A table does not show whether the detach was requested. After this long it has been, and
         // most drivers have finished.
-        let limit = terminating.map_or(0, |(holder, _)| self.grace_period(holder)) + self.release_secs();
+        let limit =
+            terminating.map_or(0, |(holder, _)| self.grace_period(holder)) + self.release_secs();
         let unwanted = |event: &&Event| {
-            event.message.kind == MessageKind::AttachedElsewhere || event.message.fault == Fault::HeldElsewhere
+            event.message.kind == MessageKind::AttachedElsewhere
+                || event.message.fault == Fault::HeldElsewhere
         };
         let timestamps = [
             terminating.and_then(|(holder, _)| Some(holder.meta.deleted.as_ref()?.value)),
@@ -203,10 +291,16 @@ impl HypothesisBuilder<'_> {
             holder
                 .and_then(|(holder, _)| self.evidence.latest_event(holder, &[MessageKind::Killing]))
                 .map(|event| event.last),
-            Some(pod.meta.creation_timestamp).filter(|created| !was_in_use || created.ago <= Some(limit)),
+            Some(pod.meta.creation_timestamp)
+                .filter(|created| !was_in_use || created.ago <= Some(limit)),
         ];
-        let since = timestamps.into_iter().flatten().find(|since| since.ago.is_some()).unwrap_or_default();
-        let unmounting = terminating.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.ago);
+        let since = timestamps
+            .into_iter()
+            .flatten()
+            .find(|since| since.ago.is_some())
+            .unwrap_or_default();
+        let unmounting =
+            terminating.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.ago);
         let overdue = since
             .ago
             .unwrap_or(0)
@@ -214,18 +308,28 @@ impl HypothesisBuilder<'_> {
             .max(unmounting.unwrap_or(0).saturating_sub(self.release_secs()));
         // An unmount times out after two minutes, whereas some cloud disks take several to detach.
         let (timeout, question) = match terminating {
-            Some((holder, _)) => (super::SLOW_CALL_SECS, Question::UnmountFails(holder.name().into())),
+            Some((holder, _)) => (
+                super::SLOW_CALL_SECS,
+                Question::UnmountFails(holder.name().into()),
+            ),
             None => (super::PERSISTENT_ERROR_SECS, Question::DetachFails),
         };
-        let operation = terminating.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
+        let operation =
+            terminating.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
         if let Some((_, id)) = terminating {
             self.pod(id).ended.get_or_insert_default();
         }
         // Elapsed time is evidence only if both the node and the pod are in the input.
         let confirmed = self.evidence.node_health(&held_by_other_node.node) == NodeHealth::Ready
-            && !self.hypothesis.assumed.iter().any(|(question, _)| matches!(question, Question::PodRuns(_)));
-        if let Some(event) = terminating.and_then(|(holder, _)| self.evidence.latest_event(holder, &[MessageKind::UnmountFailed]))
-        {
+            && !self
+                .hypothesis
+                .assumed
+                .iter()
+                .any(|(question, _)| matches!(question, Question::PodRuns(_)));
+        if let Some(event) = terminating.and_then(|(holder, _)| {
+            self.evidence
+                .latest_event(holder, &[MessageKind::UnmountFailed])
+        }) {
             self.fails(operation, event.into());
         } else if confirmed && overdue > 0 {
             if overdue > timeout || tried.is_some() || self.assume_likely(question) {
@@ -246,12 +350,21 @@ impl HypothesisBuilder<'_> {
         let name = &volume.meta.name;
         let id = self.add_volume(name);
         if let Some(stale) = self.evidence.stale_attachment(volume) {
-            self.hypothesis.cluster.attachments.retain(|attachment| attachment.name == stale.meta.name);
+            self.hypothesis
+                .cluster
+                .attachments
+                .retain(|attachment| attachment.name == stale.meta.name);
             self.fails(Operation::Detach(id), Symptom::State);
-        } else if let Some(event) = self.evidence.latest_event(volume, &[MessageKind::DeleteFailed]) {
+        } else if let Some(event) = self
+            .evidence
+            .latest_event(volume, &[MessageKind::DeleteFailed])
+        {
             let found = self.volume(id);
             assume(&mut found.status, VolumeStatus::Released);
-            found.claim = found.claim.take().or(assumed(format!("/{}", placeholder::CLAIM)));
+            found.claim = found
+                .claim
+                .take()
+                .or(assumed(format!("/{}", placeholder::CLAIM)));
             found.meta.deleted = assumed(When::default());
             match event.message.get("node") {
                 Some(node) => {
@@ -270,10 +383,14 @@ impl HypothesisBuilder<'_> {
             if gone {
                 assume(&mut self.volume(id).status, VolumeStatus::Released);
             }
-            let overdue =
-                volume.meta.deleted.as_ref().is_some_and(|since| since.value.ago > Some(super::PERSISTENT_ERROR_SECS));
+            let overdue = volume
+                .meta
+                .deleted
+                .as_ref()
+                .is_some_and(|since| since.value.ago > Some(super::PERSISTENT_ERROR_SECS));
             if gone || owner.is_none() {
-                let persistent = overdue || self.assume_likely(Question::Blocked(Kind::Pv, name.clone()));
+                let persistent =
+                    overdue || self.assume_likely(Question::Blocked(Kind::Pv, name.clone()));
                 self.failure(Operation::FinalizeVolume(id), Symptom::State, persistent);
             }
         }

@@ -4,11 +4,11 @@
 use super::objects::{assume, assumed};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
-use crate::evidence::{PodLifecycle, NodeHealth};
+use crate::evidence::{NodeHealth, PodLifecycle};
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation, Pod,
-    PodStatus, ObservedEffect, When, non_empty, lines, is_multi_node, text,
+    AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
+    Observation, ObservedEffect, Pod, PodStatus, When, is_multi_node, lines, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
@@ -29,11 +29,15 @@ impl HypothesisBuilder<'_> {
         }
         let node = self.resolve_node(pod, placeholder::NODE);
         let id = self.add_pod(pod, state, &node);
-        if state == PodLifecycle::Terminating && pod.running == Some(false) && pod.meta.foreign_finalizers().is_some() {
+        if state == PodLifecycle::Terminating
+            && pod.running == Some(false)
+            && pod.meta.foreign_finalizers().is_some()
+        {
             self.finalizer(Operation::FinalizePod(id), pod);
             return id;
         }
-        let in_doubt = state == PodLifecycle::Terminating || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
+        let in_doubt = state == PodLifecycle::Terminating
+            || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
         if !self.node_reachable(&node, Some(pod), in_doubt) {
             // Most pods with a PVC have a controller.
             if self.pod(id).owner.is_none() {
@@ -67,15 +71,20 @@ impl HypothesisBuilder<'_> {
     /// to be, unless it is `in_doubt`.
     pub(super) fn node_reachable(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
         let Some(id) = self.add_node(name) else {
-            self.hypothesis.head_start += self.hypothesis.timings.orphaned_pod_gc.earliest.as_secs();
+            self.hypothesis.head_start +=
+                self.hypothesis.timings.orphaned_pod_gc.earliest.as_secs();
             return false;
         };
         let lost = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
         let reachable = match self.evidence.node_health(name) {
-            NodeHealth::Unknown if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) => {
+            NodeHealth::Unknown
+                if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) =>
+            {
                 false
             }
-            NodeHealth::Unknown => !in_doubt || self.branch(Question::NodeReachable(name.into()), lost.is_none()),
+            NodeHealth::Unknown => {
+                !in_doubt || self.branch(Question::NodeReachable(name.into()), lost.is_none())
+            }
             state => state == NodeHealth::Ready,
         };
         if !reachable {
@@ -95,7 +104,10 @@ impl HypothesisBuilder<'_> {
         if let Some(id) = self.add_node(node)
             && self.node(id).taints.is_none()
             && (self.evidence.deleted_early(pod, replaced)
-                || self.hypothesis.answer_to(&Question::NodeReachable(node.into())).is_some())
+                || self
+                    .hypothesis
+                    .answer_to(&Question::NodeReachable(node.into()))
+                    .is_some())
             && self.assume_unlikely(Question::OutOfService(node.into()))
         {
             let taint = NodeTaint {
@@ -108,9 +120,16 @@ impl HypothesisBuilder<'_> {
     }
 
     fn terminating(&mut self, pod: &Pod, id: PodId) {
-        let deleted = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.max_age());
+        let deleted = pod
+            .meta
+            .deleted
+            .as_ref()
+            .and_then(|deleted| deleted.value.max_age());
         let limit = self.grace_period(pod) + self.release_secs();
-        if let Some(event) = self.evidence.latest_event(pod, &[MessageKind::UnmountFailed]) {
+        if let Some(event) = self
+            .evidence
+            .latest_event(pod, &[MessageKind::UnmountFailed])
+        {
             self.fails(Operation::Unmount(id), event.into());
         } else if let Some(since) = unmounting_since(pod)
             .filter(|since| since.ago > Some(self.hypothesis.timings.unmount.latest.as_secs()))
@@ -124,7 +143,10 @@ impl HypothesisBuilder<'_> {
             // The latest timestamp in a dump may be this pod's own, however old it is.
             || unmounting_since(pod).is_some_and(|since| since.max_age() != since.ago)
         {
-            self.may_fail(Operation::Unmount(id), Question::Blocked(Kind::Pod, pod.name().into()));
+            self.may_fail(
+                Operation::Unmount(id),
+                Question::Blocked(Kind::Pod, pod.name().into()),
+            );
         }
     }
 
@@ -142,17 +164,28 @@ impl HypothesisBuilder<'_> {
     /// Returns the seconds from the exit of a pod's last container until its node reports the
     /// volume as no longer in use.
     pub(super) fn release_secs(&self) -> u64 {
-        (self.hypothesis.timings.unmount.latest + self.hypothesis.timings.node_status_update.latest).as_secs()
+        (self.hypothesis.timings.unmount.latest + self.hypothesis.timings.node_status_update.latest)
+            .as_secs()
     }
 
     fn container_failure(&mut self, pod: &Pod, id: PodId) {
-        let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
+        let image = || {
+            self.evidence
+                .newest(pod, |event| event.message.get("image").is_some())
+        };
         // A crashing container already has its image and its configuration, whatever older events
         // say.
         let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
-        let event = self.evidence.latest_event(pod, &[MessageKind::ConfigMissing]).or_else(image).filter(|_| !ran);
+        let event = self
+            .evidence
+            .latest_event(pod, &[MessageKind::ConfigMissing])
+            .or_else(image)
+            .filter(|_| !ran);
         self.assume_attached(id);
-        self.fails(Operation::Start(id), event.map_or(Symptom::State, Symptom::from));
+        self.fails(
+            Operation::Start(id),
+            event.map_or(Symptom::State, Symptom::from),
+        );
     }
 
     /// Attaches the volumes of a pod to its node, unless they already have an attachment.
@@ -161,7 +194,11 @@ impl HypothesisBuilder<'_> {
         for volume in self.volumes_of(id) {
             let cluster = &self.hypothesis.cluster;
             let name = cluster.volumes[volume.index()].meta.name.as_str();
-            if !cluster.attachments.iter().any(|attachment| text(&attachment.volume) == Some(name)) {
+            if !cluster
+                .attachments
+                .iter()
+                .any(|attachment| text(&attachment.volume) == Some(name))
+            {
                 self.attach(volume, &node);
             }
         }
@@ -174,11 +211,16 @@ impl HypothesisBuilder<'_> {
         // missing Secret comes last, so that it does not hide a storage error.
         errors.sort_by_key(|event| {
             (
-                matches!(event.message.kind, MessageKind::MountFailed | MessageKind::ConfigMissing),
+                matches!(
+                    event.message.kind,
+                    MessageKind::MountFailed | MessageKind::ConfigMissing
+                ),
                 event.message.missing_object().is_some(),
             )
         });
-        errors.iter().for_each(|event| self.volume_error(pod, id, node, event));
+        errors
+            .iter()
+            .for_each(|event| self.volume_error(pod, id, node, event));
         if !self.check_attachments(pod, id, node, &errors) && errors.is_empty() {
             self.no_errors(pod, id, node);
         }
@@ -186,17 +228,34 @@ impl HypothesisBuilder<'_> {
 
     /// Checks the VolumeAttachments of the volumes that no event mentions. Returns whether any
     /// shows a problem.
-    fn check_attachments(&mut self, pod: &Pod, id: PodId, node: NodeId, reported: &[&Event]) -> bool {
+    fn check_attachments(
+        &mut self,
+        pod: &Pod,
+        id: PodId,
+        node: NodeId,
+        reported: &[&Event],
+    ) -> bool {
         let (evidence, mut found_error) = (self.evidence, false);
-        let Some(node_name) = pod.node_name() else { return false };
+        let Some(node_name) = pod.node_name() else {
+            return false;
+        };
         for claim in evidence.claims_of(pod) {
-            let Some(name) = non_empty(&claim.volume) else { continue };
-            let shared =
-                is_multi_node(evidence.index.volume_of(claim).map_or(&claim.modes, |volume| &volume.modes));
+            let Some(name) = non_empty(&claim.volume) else {
+                continue;
+            };
+            let shared = is_multi_node(
+                evidence
+                    .index
+                    .volume_of(claim)
+                    .map_or(&claim.modes, |volume| &volume.modes),
+            );
             match evidence.attachment(name, node_name) {
-                _ if reported
-                    .iter()
-                    .any(|event| event.message.get("volume").is_none_or(|volume| volume == name)) =>
+                _ if reported.iter().any(|event| {
+                    event
+                        .message
+                        .get("volume")
+                        .is_none_or(|volume| volume == name)
+                }) =>
                 {
                     continue;
                 }
@@ -204,11 +263,17 @@ impl HypothesisBuilder<'_> {
                     self.held_by_other_node(pod, id, Some(name), None)
                 }
                 Some(attachment) if let Some(error) = &attachment.attach_error => {
-                    let (message, lines) = (Message::read(&error.value), lines(&attachment.attach_error));
+                    let (message, lines) =
+                        (Message::read(&error.value), lines(&attachment.attach_error));
                     let (_, volume) = self.referenced_volume(id, Some(name));
                     self.error(
                         Operation::Attach(volume, node),
-                        &Event { message, lines, first: attachment.meta.creation_timestamp, ..Event::default() },
+                        &Event {
+                            message,
+                            lines,
+                            first: attachment.meta.creation_timestamp,
+                            ..Event::default()
+                        },
                     );
                 }
                 _ => continue,
@@ -229,8 +294,12 @@ impl HypothesisBuilder<'_> {
             .is_some_and(|pv| pv.modes.is_some() && !is_multi_node(&pv.modes));
         let held = message.kind.is_multi_attach()
             || message.kind == MessageKind::AttachFailed
-                && (message.fault == Fault::HeldElsewhere || exclusive && pod.node_name().is_some())
-                && self.evidence.attached_elsewhere(volume.unwrap_or_default(), &node_name).is_some();
+                && (message.fault == Fault::HeldElsewhere
+                    || exclusive && pod.node_name().is_some())
+                && self
+                    .evidence
+                    .attached_elsewhere(volume.unwrap_or_default(), &node_name)
+                    .is_some();
         match (message.kind, message.fault) {
             _ if held => self.held_by_other_node(pod, id, volume, Some(event)),
             (MessageKind::ConfigMissing, _) => self.container_failure(pod, id),
@@ -273,52 +342,78 @@ impl HypothesisBuilder<'_> {
         let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
         let claims = evidence.claims_of(pod);
         // The scheduler does not bind a pod until its PVCs are bound.
-        for claim in
-            claims.iter().filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
+        for claim in claims
+            .iter()
+            .filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
         {
             self.pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
         }
         let mounted = evidence.mounted(pod);
-        if let Some(event) = mounted.filter(|event| event.message.kind == MessageKind::SandboxFailed) {
+        if let Some(event) =
+            mounted.filter(|event| event.message.kind == MessageKind::SandboxFailed)
+        {
             self.assume_attached(id);
             return self.error(Operation::Start(id), event);
         }
-        if let Some(event) = evidence.latest_event(pod, &[MessageKind::ChangingOwnership]).filter(|_| mounted.is_none()) {
+        if let Some(event) = evidence
+            .latest_event(pod, &[MessageKind::ChangingOwnership])
+            .filter(|_| mounted.is_none())
+        {
             self.assume_attached(id);
             // The kubelet reports its progress every minute while it is changing ownership.
-            let stalled = event.outdated() && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
+            let stalled = event.outdated()
+                && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
             return self.failure(
                 Operation::Mount(id),
-                if stalled { Symptom::Unobserved } else { event.into() },
+                if stalled {
+                    Symptom::Unobserved
+                } else {
+                    event.into()
+                },
                 stalled,
             );
         }
-        let mut attachments =
-            claims.iter().filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name));
-        let (attachment, attaching) =
-            (attachments.clone().next().is_some(), attachments.any(|attachment| !attachment.is_attached()));
+        let mut attachments = claims
+            .iter()
+            .filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name));
+        let (attachment, attaching) = (
+            attachments.clone().next().is_some(),
+            attachments.any(|attachment| !attachment.is_attached()),
+        );
         let timeout = evidence.latest_event(pod, &[MessageKind::MountTimeout]);
         if let Some(event) = timeout {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
         let timings = &mut self.hypothesis.timings;
-        let (slow, patience) =
-            if attaching { (&mut timings.attach, SLOW_CALL_SECS) } else { (&mut timings.container_start, SLOW_START_SECS) };
+        let (slow, patience) = if attaching {
+            (&mut timings.attach, SLOW_CALL_SECS)
+        } else {
+            (&mut timings.container_start, SLOW_START_SECS)
+        };
         (slow.typical, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
-        let since = scheduled.and_then(|event| event.last.max_age()).or(pod.meta.creation_timestamp.max_age());
-        let warning =
-            evidence.newest(pod, |event| event.unrecognized_failure() && event.reason != "FailedScheduling");
+        let since = scheduled
+            .and_then(|event| event.last.max_age())
+            .or(pod.meta.creation_timestamp.max_age());
+        let warning = evidence.newest(pod, |event| {
+            event.unrecognized_failure() && event.reason != "FailedScheduling"
+        });
         let recent = timeout.or(warning).is_none() && since.is_some_and(|since| since < patience);
         if let Some(event) = scheduled.filter(|_| recent) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
         // The absence of errors counts only if the input has all of the pod's events.
         let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
-        let attached = evidence.latest_event(pod, &[MessageKind::Attached]).or(mounted).is_some();
+        let attached = evidence
+            .latest_event(pod, &[MessageKind::Attached])
+            .or(mounted)
+            .is_some();
         // The Multi-Attach event is emitted once, and expires after an hour.
         if let [claim] = claims[..]
             && claim.modes.is(AccessMode::ReadWriteOnce)
-            && evidence.index.volume_of(claim).is_none_or(|volume| evidence.attachable(volume))
+            && evidence
+                .index
+                .volume_of(claim)
+                .is_none_or(|volume| evidence.attachable(volume))
             && !(recent || attached || attachment || self.observed.lists(Kind::VolumeAttachment))
             && pod.node_name().is_some()
             && evidence.consumer_on_other_node(pod, claim.name()).is_some()
@@ -328,7 +423,10 @@ impl HypothesisBuilder<'_> {
         }
         // There is no evidence that an attachment to another node blocks these volumes.
         for volume in self.volumes_of(id) {
-            assume(&mut self.volume(volume).modes, AccessModeList::of([AccessMode::ReadWriteMany]));
+            assume(
+                &mut self.volume(volume).modes,
+                AccessModeList::of([AccessMode::ReadWriteMany]),
+            );
         }
         if attached && !attaching {
             self.assume_attached(id);
@@ -337,7 +435,10 @@ impl HypothesisBuilder<'_> {
         // from the node.
         let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
         if !(recent && all_events && checked) {
-            self.may_fail(Operation::Start(id), Question::Blocked(Kind::Pod, pod.name().into()));
+            self.may_fail(
+                Operation::Start(id),
+                Question::Blocked(Kind::Pod, pod.name().into()),
+            );
         }
     }
 }
@@ -346,5 +447,7 @@ impl HypothesisBuilder<'_> {
 /// kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in pkg/kubelet/kubelet.go).
 pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
     pod.claim_names().next()?;
-    [pod.ended?, pod.meta.deleted.as_ref()?.value].into_iter().min_by_key(|when| when.ago)
+    [pod.ended?, pod.meta.deleted.as_ref()?.value]
+        .into_iter()
+        .min_by_key(|when| when.ago)
 }

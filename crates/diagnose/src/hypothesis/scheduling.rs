@@ -5,11 +5,11 @@ use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, Symptom};
 use crate::convert::{affinity, is_accessible};
-use crate::evidence::{PodLifecycle, NodeHealth, Subject, may_finish};
-use tsunagu_kubectl::message::{Message, FilterReason, MessageKind, reasons};
+use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
+use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, Pod, PodStatus, VolumeStatus, When,
-    non_empty, text,
+    AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, Pod, PodStatus, VolumeStatus,
+    When, non_empty, text,
 };
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
@@ -24,43 +24,74 @@ const AUTOSCALER_SCAN_SECS: u64 = 10;
 impl HypothesisBuilder<'_> {
     pub(super) fn unscheduled(&mut self, pod: &Pod) -> PodId {
         let id = self.add_pod(pod, PodLifecycle::Unscheduled, "");
-        let reported = self.evidence.scheduler_message(pod).filter(|_| pod.nominated.is_none());
+        let reported = self
+            .evidence
+            .scheduler_message(pod)
+            .filter(|_| pod.nominated.is_none());
         let (message, source_lines) = reported.clone().unwrap_or_default();
         self.cite(Kind::Pod, pod.name(), &message, source_lines);
         self.check_scheduler_event_age(pod, &message);
-        let counted = if message.kind == MessageKind::Unschedulable { reasons(&message.text) } else { Vec::new() };
+        let counted = if message.kind == MessageKind::Unschedulable {
+            reasons(&message.text)
+        } else {
+            Vec::new()
+        };
         let mut reasons: Vec<FilterReason> = counted.iter().map(|(reason, ..)| *reason).collect();
         if reasons.iter().any(|reason| reason.unmodelled()) {
-            self.fails(Operation::Schedule(id), Symptom::Message(message.clone(), source_lines));
+            self.fails(
+                Operation::Schedule(id),
+                Symptom::Message(message.clone(), source_lines),
+            );
             reasons.retain(|reason| reason.unmodelled());
         }
         // The message is outdated: the cordoned node has since been uncordoned.
         if reasons.contains(&FilterReason::Cordoned)
             && self.observed.lists(Kind::Node)
             && !self.observed.nodes.iter().any(Node::cordoned)
-            && counted.iter().map(|(_, count, _)| *count as usize).sum::<usize>() <= self.observed.nodes.iter().len()
+            && counted
+                .iter()
+                .map(|(_, count, _)| *count as usize)
+                .sum::<usize>()
+                <= self.observed.nodes.iter().len()
         {
             reasons.clear();
         }
         // Newer schedulers do not name the taint, so it may be that of an unreachable node.
-        let any_taint = counted.iter().any(|(reason, _, wording)| *reason == FilterReason::Taint && !wording.contains('{'));
-        if any_taint && !self.observed.lists(Kind::Node) && !reasons.iter().any(|reason| reason.is_storage_related()) {
+        let any_taint = counted
+            .iter()
+            .any(|(reason, _, wording)| *reason == FilterReason::Taint && !wording.contains('{'));
+        if any_taint
+            && !self.observed.lists(Kind::Node)
+            && !reasons.iter().any(|reason| reason.is_storage_related())
+        {
             reasons.push(FilterReason::Unreachable);
         }
         let pending = self.add_claims_from_message(pod, id, (&message, source_lines), &reasons);
-        let holder_terminating = reasons.contains(&FilterReason::SinglePod) && self.single_pod_claim(pod, id);
+        let holder_terminating =
+            reasons.contains(&FilterReason::SinglePod) && self.single_pod_claim(pod, id);
         self.add_nodes_from_reasons(
             id,
             &reasons,
-            counted.iter().any(|(reason, _, wording)| reason.caused_by_other_pods(wording)),
+            counted
+                .iter()
+                .any(|(reason, _, wording)| reason.caused_by_other_pods(wording)),
         );
         let schedule = Operation::Schedule(id);
-        let node_selected =
-            self.evidence.claims_of(pod).iter().any(|claim| claim.selected_node.is_some()) && pending;
+        let node_selected = self
+            .evidence
+            .claims_of(pod)
+            .iter()
+            .any(|claim| claim.selected_node.is_some())
+            && pending;
         if pod.nominated.is_some() {
             let departing = Millis::secs(self.grace_period(pod) + self.release_secs());
             self.hypothesis.timings.container_start.latest += departing;
-            if pod.meta.creation_timestamp.max_age().is_none_or(|age| age > super::PERSISTENT_ERROR_SECS) {
+            if pod
+                .meta
+                .creation_timestamp
+                .max_age()
+                .is_none_or(|age| age > super::PERSISTENT_ERROR_SECS)
+            {
                 // The preempted pods may be stuck terminating.
                 self.may_fail(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
             }
@@ -72,7 +103,10 @@ impl HypothesisBuilder<'_> {
             self.failure(schedule, Symptom::Message(message, source_lines), !joins);
         } else if reported.is_none() && !node_selected && self.is_ignored_by_scheduler(pod) {
             self.fails(schedule, Symptom::State);
-        } else if !(node_selected || holder_terminating || pending && reasons.contains(&FilterReason::Unbound)) {
+        } else if !(node_selected
+            || holder_terminating
+            || pending && reasons.contains(&FilterReason::Unbound))
+        {
             // Even if the model finds a node, the real scheduler may reject it for a reason that is
             // not modeled.
             self.may_fail(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
@@ -83,7 +117,9 @@ impl HypothesisBuilder<'_> {
     /// Leaves the diagnosis unknown if a FailedScheduling event is too old or too recent to prove
     /// that the pod is stuck.
     fn check_scheduler_event_age(&mut self, pod: &Pod, message: &Message) {
-        let Some(event) = self.evidence.newest(pod, |event| event.message == *message) else { return };
+        let Some(event) = self.evidence.newest(pod, |event| event.message == *message) else {
+            return;
+        };
         let fresh = event.count == Some(1)
             && self
                 .evidence
@@ -92,14 +128,20 @@ impl HypothesisBuilder<'_> {
                 .is_some_and(|age| age < AUTOSCALER_SCAN_SECS);
         if pod.status.is_none() && event.outdated() {
             self.hypothesis.untried = Some(Question::Blocked(Kind::Pod, pod.name().into()));
-        } else if fresh && event.message.text.contains("Insufficient") && !self.observed.lists(Kind::Node) {
+        } else if fresh
+            && event.message.text.contains("Insufficient")
+            && !self.observed.lists(Kind::Node)
+        {
             self.hypothesis.untried = Some(Question::NodeJoins);
         }
     }
 
     /// Given a pod without a scheduler message, returns whether no scheduler is processing it.
     fn is_ignored_by_scheduler(&self, pod: &Pod) -> bool {
-        let gated = pod.gates.as_ref().is_some_and(|gates| !gates.value.is_empty())
+        let gated = pod
+            .gates
+            .as_ref()
+            .is_some_and(|gates| !gates.value.is_empty())
             || pod.status.is(PodStatus::SchedulingGated);
         // The scheduler records the selected node on the PVC before it updates the pod.
         let claims_known = pod.claim_names().all(|name| {
@@ -110,7 +152,8 @@ impl HypothesisBuilder<'_> {
         });
         gated
             || pod.meta.creation_timestamp.ago > Some(SCHEDULER_LATENCY_SECS)
-                && (pod.other_scheduler().is_some() || pod.considered == Some(false) && claims_known)
+                && (pod.other_scheduler().is_some()
+                    || pod.considered == Some(false) && claims_known)
     }
 
     /// Adds the PVCs of a pod and returns whether any is Pending. The observed status of a PVC
@@ -133,9 +176,11 @@ impl HypothesisBuilder<'_> {
         }
         let binding = match has(FilterReason::Unbound) {
             true => Some(VolumeBindingMode::Immediate),
-            false => (!reasons.is_empty() || self.is_ignored_by_scheduler(pod)).then_some(VolumeBindingMode::WaitForFirstConsumer),
+            false => (!reasons.is_empty() || self.is_ignored_by_scheduler(pod))
+                .then_some(VolumeBindingMode::WaitForFirstConsumer),
         };
-        let (mut pending, mut unobserved, mut lost): (Vec<ClaimId>, _, _) = (Vec::new(), None, false);
+        let (mut pending, mut unobserved, mut lost): (Vec<ClaimId>, _, _) =
+            (Vec::new(), None, false);
         for name in self.mounted_claims(id) {
             let named = message.get("claim") == Some(&name);
             let by_events = observed
@@ -144,7 +189,9 @@ impl HypothesisBuilder<'_> {
                 .is_some_and(|claim| self.evidence.is_pending(claim));
             match (status(&name), message.kind) {
                 (None, MessageKind::ClaimMissing) if named => self.missing_claim = Some(name),
-                (None, MessageKind::Other) if !observed.truncated && observed.lacks_claim(namespace, &name) => {
+                (None, MessageKind::Other)
+                    if !observed.truncated && observed.lacks_claim(namespace, &name) =>
+                {
                     self.missing_claim = Some(name)
                 }
                 (Some(ClaimStatus::Terminating), _) => self.add_terminating_claim(&name),
@@ -159,13 +206,16 @@ impl HypothesisBuilder<'_> {
             }
         }
         // If a PVC may be missing from the input, assume that the message refers to it.
-        let unobserved = unobserved.or((pod.claim_names().next().is_none()).then(|| placeholder::CLAIM.into()));
+        let unobserved =
+            unobserved.or((pod.claim_names().next().is_none()).then(|| placeholder::CLAIM.into()));
         let unbound = has(FilterReason::Unbound)
             || has(FilterReason::NoVolume)
             || has(FilterReason::Full)
             || message.kind == MessageKind::BindingFailed;
         match unobserved {
-            Some(name) if !lost && (has(FilterReason::Lost) || message.kind == MessageKind::ClaimLost) => {
+            Some(name)
+                if !lost && (has(FilterReason::Lost) || message.kind == MessageKind::ClaimLost) =>
+            {
                 self.mount(id, &name);
                 self.lost_claim(&name, message.get("volume"));
             }
@@ -177,13 +227,19 @@ impl HypothesisBuilder<'_> {
         }
         // Of several PVCs, prefer one whose StorageClass cannot provision everywhere.
         pending.sort_by_key(|claim| {
-            let name = text(&self.hypothesis.cluster.claims[claim.index()].class).unwrap_or_default();
+            let name =
+                text(&self.hypothesis.cluster.claims[claim.index()].class).unwrap_or_default();
             !observed
                 .classes
                 .get("", name)
-                .map_or(name.contains("local"), |class| class.topology.is_some() || class.is_static())
+                .map_or(name.contains("local"), |class| {
+                    class.topology.is_some() || class.is_static()
+                })
         });
-        if let Some(first) = pending.first().map(|claim| self.claim(*claim).name().to_owned()) {
+        if let Some(first) = pending
+            .first()
+            .map(|claim| self.claim(*claim).name().to_owned())
+        {
             self.pod(id)
                 .claims
                 .iter_mut()
@@ -191,8 +247,13 @@ impl HypothesisBuilder<'_> {
         }
         match pending.first() {
             Some(&claim) if has(FilterReason::Full) => {
-                self.hypothesis.failures.retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
-                self.fails(Operation::Provision(claim), Symptom::Message(message.clone(), source_lines));
+                self.hypothesis
+                    .failures
+                    .retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
+                self.fails(
+                    Operation::Provision(claim),
+                    Symptom::Message(message.clone(), source_lines),
+                );
             }
             Some(&claim) if has(FilterReason::NoVolume) => self.no_volume_to_bind(claim),
             _ => {}
@@ -211,26 +272,45 @@ impl HypothesisBuilder<'_> {
     /// terminating.
     pub(super) fn single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
         let (evidence, observed) = (self.evidence, self.observed);
-        let modes = |name: &str| observed.claims.get(&pod.meta.namespace, name)?.modes.value();
-        let name = self
-            .mounted_claims(id)
-            .into_iter()
-            .find(|name| modes(name).is_none_or(|modes| modes.contains(AccessMode::ReadWriteOncePod)));
+        let modes = |name: &str| {
+            observed
+                .claims
+                .get(&pod.meta.namespace, name)?
+                .modes
+                .value()
+        };
+        let name = self.mounted_claims(id).into_iter().find(|name| {
+            modes(name).is_none_or(|modes| modes.contains(AccessMode::ReadWriteOncePod))
+        });
         let name = name.unwrap_or(placeholder::CLAIM.into());
         self.mount(id, &name);
         let (claim, volume) = self.add_bound_claim(&name, None);
-        assume(&mut self.claim(claim).modes, AccessModeList::of([AccessMode::ReadWriteOncePod]));
-        assume(&mut self.volume(volume).modes, AccessModeList::of([AccessMode::ReadWriteOncePod]));
+        assume(
+            &mut self.claim(claim).modes,
+            AccessModeList::of([AccessMode::ReadWriteOncePod]),
+        );
+        assume(
+            &mut self.volume(volume).modes,
+            AccessModeList::of([AccessMode::ReadWriteOncePod]),
+        );
         let may_hold = |other: &Pod| {
             other.name() != pod.name()
                 && other.meta.may_be_in(&pod.meta.namespace)
-                && !matches!(evidence.lifecycle(other), PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Unscheduled)
+                && !matches!(
+                    evidence.lifecycle(other),
+                    PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Unscheduled
+                )
         };
         let mut holders = self.consumers(&name);
         holders.retain(may_hold);
         if holders.is_empty() {
             holders.extend(
-                observed.pods.iter().filter(|other| other.claims.is_none() && may_hold(other)).take(2).cloned(),
+                observed
+                    .pods
+                    .iter()
+                    .filter(|other| other.claims.is_none() && may_hold(other))
+                    .take(2)
+                    .cloned(),
             );
         }
         let holder = match &holders[..] {
@@ -241,7 +321,9 @@ impl HypothesisBuilder<'_> {
         let terminating = evidence.lifecycle(&holder) == PodLifecycle::Terminating;
         let holder = match self.pod(id).node_name().map(String::from) {
             _ if terminating => self.blocked_pod(&holder),
-            _ if may_finish(&holder) && self.assume_unlikely(Question::PodFinishes(holder.name().into())) => {
+            _ if may_finish(&holder)
+                && self.assume_unlikely(Question::PodFinishes(holder.name().into())) =>
+            {
                 return true;
             }
             Some(node) => self.add_pod(&holder, PodLifecycle::Running, &node),
@@ -255,7 +337,9 @@ impl HypothesisBuilder<'_> {
     /// when another pod leaves.
     fn add_nodes_from_reasons(&mut self, id: PodId, reasons: &[FilterReason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
-        if (has(FilterReason::VolumeAffinity) || has(FilterReason::TooMany)) && self.mounted_claims(id).is_empty() {
+        if (has(FilterReason::VolumeAffinity) || has(FilterReason::TooMany))
+            && self.mounted_claims(id).is_empty()
+        {
             self.mount(id, placeholder::CLAIM);
         }
         self.add_nodes_for(id);
@@ -263,8 +347,10 @@ impl HypothesisBuilder<'_> {
         let unlisted = |reason, predicate: fn(&Node) -> bool| {
             has(reason) && !self.observed.lists(Kind::Node) && !nodes.iter().any(predicate)
         };
-        let (not_ready, cordoned) =
-            (unlisted(FilterReason::Unreachable, Node::is_not_ready), unlisted(FilterReason::Cordoned, Node::cordoned));
+        let (not_ready, cordoned) = (
+            unlisted(FilterReason::Unreachable, Node::is_not_ready),
+            unlisted(FilterReason::Cordoned, Node::cordoned),
+        );
         for (missing, name, status) in [
             (not_ready, placeholder::LOST_NODE, NodeStatus::NOT_READY),
             (cordoned, placeholder::CORDONED_NODE, NodeStatus::CORDONED),
@@ -279,24 +365,43 @@ impl HypothesisBuilder<'_> {
         let accessible = |node: &Node| {
             node.is_schedulable()
                 && (node.labels.is_empty()
-                    || volumes.iter().all(|volume_id| is_accessible(&cluster.volumes[volume_id.index()], node)))
+                    || volumes
+                        .iter()
+                        .all(|volume_id| is_accessible(&cluster.volumes[volume_id.index()], node)))
         };
         let departing = self
             .observed
             .pods
             .iter()
             .filter(|pod| pod.status.is(PodStatus::Terminating))
-            .find(|pod| pod.node_name().and_then(|node| cluster.nodes.get("", node)).is_some_and(accessible));
+            .find(|pod| {
+                pod.node_name()
+                    .and_then(|node| cluster.nodes.get("", node))
+                    .is_some_and(accessible)
+            });
         let room = crowded
             && (has(FilterReason::TooMany) || has(FilterReason::Other))
-            && departing.is_some_and(|pod| self.assume_unlikely(Question::FreesCapacity(pod.name().into())));
-        let (unfit, full) =
-            ((has(FilterReason::Other) || has(FilterReason::Taint)) && !room, has(FilterReason::TooMany) && !room);
+            && departing.is_some_and(|pod| {
+                self.assume_unlikely(Question::FreesCapacity(pod.name().into()))
+            });
+        let (unfit, full) = (
+            (has(FilterReason::Other) || has(FilterReason::Taint)) && !room,
+            has(FilterReason::TooMany) && !room,
+        );
         let cluster = &mut self.hypothesis.cluster;
         let classes = cluster.classes.iter().map(|class| &class.provisioner);
-        let drivers = cluster.volumes.iter().map(|volume| &volume.driver).chain(classes);
+        let drivers = cluster
+            .volumes
+            .iter()
+            .map(|volume| &volume.driver)
+            .chain(classes);
         let zero_limits: Vec<_> = drivers
-            .map(|driver| (non_empty(driver).unwrap_or(placeholder::DRIVER).to_owned(), Some(0)))
+            .map(|driver| {
+                (
+                    non_empty(driver).unwrap_or(placeholder::DRIVER).to_owned(),
+                    Some(0),
+                )
+            })
             .collect();
         for node in cluster.nodes.iter_mut() {
             // The scheduler knows more about capacity and limits than any input shows.
@@ -304,37 +409,68 @@ impl HypothesisBuilder<'_> {
             if node.is_schedulable() {
                 node.allocatable = None;
             }
-            let accessible = |volume| is_accessible(volume, node) || node.labels.is_empty() && !has(FilterReason::VolumeAffinity);
+            let accessible = |volume| {
+                is_accessible(volume, node)
+                    || node.labels.is_empty() && !has(FilterReason::VolumeAffinity)
+            };
             let storage_allows = match has(FilterReason::NoVolume) {
-                true => cluster
-                    .volumes
-                    .iter()
-                    .any(|item| item.status.is(VolumeStatus::Available) && is_accessible(item, node)),
-                false => !(has(FilterReason::TooMany) || has(FilterReason::SinglePod) || has(FilterReason::Full)),
+                true => cluster.volumes.iter().any(|item| {
+                    item.status.is(VolumeStatus::Available) && is_accessible(item, node)
+                }),
+                false => {
+                    !(has(FilterReason::TooMany)
+                        || has(FilterReason::SinglePod)
+                        || has(FilterReason::Full))
+                }
             };
             // This must be one of the nodes that the message rules out for CPU, taints, labels or
             // other pods.
-            let ruled_out =
-                unfit || placeholder::is(&node.meta.name) && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned));
+            let ruled_out = unfit
+                || placeholder::is(&node.meta.name)
+                    && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned));
             node.filtered_out = ruled_out
                 && node.is_schedulable()
                 && storage_allows
-                && volumes.iter().all(|volume_id| accessible(&cluster.volumes[volume_id.index()]));
+                && volumes
+                    .iter()
+                    .all(|volume_id| accessible(&cluster.volumes[volume_id.index()]));
         }
         // A storage reason comes from a node that satisfies the pod's own constraints.
-        if !self.hypothesis.cluster.nodes.iter().any(|node| !node.labels.is_empty()) || !unfit {
+        if !self
+            .hypothesis
+            .cluster
+            .nodes
+            .iter()
+            .any(|node| !node.labels.is_empty())
+            || !unfit
+        {
             let pod = self.pod(id);
-            pod.selector.retain(|item| unfit && item.value.0 != HOSTNAME);
+            pod.selector
+                .retain(|item| unfit && item.value.0 != HOSTNAME);
             pod.constraints.clear_node_affinity();
         }
-        if !self.hypothesis.cluster.nodes.iter().any(Node::is_schedulable)
-            && reasons.iter().all(|item| !matches!(item, FilterReason::Unreachable | FilterReason::Cordoned | FilterReason::Taint))
+        if !self
+            .hypothesis
+            .cluster
+            .nodes
+            .iter()
+            .any(Node::is_schedulable)
+            && reasons.iter().all(|item| {
+                !matches!(
+                    item,
+                    FilterReason::Unreachable | FilterReason::Cordoned | FilterReason::Taint
+                )
+            })
         {
             self.add_node(placeholder::SPARE_NODE);
         }
-        if not_ready && self.assume_unlikely(Question::NodeReachable(placeholder::LOST_NODE.into())) {
-            self.hypothesis.cluster.nodes.entry("", placeholder::LOST_NODE, 0).status =
-                assumed(NodeStatus::READY);
+        if not_ready && self.assume_unlikely(Question::NodeReachable(placeholder::LOST_NODE.into()))
+        {
+            self.hypothesis
+                .cluster
+                .nodes
+                .entry("", placeholder::LOST_NODE, 0)
+                .status = assumed(NodeStatus::READY);
         }
     }
 
@@ -347,9 +483,14 @@ impl HypothesisBuilder<'_> {
             .iter()
             .all(|node| !node.labels.is_empty() || node.meta.name == placeholder::SPARE_NODE);
         let topology_known = |object_id: &VolumeId| {
-            labelled && self.observed.lists(Kind::Node) && affinity(&cluster.volumes[object_id.index()]).is_some()
+            labelled
+                && self.observed.lists(Kind::Node)
+                && affinity(&cluster.volumes[object_id.index()]).is_some()
         };
-        let Some(&volume) = volumes.last().filter(|_| !volumes.iter().any(topology_known)) else {
+        let Some(&volume) = volumes
+            .last()
+            .filter(|_| !volumes.iter().any(topology_known))
+        else {
             return;
         };
         let found = &cluster.volumes[volume.index()];
@@ -359,24 +500,46 @@ impl HypothesisBuilder<'_> {
             .find(|node| affinity(found).is_some() && is_accessible(found, node))
             .map(|node| node.meta.name.as_str());
         // The volume is where it was provisioned, and where it was last attached.
-        let attached = evidence.index.attachments(&found.meta.name).iter().find_map(|attachment| non_empty(&attachment.node));
-        let claims = cluster.pods[id.index()].claim_names().filter_map(|name| cluster.claims.get("", name));
+        let attached = evidence
+            .index
+            .attachments(&found.meta.name)
+            .iter()
+            .find_map(|attachment| non_empty(&attachment.node));
+        let claims = cluster.pods[id.index()]
+            .claim_names()
+            .filter_map(|name| cluster.claims.get("", name));
         let hint = reached
             .or(attached)
-            .or(claims.filter_map(|claim| non_empty(&claim.selected_node)).next())
+            .or(claims
+                .filter_map(|claim| non_empty(&claim.selected_node))
+                .next())
             .map(String::from);
         let unavailable = cluster.nodes.iter().filter(|node| !node.is_schedulable());
         let unavailable: Vec<String> = unavailable.map(|node| node.meta.name.clone()).collect();
-        let not_ready = hint.as_ref().is_some_and(|node| evidence.node_health(node) == NodeHealth::NotReady);
+        let not_ready = hint
+            .as_ref()
+            .is_some_and(|node| evidence.node_health(node) == NodeHealth::NotReady);
         if !reasons.contains(&FilterReason::VolumeAffinity)
-            && !(not_ready && (reasons.contains(&FilterReason::Unreachable) || reasons.contains(&FilterReason::Taint)))
+            && !(not_ready
+                && (reasons.contains(&FilterReason::Unreachable)
+                    || reasons.contains(&FilterReason::Taint)))
         {
             return;
         }
-        let volume_node = match hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown) {
-            Some(node) => self.add_node(&node).is_some_and(|object_id| !self.node(object_id).is_schedulable()).then_some(node),
-            None => unavailable.into_iter().take(2).find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
-        };
-        self.pin(volume, volume_node.as_deref().unwrap_or(placeholder::NOWHERE));
+        let volume_node =
+            match hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown) {
+                Some(node) => self
+                    .add_node(&node)
+                    .is_some_and(|object_id| !self.node(object_id).is_schedulable())
+                    .then_some(node),
+                None => unavailable
+                    .into_iter()
+                    .take(2)
+                    .find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
+            };
+        self.pin(
+            volume,
+            volume_node.as_deref().unwrap_or(placeholder::NOWHERE),
+        );
     }
 }

@@ -4,8 +4,8 @@ use super::next_step::next_steps;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
 use crate::shell::cluster_options;
 use crate::triage;
-use tsunagu_kubectl::observed::ObservedState;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::ObservedState;
 
 /// Diagnoses every blocked object, in one language.
 #[must_use]
@@ -18,9 +18,15 @@ pub fn diagnose_all(observed: &ObservedState, lang: Lang) -> Diagnostics {
 ///
 /// # Errors
 /// Returns the first object that is not in the input.
-pub fn diagnose_objects<'o>(observed: &ObservedState, objects: &[&'o str], lang: Lang) -> Result<Diagnostics, &'o str> {
-    let diagnostics: Result<Vec<_>, _> =
-        objects.iter().map(|object| triage::diagnose_object(observed, object).ok_or(*object)).collect();
+pub fn diagnose_objects<'o>(
+    observed: &ObservedState,
+    objects: &[&'o str],
+    lang: Lang,
+) -> Result<Diagnostics, &'o str> {
+    let diagnostics: Result<Vec<_>, _> = objects
+        .iter()
+        .map(|object| triage::diagnose_object(observed, object).ok_or(*object))
+        .collect();
     Ok(Diagnostics::new(&diagnostics?, observed, lang))
 }
 
@@ -34,16 +40,34 @@ pub fn storage_diagnostics(observed: &ObservedState, lang: Lang) -> Vec<Localize
 impl Diagnostics {
     fn new(answers: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
         let mut ask: Vec<LocalizedNextStep> = Vec::new();
-        for step in answers.iter().flat_map(|diagnostic| next_steps(diagnostic, observed)) {
-            let localized_step = LocalizedNextStep { command: step.command.clone(), settles: step.settles.get(lang).into() };
-            if !ask.iter().any(|known| known.command == localized_step.command) {
+        for step in answers
+            .iter()
+            .flat_map(|diagnostic| next_steps(diagnostic, observed))
+        {
+            let localized_step = LocalizedNextStep {
+                command: step.command.clone(),
+                settles: step.settles.get(lang).into(),
+            };
+            if !ask
+                .iter()
+                .any(|known| known.command == localized_step.command)
+            {
                 ask.push(localized_step);
             }
         }
-        let answers: Vec<LocalizedDiagnostic> = answers.iter().map(|diagnostic| diagnostic.localized(lang)).collect();
+        let answers: Vec<LocalizedDiagnostic> = answers
+            .iter()
+            .map(|diagnostic| diagnostic.localized(lang))
+            .collect();
         let cluster = cluster_options(observed);
         let commands = ask.iter_mut().map(|ask| &mut ask.command);
-        commands.filter(|command| command.starts_with("kubectl")).for_each(|command| *command += &cluster);
-        Diagnostics { answers, ask, unread: observed.unread.clone() }
+        commands
+            .filter(|command| command.starts_with("kubectl"))
+            .for_each(|command| *command += &cluster);
+        Diagnostics {
+            answers,
+            ask,
+            unread: observed.unread.clone(),
+        }
     }
 }

@@ -4,7 +4,9 @@
 use super::picture::{NodeState, PodPicture, PodState};
 use crate::convert::Index;
 use std::collections::BTreeMap;
-use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, ObservedState, is_multi_node, text};
+use tsunagu_kubectl::observed::{
+    Kind, Observation, ObservedState, Pod, PodStatus, is_multi_node, text,
+};
 
 /// A node and the volumes that are attached to it or needed on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +53,9 @@ impl NodeOverview {
     /// for.
     #[must_use]
     pub fn needs_attention(&self) -> bool {
-        self.state != NodeState::Well || self.cordoned || self.volumes.iter().any(VolumeOverview::is_awaited)
+        self.state != NodeState::Well
+            || self.cordoned
+            || self.volumes.iter().any(VolumeOverview::is_awaited)
     }
 }
 
@@ -64,22 +68,40 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
         None if observed.lists(Kind::Node) => NodeState::Gone,
         _ => NodeState::Well,
     };
-    let mut nodes: BTreeMap<&str, Vec<VolumeOverview>> =
-        observed.nodes.iter().map(|node| (&*node.meta.name, Vec::new())).collect();
+    let mut nodes: BTreeMap<&str, Vec<VolumeOverview>> = observed
+        .nodes
+        .iter()
+        .map(|node| (&*node.meta.name, Vec::new()))
+        .collect();
     for claim in observed.claims.iter() {
         let mut by_node: BTreeMap<&str, VolumeOverview> = BTreeMap::new();
         let attachments = index.attachments(text(&claim.volume).unwrap_or_default());
-        let attached = attachments.iter().filter(|attachment| attachment.is_attached());
-        attached.filter_map(|attachment| text(&attachment.node)).for_each(|node| by_node.entry(node).or_default().attached_here = true);
-        for pod in index.consumers(&claim.meta.namespace, &claim.meta.name).filter(|pod| !pod.finished()) {
-            let Some(node) = pod.node_name() else { continue };
+        let attached = attachments
+            .iter()
+            .filter(|attachment| attachment.is_attached());
+        attached
+            .filter_map(|attachment| text(&attachment.node))
+            .for_each(|node| by_node.entry(node).or_default().attached_here = true);
+        for pod in index
+            .consumers(&claim.meta.namespace, &claim.meta.name)
+            .filter(|pod| !pod.finished())
+        {
+            let Some(node) = pod.node_name() else {
+                continue;
+            };
             let state = pod_state(pod, state(node));
             let volume = by_node.entry(node).or_default();
             volume.attached_here |= attachments.is_empty() && state != PodState::Waits;
-            volume.pods.push(PodPicture { name: pod.meta.name.clone(), state });
+            volume.pods.push(PodPicture {
+                name: pod.meta.name.clone(),
+                state,
+            });
         }
         let shared = is_multi_node(&claim.modes);
-        let holder = by_node.iter().find(|(_, volume)| volume.attached_here && !shared).map(|(node, _)| *node);
+        let holder = by_node
+            .iter()
+            .find(|(_, volume)| volume.attached_here && !shared)
+            .map(|(node, _)| *node);
         let is_blocked = |volume: &VolumeOverview| !volume.attached_here && volume.is_awaited();
         let wanted = by_node.values().any(is_blocked);
         for (node, volume) in by_node {

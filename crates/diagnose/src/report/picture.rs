@@ -7,9 +7,9 @@ mod sketch;
 use crate::diagnostic::{Cause, LocalizedDiagnostic, LocalizedFix};
 use crate::evidence::{Evidence, Subject};
 use crate::fix;
-use crate::simulation::{Diagnosis, Resolution, Outcome};
+use crate::simulation::{Diagnosis, Outcome, Resolution};
 use serde::{Deserialize, Serialize};
-use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, ObservedState, text};
+use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, PodStatus, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
@@ -104,41 +104,70 @@ pub fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> O
 /// Draws the simulation of the most likely hypothesis, if the volume has to be detached from
 /// another node.
 fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
-    if !matches!(diagnostic.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
+    if !matches!(
+        diagnostic.cause,
+        Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait
+    ) {
         return None;
     }
     let evidence = Evidence::new(observed);
-    let diagnosis = Diagnosis::new(&evidence, Subject::find(observed, &diagnostic.namespace, &diagnostic.object)?);
+    let diagnosis = Diagnosis::new(
+        &evidence,
+        Subject::find(observed, &diagnostic.namespace, &diagnostic.object)?,
+    );
     let outcome = diagnosis.outcomes.first()?;
     let world = outcome.forecast.world();
     let held = outcome.chain.iter().find_map(|blocker| blocker.refs.volume);
-    let scene = Scene { outcome, volume: held.or_else(|| Some(world.attachments().first()?.volume))? };
+    let scene = Scene {
+        outcome,
+        volume: held.or_else(|| Some(world.attachments().first()?.volume))?,
+    };
     let mut now = scene.draw(world)?;
     if diagnosis.resolution() == Resolution::Unknown {
         // Do not draw an assumption as a fact.
         for node in &mut now.nodes {
             if node.state == NodeState::Silent
-                && !observed.nodes.get("", &node.name).is_some_and(|node| node.is_not_ready())
+                && !observed
+                    .nodes
+                    .get("", &node.name)
+                    .is_some_and(|node| node.is_not_ready())
             {
                 node.state = NodeState::Well;
             }
             let unconfirmed = |name: &str| {
-                observed.pods.get(&diagnostic.namespace, name).is_none_or(|pod| !pod.status.is(PodStatus::Running))
+                observed
+                    .pods
+                    .get(&diagnostic.namespace, name)
+                    .is_none_or(|pod| !pod.status.is(PodStatus::Running))
             };
             node.pods
                 .iter_mut()
                 .filter(|pod| pod.state == PodState::Uses && unconfirmed(&pod.name))
                 .for_each(|pod| pod.state = PodState::Unconfirmed);
         }
-        return Some(Pictures { now, itself: Vec::new(), ways: Vec::new() });
+        return Some(Pictures {
+            now,
+            itself: Vec::new(),
+            ways: Vec::new(),
+        });
     }
     let fixes = fix::fixes(&evidence.index, outcome);
     let frames = |localized_fix: &LocalizedFix| {
-        let fix = fixes.iter().find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
+        let fix = fixes
+            .iter()
+            .find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
         scene.frames(&fix::Simulation::run(world, &fix.actions)?.commands)
     };
-    let ways = diagnostic.ways.iter().map(|localized_fix| frames(localized_fix).unwrap_or_default()).collect();
-    Some(Pictures { now, itself: scene.frames(&[]).unwrap_or_default(), ways })
+    let ways = diagnostic
+        .ways
+        .iter()
+        .map(|localized_fix| frames(localized_fix).unwrap_or_default())
+        .collect();
+    Some(Pictures {
+        now,
+        itself: scene.frames(&[]).unwrap_or_default(),
+        ways,
+    })
 }
 
 /// One volume of an outcome, with the nodes and pods that involve it.
@@ -150,37 +179,66 @@ struct Scene<'o> {
 impl Scene<'_> {
     /// Returns each picture that differs from the previous one, until the problem is resolved.
     fn frames(&self, commands: &[Command]) -> Option<Vec<Frame>> {
-        let end = self.outcome.forecast.world_after(self.outcome.goal, commands)?;
+        let end = self
+            .outcome
+            .forecast
+            .world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
         let last = (end.now() - world.now()).as_secs().max(1);
-        commands.iter().try_for_each(|command| world.apply(command).map(drop)).ok()?;
+        commands
+            .iter()
+            .try_for_each(|command| world.apply(command).map(drop))
+            .ok()?;
         let step = last.div_ceil(MAX_SAMPLES);
         let mut frames = Vec::new();
         for at in (step..last).step_by(step as usize) {
             world.apply(&Command::Advance(Millis::secs(step))).ok()?;
-            frames.push(Frame { at, picture: self.draw(&world)? });
+            frames.push(Frame {
+                at,
+                picture: self.draw(&world)?,
+            });
         }
         frames.dedup_by(|later, earlier| later.picture == earlier.picture);
-        frames.push(Frame { at: last, picture: self.draw(&end)? });
+        frames.push(Frame {
+            at: last,
+            picture: self.draw(&end)?,
+        });
         Some(frames)
     }
 
     fn draw(&self, world: &World) -> Option<Picture> {
-        let (cluster, before) = (&self.outcome.hypothesis.cluster, self.outcome.forecast.world());
-        let claim = cluster.claims.iter().nth(before.volume(self.volume)?.claim?.index())?;
+        let (cluster, before) = (
+            &self.outcome.hypothesis.cluster,
+            self.outcome.forecast.world(),
+        );
+        let claim = cluster
+            .claims
+            .iter()
+            .nth(before.volume(self.volume)?.claim?.index())?;
         let label = [claim.name(), text(&claim.volume)?]
             .into_iter()
             .find(|name| !placeholder::is(name))
             .unwrap_or_default();
         let consumers = |world: &World, node| -> Vec<PodId> {
-            let on_node = world
-                .pods()
-                .filter(|(_, pod)| pod.node_id() == Some(node) && (!pod.removed || pod.process_running) && !pod.is_finished());
-            on_node.filter(|(_, pod)| pod.volumes.iter().flatten().any(|item| *item == self.volume))
+            let on_node = world.pods().filter(|(_, pod)| {
+                pod.node_id() == Some(node)
+                    && (!pod.removed || pod.process_running)
+                    && !pod.is_finished()
+            });
+            on_node
+                .filter(|(_, pod)| {
+                    pod.volumes
+                        .iter()
+                        .flatten()
+                        .any(|item| *item == self.volume)
+                })
                 .map(|(id, _)| id)
                 .collect()
         };
-        let first = before.attachments_of(self.volume).find(|item| item.attached)?.node;
+        let first = before
+            .attachments_of(self.volume)
+            .find(|item| item.attached)?
+            .node;
         let others = || world.nodes().filter(|(id, _)| *id != first);
         let mut ids: Vec<_> = others()
             .map(|(id, _)| id)
@@ -196,30 +254,42 @@ impl Scene<'_> {
                 node if node.removed_at.is_some() => NodeState::Gone,
                 _ => NodeState::Silent,
             };
-            let pods: Vec<_> =
-                consumers(world, id).into_iter().filter_map(|pod| self.pod(world, pod, state)).collect();
+            let pods: Vec<_> = consumers(world, id)
+                .into_iter()
+                .filter_map(|pod| self.pod(world, pod, state))
+                .collect();
             let disk = world
                 .attachments_of(self.volume)
                 .any(|item| item.node == id && item.attached)
                 .then(|| label.into());
             let name = placeholder::observed_name(&self.outcome.node(id).meta.name).into();
-            (state != NodeState::Gone || disk.is_some() || !pods.is_empty()).then_some(NodePicture {
-                name,
-                state,
-                disk,
-                pods,
-            })
+            (state != NodeState::Gone || disk.is_some() || !pods.is_empty()).then_some(
+                NodePicture {
+                    name,
+                    state,
+                    disk,
+                    pods,
+                },
+            )
         });
-        Some(Picture { nodes: nodes.collect() })
+        Some(Picture {
+            nodes: nodes.collect(),
+        })
     }
 
     fn pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
         let (pod, observed) = (world.pod(id)?, &self.outcome.hypothesis.cluster.pods);
         let same_name = || {
-            observed.get("", world.workload(pod.owner?.workload)?.name().as_str())
+            observed
+                .get("", world.workload(pod.owner?.workload)?.name().as_str())
                 .filter(|item| matches!(item.controller(), Some((Kind::StatefulSet, _))))
         };
-        let name = match observed.iter().nth(id.index()).or(observed.get("", pod.name.as_str())).or_else(same_name) {
+        let name = match observed
+            .iter()
+            .nth(id.index())
+            .or(observed.get("", pod.name.as_str()))
+            .or_else(same_name)
+        {
             Some(observed) => placeholder::observed_name(observed.name()).into(),
             // The controller generates a random suffix for its name.
             None => {

@@ -6,9 +6,10 @@
 use crate::convert::{Index, is_accessible, workload_key};
 use crate::text::{Text, localized};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, StorageClass, Kind, Node, Observation, PER_POD_LABELS, Pod, Volume, non_empty, text,
+    Claim, ClaimStatus, Kind, Node, Observation, PER_POD_LABELS, Pod, StorageClass, Volume,
+    non_empty, text,
 };
-use tsunagu_model::cluster::{TaintEffect, Requirement};
+use tsunagu_model::cluster::{Requirement, TaintEffect};
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
@@ -71,7 +72,10 @@ pub(crate) enum Gap {
 
 impl Gap {
     pub(crate) fn field(kind: Kind, name: &str, path: &str) -> Gap {
-        Gap::Field { object: kind.object(name), path: path.into() }
+        Gap::Field {
+            object: kind.object(name),
+            path: path.into(),
+        }
     }
 
     pub(crate) fn fields(kind: Kind, name: &str, paths: &[String]) -> impl Iterator<Item = Gap> {
@@ -100,7 +104,10 @@ impl Gap {
                 )
             }
             Gap::MissingObject(object) => {
-                localized!("{object} が入力にありません。", "{object} is missing from the input.")
+                localized!(
+                    "{object} が入力にありません。",
+                    "{object} is missing from the input."
+                )
             }
             Gap::LimitedScope(name) => localized!(
                 "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
@@ -192,25 +199,42 @@ pub(crate) struct Coverage<'a, 's> {
 
 impl<'a, 's> Coverage<'a, 's> {
     pub(crate) fn new(index: &'a Index<'s>) -> Coverage<'a, 's> {
-        Coverage { index, gaps: Vec::new(), new_ephemeral_volumes: 0 }
+        Coverage {
+            index,
+            gaps: Vec::new(),
+            new_ephemeral_volumes: 0,
+        }
     }
 
     /// Checks the deletion of a pod and the creation of its replacement.
     pub(crate) fn check_replacement(&mut self, pod: &'s Pod) {
         self.check_finalizers(pod);
-        let Some((kind, name)) = pod.controller() else { return };
+        let Some((kind, name)) = pod.controller() else {
+            return;
+        };
         let new = self.index.replacement(pod);
         match self.index.observed.controller_of(pod) {
-            Some(owner) => self.gaps.extend(Gap::fields(kind, name, &owner.meta.unmodelled)),
+            Some(owner) => self
+                .gaps
+                .extend(Gap::fields(kind, name, &owner.meta.unmodelled)),
             None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
-            None => self.gaps.push(Gap::CustomController { pod: pod.name().into(), owner: name.into() }),
+            None => self.gaps.push(Gap::CustomController {
+                pod: pod.name().into(),
+                owner: name.into(),
+            }),
         }
         if let Some(key) = workload_key(pod).filter(|key| self.index.is_rolling_out(*key)) {
             match self.index.observed.manifest(key.0, key.1, key.2) {
-                Some(deployment) => self.gaps.extend(Gap::fields(key.0, key.2, &deployment.meta.unmodelled)),
+                Some(deployment) => {
+                    self.gaps
+                        .extend(Gap::fields(key.0, key.2, &deployment.meta.unmodelled))
+                }
                 None => self.missing(key.0, key.2),
             }
-            self.index.latest_pod(key).iter().for_each(|latest| self.check_new_pod(latest));
+            self.index
+                .latest_pod(key)
+                .iter()
+                .for_each(|latest| self.check_new_pod(latest));
         }
         self.check_host_path(&new, pod.node_name());
         self.check_new_pod(&new);
@@ -220,24 +244,37 @@ impl<'a, 's> Coverage<'a, 's> {
     /// known to have them.
     pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
         if pod.constraints.depends_on_host_path
-            && self.feasible_nodes(pod).any(|node| proven_node != Some(&node.meta.name))
+            && self
+                .feasible_nodes(pod)
+                .any(|node| proven_node != Some(&node.meta.name))
         {
-            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
         }
     }
 
     pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
-        if pod.meta.foreign_finalizers().is_some_and(|all| all != "batch.kubernetes.io/job-tracking") {
-            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "metadata.finalizers"));
+        if pod
+            .meta
+            .foreign_finalizers()
+            .is_some_and(|all| all != "batch.kubernetes.io/job-tracking")
+        {
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "metadata.finalizers"));
         }
     }
 
     /// Checks the admission, scheduling and volumes of a pod that is about to be created.
     pub(crate) fn check_new_pod(&mut self, pod: &Pod) {
-        self.gaps.extend(Gap::fields(Kind::Pod, pod.name(), &pod.constraints.unmodelled));
+        self.gaps.extend(Gap::fields(
+            Kind::Pod,
+            pod.name(),
+            &pod.constraints.unmodelled,
+        ));
         if pod.node_name().is_some() && pod.controller().is_none() {
             // It bypasses the scheduler, and the kubelet's own admission is not simulated.
-            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
         }
         self.check_admission(pod);
         self.check_nodes(pod);
@@ -247,18 +284,28 @@ impl<'a, 's> Coverage<'a, 's> {
                 None => self.check_provisioning(claim, pod),
             }
         }
-        pod.ephemeral_templates.iter().for_each(|template| self.check_ephemeral(template, pod));
+        pod.ephemeral_templates
+            .iter()
+            .for_each(|template| self.check_ephemeral(template, pod));
     }
 
     fn missing(&mut self, kind: Kind, name: &str) {
         let listed = self.index.observed.lists(kind);
-        self.gaps.push(if listed { Gap::MissingObject(kind.object(name)) } else { Gap::MissingKind(kind) });
+        self.gaps.push(if listed {
+            Gap::MissingObject(kind.object(name))
+        } else {
+            Gap::MissingKind(kind)
+        });
     }
 
     /// Checks that the input has the PV of a bound PVC.
     pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
-        let name = non_empty(&claim.volume)
-            .filter(|_| !matches!(claim.status.value(), Some(ClaimStatus::Pending | ClaimStatus::Lost)));
+        let name = non_empty(&claim.volume).filter(|_| {
+            !matches!(
+                claim.status.value(),
+                Some(ClaimStatus::Pending | ClaimStatus::Lost)
+            )
+        });
         if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
             self.missing(Kind::Pv, name);
         }
@@ -269,57 +316,93 @@ impl<'a, 's> Coverage<'a, 's> {
         let observed = self.index.observed;
         for name in pod.claim_names() {
             // Without a list, a PVC may only have been inferred from its PV.
-            let Some(claim) = observed.claims.get(&pod.meta.namespace, name).filter(|_| observed.lists(Kind::Pvc))
+            let Some(claim) = observed
+                .claims
+                .get(&pod.meta.namespace, name)
+                .filter(|_| observed.lists(Kind::Pvc))
             else {
                 if pod.phase_running || pod.node_name().is_some() && !observed.lists(Kind::Pvc) {
                     self.missing(Kind::Pvc, name);
                 }
                 continue;
             };
-            let Some(volume) = self.index.volume_of(claim) else { continue };
-            let attaches =
-                |driver| observed.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false));
+            let Some(volume) = self.index.volume_of(claim) else {
+                continue;
+            };
+            let attaches = |driver| {
+                observed
+                    .drivers
+                    .get("", driver)
+                    .is_none_or(|driver| driver.attaches != Some(false))
+            };
             if pod.is_ready()
                 && text(&volume.driver).is_some_and(attaches)
                 && self.index.attachments(&volume.meta.name).is_empty()
             {
                 self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
-                self.gaps.extend((!observed.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)));
+                self.gaps.extend(
+                    (!observed.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)),
+                );
             }
         }
     }
 
     fn claims(&self, pod: &Pod) -> Vec<&'s Claim> {
-        pod.claim_names().filter_map(|name| self.index.observed.claims.get(&pod.meta.namespace, name)).collect()
+        pod.claim_names()
+            .filter_map(|name| self.index.observed.claims.get(&pod.meta.namespace, name))
+            .collect()
     }
 
     /// The schedulable nodes that a pod's own constraints and its volumes allow.
     fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
-        let volumes =
-            Vec::from_iter(self.claims(pod).into_iter().filter_map(|claim| self.index.volume_of(claim)));
+        let volumes = Vec::from_iter(
+            self.claims(pod)
+                .into_iter()
+                .filter_map(|claim| self.index.volume_of(claim)),
+        );
         self.index.observed.nodes.iter().filter(move |node| {
-            node.is_schedulable() && pod.allows(node) && volumes.iter().all(|volume| is_accessible(volume, node))
+            node.is_schedulable()
+                && pod.allows(node)
+                && volumes.iter().all(|volume| is_accessible(volume, node))
         })
     }
 
     fn check_admission(&mut self, pod: &Pod) {
         let observed = self.index.observed;
         for quota in observed.quotas.in_namespace(&pod.meta.namespace) {
-            self.gaps.extend(Gap::fields(Kind::ResourceQuota, &quota.meta.name, &quota.meta.unmodelled));
+            self.gaps.extend(Gap::fields(
+                Kind::ResourceQuota,
+                &quota.meta.name,
+                &quota.meta.unmodelled,
+            ));
             // Without the defaults that its predecessor got, the quota would reject the pod.
-            let limits_compute =
-                quota.hard.iter().any(|(name, _)| name.ends_with(".cpu") || name.ends_with(".memory"));
-            if limits_compute && pod.constraints.has_limit_range_defaults && !observed.lists(Kind::LimitRange) {
+            let limits_compute = quota
+                .hard
+                .iter()
+                .any(|(name, _)| name.ends_with(".cpu") || name.ends_with(".memory"));
+            if limits_compute
+                && pod.constraints.has_limit_range_defaults
+                && !observed.lists(Kind::LimitRange)
+            {
                 self.gaps.push(Gap::MissingKind(Kind::LimitRange));
             }
             if quota.status_outdated() {
-                self.gaps.push(Gap::OutdatedStatus(Kind::ResourceQuota.object(&quota.meta.name)));
+                self.gaps.push(Gap::OutdatedStatus(
+                    Kind::ResourceQuota.object(&quota.meta.name),
+                ));
             }
         }
         for range in observed.limit_ranges.in_namespace(&pod.meta.namespace) {
-            self.gaps.extend(Gap::fields(Kind::LimitRange, &range.meta.name, &range.meta.unmodelled));
+            self.gaps.extend(Gap::fields(
+                Kind::LimitRange,
+                &range.meta.name,
+                &range.meta.unmodelled,
+            ));
             if !range.admits_pod(&pod.constraints.resources) {
-                self.gaps.push(Gap::LimitRange { range: range.meta.name.clone(), pod: pod.name().into() });
+                self.gaps.push(Gap::LimitRange {
+                    range: range.meta.name.clone(),
+                    pod: pod.name().into(),
+                });
             }
         }
     }
@@ -333,34 +416,53 @@ impl<'a, 's> Coverage<'a, 's> {
         for node in self.feasible_nodes(pod) {
             let name = &node.meta.name;
             for driver in drivers.iter().filter(|driver| node.lacks_driver(driver)) {
-                self.gaps.push(Gap::MissingDriver { node: name.clone(), driver: (*driver).into() });
+                self.gaps.push(Gap::MissingDriver {
+                    node: name.clone(),
+                    driver: (*driver).into(),
+                });
             }
             if node.allocatable.is_none() {
                 self.gaps.push(Gap::OutdatedStatus(Kind::Node.object(name)));
             }
-            let mut evicting = node.custom_taints().filter(|taint| taint.effect == TaintEffect::NoExecute);
+            let mut evicting = node
+                .custom_taints()
+                .filter(|taint| taint.effect == TaintEffect::NoExecute);
             if evicting.any(|taint| {
                 scheduling
                     .toleration(&taint.key, &taint.value, taint.effect)
                     .is_some_and(|item| item.seconds.is_some())
             }) {
-                self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.tolerations.tolerationSeconds"));
+                self.gaps.push(Gap::field(
+                    Kind::Pod,
+                    pod.name(),
+                    "spec.tolerations.tolerationSeconds",
+                ));
             }
         }
         // Anti-affinity is symmetric, so the unmodelled terms of other pods apply too.
-        for other in index.observed.pods.iter().filter(|other| !other.constraints.unmodelled.is_empty()) {
+        for other in index
+            .observed
+            .pods
+            .iter()
+            .filter(|other| !other.constraints.unmodelled.is_empty())
+        {
             let mut selectors = other
                 .constraints
                 .scheduling
                 .pod_anti_affinity
                 .iter()
                 .filter_map(|term| term.pods.labels.as_ref());
-            let may_hold =
-                |item: &Requirement| item.matches(&scheduling.labels) || PER_POD_LABELS.contains(&&*item.key);
+            let may_hold = |item: &Requirement| {
+                item.matches(&scheduling.labels) || PER_POD_LABELS.contains(&&*item.key)
+            };
             if selectors.any(|selector| selector.iter().all(may_hold)) {
-                let paths =
-                    other.constraints.unmodelled.iter().filter(|path| path.contains("podAntiAffinity"));
-                self.gaps.extend(paths.map(|path| Gap::field(Kind::Pod, other.name(), path)));
+                let paths = other
+                    .constraints
+                    .unmodelled
+                    .iter()
+                    .filter(|path| path.contains("podAntiAffinity"));
+                self.gaps
+                    .extend(paths.map(|path| Gap::field(Kind::Pod, other.name(), path)));
             }
         }
     }
@@ -370,26 +472,34 @@ impl<'a, 's> Coverage<'a, 's> {
         // With node affinity, a hostPath PV behaves like a local one.
         let local = volume.affinity.is_some() && volume.meta.unmodelled == ["spec.hostPath"];
         if attachments.is_empty() && !local {
-            self.gaps.extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodelled));
+            self.gaps
+                .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodelled));
         }
-        if attachments.iter().any(|attachment| attachment.attach_error.is_some() || attachment.detach_error.is_some()) {
+        if attachments.iter().any(|attachment| {
+            attachment.attach_error.is_some() || attachment.detach_error.is_some()
+        }) {
             self.gaps.push(Gap::Unhealthy(Kind::Pv.object(name)));
         }
     }
 
     fn class_of(&self, claim: &Claim) -> Option<&'s StorageClass> {
         let observed = self.index.observed;
-        non_empty(&claim.class)
-            .map_or(observed.default_class().filter(|_| !claim.classless), |name| observed.classes.get("", name))
+        non_empty(&claim.class).map_or(
+            observed.default_class().filter(|_| !claim.classless),
+            |name| observed.classes.get("", name),
+        )
     }
 
     /// Looks for evidence that the real driver can provision the PVC. The simulated driver
     /// provisions anything anywhere.
     pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
         let observed = self.index.observed;
-        self.gaps.extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
-        for range in
-            observed.limit_ranges.in_namespace(&pod.meta.namespace).filter(|range| range.restricts_claims())
+        self.gaps
+            .extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
+        for range in observed
+            .limit_ranges
+            .in_namespace(&pod.meta.namespace)
+            .filter(|range| range.restricts_claims())
         {
             self.gaps.push(Gap::field(
                 Kind::LimitRange,
@@ -397,53 +507,98 @@ impl<'a, 's> Coverage<'a, 's> {
                 "spec.limits (PersistentVolumeClaim)",
             ));
         }
-        let Some(class) = self.class_of(claim).filter(|class| !class.is_static()) else { return };
-        let (name, driver) = (&class.meta.name, text(&class.provisioner).unwrap_or_default());
-        self.gaps.extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodelled));
+        let Some(class) = self.class_of(claim).filter(|class| !class.is_static()) else {
+            return;
+        };
+        let (name, driver) = (
+            &class.meta.name,
+            text(&class.provisioner).unwrap_or_default(),
+        );
+        self.gaps.extend(Gap::fields(
+            Kind::StorageClass,
+            name,
+            &class.meta.unmodelled,
+        ));
         if let Some(object) = observed.drivers.get("", driver) {
-            self.gaps.extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodelled));
+            self.gaps.extend(Gap::fields(
+                Kind::CsiDriver,
+                driver,
+                &object.meta.unmodelled,
+            ));
         }
-        let precedents = || observed.volumes.iter().filter(|volume| text(&volume.class) == Some(name));
+        let precedents = || {
+            observed
+                .volumes
+                .iter()
+                .filter(|volume| text(&volume.class) == Some(name))
+        };
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
         let is_csi = observed.nodes.iter().any(registered);
         let proven = precedents().any(|volume| volume.modes.value() == claim.modes.value())
             || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
         // An existing PVC that was already handed to the provisioner is evidence to the contrary.
         if !proven || claim.provisioner.is_some() {
-            self.gaps.push(Gap::Provisioning { class: name.clone() });
+            self.gaps.push(Gap::Provisioning {
+                class: name.clone(),
+            });
         }
-        for node in self.feasible_nodes(pod).filter(|node| is_csi && node.lacks_driver(driver)) {
-            self.gaps.push(Gap::MissingDriver { node: node.meta.name.clone(), driver: driver.into() });
+        for node in self
+            .feasible_nodes(pod)
+            .filter(|node| is_csi && node.lacks_driver(driver))
+        {
+            self.gaps.push(Gap::MissingDriver {
+                node: node.meta.name.clone(),
+                driver: driver.into(),
+            });
         }
         // With Immediate binding the provisioner picks a zone without knowing the pod.
         let zonal = precedents().all(|volume| volume.affinity.is_some());
-        let fits = |node: &Node| node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod);
-        let restricted =
-            || pod.constraints.scheduling.depends_on_other_pods() || !observed.nodes.iter().all(fits);
+        let fits = |node: &Node| {
+            node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod)
+        };
+        let restricted = || {
+            pod.constraints.scheduling.depends_on_other_pods() || !observed.nodes.iter().all(fits)
+        };
         if class.binding.is(VolumeBindingMode::Immediate) && zonal && restricted() {
-            self.gaps.push(Gap::field(Kind::StorageClass, name, "volumeBindingMode: Immediate"));
+            self.gaps.push(Gap::field(
+                Kind::StorageClass,
+                name,
+                "volumeBindingMode: Immediate",
+            ));
         }
     }
 
     /// Checks that nothing restricts the PVC of a generic ephemeral volume, because that PVC is not
     /// simulated.
     fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
-        let mut quotas =
-            self.index.observed.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());
-        let limited = quotas
-            .any(|(name, _)| name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage"));
+        let mut quotas = self
+            .index
+            .observed
+            .quotas
+            .in_namespace(&pod.meta.namespace)
+            .flat_map(|quota| quota.hard.iter());
+        let limited = quotas.any(|(name, _)| {
+            name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage")
+        });
         let class = self.class_of(template);
-        let driver = class.and_then(|class| text(&class.provisioner)).unwrap_or_default();
-        let needed = pod.ephemeral_templates.len().max(self.new_ephemeral_volumes) as u32;
+        let driver = class
+            .and_then(|class| text(&class.provisioner))
+            .unwrap_or_default();
+        let needed = pod
+            .ephemeral_templates
+            .len()
+            .max(self.new_ephemeral_volumes) as u32;
         let lacks_slots = |node: &Node| {
             let attached = self.index.attached(&node.meta.name, driver);
-            node.attach_limit(driver).is_some_and(|limit| attached.saturating_add(needed) > limit)
+            node.attach_limit(driver)
+                .is_some_and(|limit| attached.saturating_add(needed) > limit)
         };
         if limited
             || class.is_none_or(|class| class.is_static() || class.topology.is_some())
             || self.feasible_nodes(pod).any(lacks_slots)
         {
-            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));
         }
         self.check_provisioning(template, pod);
     }

@@ -24,9 +24,15 @@ impl Loss {
     /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
     pub(crate) fn new(input: &ObservedState, before: &World, loss: DataLoss) -> Loss {
         let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
-        let volume = input.volumes.iter().find(|volume| convert::name(&volume.meta.name).as_ref() == name);
+        let volume = input
+            .volumes
+            .iter()
+            .find(|volume| convert::name(&volume.meta.name).as_ref() == name);
         let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
-        let claim = input.claims.iter().find(|claim| text(&claim.volume) == Some(volume_name));
+        let claim = input
+            .claims
+            .iter()
+            .find(|claim| text(&claim.volume) == Some(volume_name));
         Loss {
             kind: loss.kind,
             volume: volume_name.into(),
@@ -46,7 +52,10 @@ impl Loss {
     pub(crate) fn sentence(&self) -> Text {
         let Text { ja, en } = self.subject();
         let sentence = match self.kind {
-            LossKind::Deleted => localized!("{ja} はデータごと削除されます。", "Deletes {en} and its data."),
+            LossKind::Deleted => localized!(
+                "{ja} はデータごと削除されます。",
+                "Deletes {en} and its data."
+            ),
             LossKind::Doomed => localized!(
                 "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
                 "Deletes {en} and its data as soon as no pod uses the PVC."
@@ -60,7 +69,8 @@ impl Loss {
                 "If the old pod is still running, two pods write to {en} at once and can corrupt it."
             ),
         };
-        self.assumptions().fold(sentence, |all, next| all.and(&next))
+        self.assumptions()
+            .fold(sentence, |all, next| all.and(&next))
     }
 
     /// Returns the warning about a deletion that happens even if no action is taken.
@@ -70,12 +80,16 @@ impl Loss {
             "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
             "Data will be lost: {en} will be deleted as soon as the PVC is gone."
         );
-        self.assumptions().fold(headline, |all, next| all.and(&next))
+        self.assumptions()
+            .fold(headline, |all, next| all.and(&next))
     }
 
     /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
     pub(crate) fn subject(&self) -> Text {
-        match (placeholder::observed_name(&self.volume), placeholder::observed_name(&self.claim)) {
+        match (
+            placeholder::observed_name(&self.volume),
+            placeholder::observed_name(&self.claim),
+        ) {
             ("", "") => localized!("この PV", "the PV"),
             ("", claim) => localized!("PVC {claim} の PV", "the PV of PVC {claim}"),
             (volume, "") => localized!("PV {volume}", "PV {volume}"),
@@ -97,21 +111,37 @@ impl Loss {
                 "The StatefulSet's persistentVolumeClaimRetentionPolicy is not in the input, so Delete is assumed."
             )
         });
-        reclaim.into_iter().chain(retention).filter(|_| self.kind.deletes())
+        reclaim
+            .into_iter()
+            .chain(retention)
+            .filter(|_| self.kind.deletes())
     }
 }
 
 fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
-    let mut pods = input.pods.iter().filter(|pod| pod.meta.namespace == claim.meta.namespace);
+    let mut pods = input
+        .pods
+        .iter()
+        .filter(|pod| pod.meta.namespace == claim.meta.namespace);
     pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
 }
 
 /// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention policy.
 fn retention_unknown(input: &ObservedState, claim: &Claim) -> bool {
     let namespace = &claim.meta.namespace;
-    let users = input.pods.iter().filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
-    let mut owners =
-        users.filter(|pod| claim.name().ends_with(pod.name())).filter_map(|pod| pod.controller());
-    let unknown = |name| input.stateful_sets.get(namespace, name).is_none_or(|set| set.when_scaled.is_none());
-    claim.meta.deleted.is_none() && owners.any(|(kind, name)| kind == Kind::StatefulSet && unknown(name))
+    let users = input
+        .pods
+        .iter()
+        .filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
+    let mut owners = users
+        .filter(|pod| claim.name().ends_with(pod.name()))
+        .filter_map(|pod| pod.controller());
+    let unknown = |name| {
+        input
+            .stateful_sets
+            .get(namespace, name)
+            .is_none_or(|set| set.when_scaled.is_none())
+    };
+    claim.meta.deleted.is_none()
+        && owners.any(|(kind, name)| kind == Kind::StatefulSet && unknown(name))
 }

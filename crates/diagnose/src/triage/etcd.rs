@@ -1,7 +1,7 @@
 //! Diagnoses etcd members that are unreachable or have inconsistent membership. The quorum
 //! arithmetic comes from the model.
 
-use crate::diagnostic::{Diagnostic, Cause};
+use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use crate::text::localized;
@@ -15,7 +15,10 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     }
     let object = || "etcd".to_owned();
     let found = |complaint: Symptom| {
-        etcd.symptoms.iter().find(|(known, _)| *known == complaint).map(|(_, line)| (*line, *line))
+        etcd.symptoms
+            .iter()
+            .find(|(known, _)| *known == complaint)
+            .map(|(_, line)| (*line, *line))
     };
     let names = if etcd.mentioned_members.is_empty() {
         String::new()
@@ -69,7 +72,9 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         ),
     ];
     for (complaint, sentence, reason) in mismatch {
-        let Some(source_lines) = found(complaint) else { continue };
+        let Some(source_lines) = found(complaint) else {
+            continue;
+        };
         return vec![
                 Diagnostic::new(object(), Resolution::Never, Cause::MemberMismatch, sentence)
                     .because(reason, &[], &[source_lines])
@@ -87,17 +92,26 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     if let Some(diagnostic) = stale_member(evidence, etcd) {
         return vec![diagnostic];
     }
-    let voters: Vec<&Endpoint> = etcd.endpoints.iter().filter(|endpoint| !endpoint.learner).collect();
+    let voters: Vec<&Endpoint> = etcd
+        .endpoints
+        .iter()
+        .filter(|endpoint| !endpoint.learner)
+        .collect();
     let members = etcd.members.iter().filter(|member| !member.learner).count();
     let total = members.max(voters.len()).max(etcd.requested_endpoints);
     let up = voters.iter().filter(|endpoint| endpoint.up).count();
     let needed = quorum(total);
-    let has_leader = voters.iter().any(|endpoint| endpoint.is_leader || endpoint.healthy);
+    let has_leader = voters
+        .iter()
+        .any(|endpoint| endpoint.is_leader || endpoint.healthy);
     // Without the full member list, other members may be reachable.
     let list_complete = members > 0 || etcd.requested_endpoints > 0 || voters.len() > 2;
     let leaderless = voters.iter().find(|endpoint| endpoint.leaderless);
-    let down: Vec<&str> =
-        voters.iter().filter(|endpoint| !endpoint.up).map(|endpoint| endpoint.address.as_str()).collect();
+    let down: Vec<&str> = voters
+        .iter()
+        .filter(|endpoint| !endpoint.up)
+        .map(|endpoint| endpoint.address.as_str())
+        .collect();
     let unreachable = down.join(", ");
     let source_lines: Vec<tsunagu_kubectl::Lines> = voters
         .iter()
@@ -105,8 +119,9 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         .map(|endpoint| (endpoint.line, endpoint.line))
         .collect();
     if voters.len() > 1 || (voters.len() == 1 && up == 1) {
-        let lost =
-            !has_leader && (leaderless.is_some() || (list_complete && up < needed && voters.len() - up > total - needed));
+        let lost = !has_leader
+            && (leaderless.is_some()
+                || (list_complete && up < needed && voters.len() - up > total - needed));
         if let Some(endpoint) = leaderless.filter(|_| lost && !list_complete) {
             let address = &endpoint.address;
             let sentence = localized!(
@@ -116,12 +131,18 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             return vec![
                 Diagnostic::new(object(), Resolution::Never, Cause::QuorumLost, sentence)
                     .because(
-                        localized!("過半数のメンバーがそろわず、クォーラムを失っています。", "Quorum is lost: a majority of the members is not available."),
+                        localized!(
+                            "過半数のメンバーがそろわず、クォーラムを失っています。",
+                            "Quorum is lost: a majority of the members is not available."
+                        ),
                         &[],
                         &[(endpoint.line, endpoint.line)],
                     )
                     .advice(
-                        localized!("停止しているメンバーを起動する。", "Start the members that are down."),
+                        localized!(
+                            "停止しているメンバーを起動する。",
+                            "Start the members that are down."
+                        ),
                         &[],
                         None,
                     )
@@ -140,11 +161,23 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} members, but only {up} can be reached."
             );
             let line = leaderless.map_or((0, 0), |endpoint| (endpoint.line, endpoint.line));
-            let diagnostic = Diagnostic::new(object(), Resolution::Never, Cause::QuorumLost, sentence);
+            let diagnostic =
+                Diagnostic::new(object(), Resolution::Never, Cause::QuorumLost, sentence);
             let diagnostic = if down.is_empty() {
-                diagnostic.because(localized!("リーダーがいません。", "There is no leader."), &[], &[line])
+                diagnostic.because(
+                    localized!("リーダーがいません。", "There is no leader."),
+                    &[],
+                    &[line],
+                )
             } else {
-                diagnostic.because(localized!("到達できないメンバー: {unreachable}", "Unreachable members: {unreachable}."), &[], &source_lines)
+                diagnostic.because(
+                    localized!(
+                        "到達できないメンバー: {unreachable}",
+                        "Unreachable members: {unreachable}."
+                    ),
+                    &[],
+                    &source_lines,
+                )
             };
             return vec![
                     diagnostic
@@ -161,12 +194,23 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
                 "etcd is available but has no failure tolerance left: {up} of {total} members are reachable, and quorum is {needed}."
             );
-            let diagnostic = Diagnostic::new(object(), Resolution::Healthy, Cause::QuorumAtRisk, sentence)
-                .outlook(localized!("あと 1 メンバーが停止すると、書き込みができなくなります。", "Losing one more member stops all writes."));
+            let diagnostic =
+                Diagnostic::new(object(), Resolution::Healthy, Cause::QuorumAtRisk, sentence)
+                    .outlook(localized!(
+                        "あと 1 メンバーが停止すると、書き込みができなくなります。",
+                        "Losing one more member stops all writes."
+                    ));
             let diagnostic = if down.is_empty() {
                 diagnostic
             } else {
-                diagnostic.because(localized!("到達できないメンバー: {unreachable}", "Unreachable members: {unreachable}."), &[], &source_lines)
+                diagnostic.because(
+                    localized!(
+                        "到達できないメンバー: {unreachable}",
+                        "Unreachable members: {unreachable}."
+                    ),
+                    &[],
+                    &source_lines,
+                )
             };
             return vec![diagnostic.advice(
                     localized!("停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。", "Start the members that are down now. To replace a member whose data is lost, run member remove first, then member add."),
@@ -179,11 +223,19 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
                 "etcd has quorum: {up} of {total} members are reachable."
             );
-            let diagnostic = Diagnostic::new(object(), Resolution::Healthy, Cause::Healthy, sentence);
+            let diagnostic =
+                Diagnostic::new(object(), Resolution::Healthy, Cause::Healthy, sentence);
             return vec![if down.is_empty() {
                 diagnostic
             } else {
-                diagnostic.because(localized!("到達できないメンバー: {unreachable}", "Unreachable members: {unreachable}."), &[], &source_lines)
+                diagnostic.because(
+                    localized!(
+                        "到達できないメンバー: {unreachable}",
+                        "Unreachable members: {unreachable}."
+                    ),
+                    &[],
+                    &source_lines,
+                )
             }];
         }
     }
@@ -194,9 +246,15 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         );
         return vec![
             Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumAtRisk, sentence)
-                .outlook(localized!("何も変更されていません。", "Nothing was changed."))
+                .outlook(localized!(
+                    "何も変更されていません。",
+                    "Nothing was changed."
+                ))
                 .because(
-                    localized!("変更後のメンバーでは、クォーラムを満たせません。", "The remaining members would not form a quorum."),
+                    localized!(
+                        "変更後のメンバーでは、クォーラムを満たせません。",
+                        "The remaining members would not form a quorum."
+                    ),
                     &[],
                     &[source_lines],
                 )
@@ -209,9 +267,16 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 ),
         ];
     }
-    let started = etcd.members.iter().filter(|member| !member.learner && member.started).count();
+    let started = etcd
+        .members
+        .iter()
+        .filter(|member| !member.learner && member.started)
+        .count();
     if members > 0 {
-        let unstarted = etcd.members.iter().find(|member| !member.learner && !member.started);
+        let unstarted = etcd
+            .members
+            .iter()
+            .find(|member| !member.learner && !member.started);
         if let Some(unstarted) = unstarted {
             let (name, line) = (&unstarted.name, (unstarted.line, unstarted.line));
             let (resolution, cause) = if started < quorum(members) {
@@ -228,7 +293,10 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     vec![],
                 ),
                 _ => (
-                    localized!("{name} を起動するか、クラスターから削除する。", "Start member {name}, or remove it from the cluster."),
+                    localized!(
+                        "{name} を起動するか、クラスターから削除する。",
+                        "Start member {name}, or remove it from the cluster."
+                    ),
                     vec![format!("etcdctl member remove {name}")],
                 ),
             };
@@ -250,13 +318,19 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     .advice(fix, &commands, None)
                     .ask(
                         "etcdctl endpoint health --cluster".into(),
-                        localized!("ほかのメンバーが応答しているか", "whether the other members are reachable"),
+                        localized!(
+                            "ほかのメンバーが応答しているか",
+                            "whether the other members are reachable"
+                        ),
                     ),
             ];
         }
     }
     if let Some(source_lines) = found(Symptom::Unavailable) {
-        let sentence = localized!("etcd へのリクエストがタイムアウトしています。", "Requests to etcd are timing out.");
+        let sentence = localized!(
+            "etcd へのリクエストがタイムアウトしています。",
+            "Requests to etcd are timing out."
+        );
         return vec![
             Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumLost, sentence)
                 .because(
@@ -269,22 +343,34 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 )
                 .ask(
                     "etcdctl endpoint health --cluster".into(),
-                    localized!("いくつのメンバーが応答しているか", "how many members are reachable"),
+                    localized!(
+                        "いくつのメンバーが応答しているか",
+                        "how many members are reachable"
+                    ),
                 ),
         ];
     }
     if members == 0 && !down.is_empty() {
-        let sentence = localized!("etcd のエンドポイント {unreachable} に到達できません。", "etcd is unreachable at {unreachable}.");
+        let sentence = localized!(
+            "etcd のエンドポイント {unreachable} に到達できません。",
+            "etcd is unreachable at {unreachable}."
+        );
         return vec![
             Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumLost, sentence)
                 .because(
-                    localized!("ほかのメンバーは入力に含まれていません。", "The input does not show the other members."),
+                    localized!(
+                        "ほかのメンバーは入力に含まれていません。",
+                        "The input does not show the other members."
+                    ),
                     &[],
                     &source_lines,
                 )
                 .ask(
                     "etcdctl endpoint health --cluster".into(),
-                    localized!("いくつのメンバーが応答しているか", "how many members are reachable"),
+                    localized!(
+                        "いくつのメンバーが応答しているか",
+                        "how many members are reachable"
+                    ),
                 ),
         ];
     }
@@ -303,7 +389,10 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ))
             .ask(
                 "etcdctl endpoint health --cluster".into(),
-                localized!("いくつのメンバーが応答しているか", "how many members are reachable"),
+                localized!(
+                    "いくつのメンバーが応答しているか",
+                    "how many members are reachable"
+                ),
             ),
     ]
 }
@@ -312,8 +401,11 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
 /// nodes.
 fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
     let known = |name: &str| evidence.observed.nodes.get("", name).is_some();
-    let (present, gone): (Vec<_>, Vec<_>) = etcd.members.iter().partition(|member| known(&member.name));
-    let gone = gone.into_iter().find(|member| member.started && !present.is_empty())?;
+    let (present, gone): (Vec<_>, Vec<_>) =
+        etcd.members.iter().partition(|member| known(&member.name));
+    let gone = gone
+        .into_iter()
+        .find(|member| member.started && !present.is_empty())?;
     if !matches!(evidence.node_health(&gone.name), NodeHealth::Deleted) {
         return None;
     }

@@ -1,7 +1,7 @@
 //! Reports objects that the input shows to be healthy. There is nothing for the model to simulate.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
-use crate::diagnostic::{Diagnostic, NextStep, Cause};
+use crate::diagnostic::{Cause, Diagnostic, NextStep};
 use crate::evidence::{Evidence, PodLifecycle};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;
@@ -27,26 +27,46 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         })
     };
     // One pod represents all, unless another is uncertain because its volume has just moved.
-    let pods = evidence.observed.pods.iter().filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running);
+    let pods = evidence
+        .observed
+        .pods
+        .iter()
+        .filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running);
     diagnostics.extend(
         pods.map(|pod| with_namespace(&pod.meta, running(evidence, pod)))
             .min_by_key(|diagnostic| diagnostic.cause != Cause::SlowButNormal),
     );
-    if let Some(bound) =
-        evidence.observed.claims.iter().find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
+    if let Some(bound) = evidence
+        .observed
+        .claims
+        .iter()
+        .find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
         && diagnostics.is_empty()
     {
         diagnostics.push(with_namespace(&bound.meta, bound_claim(bound)));
     }
-    let unrecognized = |pod: &&Pod| pod.status.is_some() && evidence.lifecycle(pod) == PodLifecycle::Unknown;
+    let unrecognized =
+        |pod: &&Pod| pod.status.is_some() && evidence.lifecycle(pod) == PodLifecycle::Unknown;
     diagnostics.extend(
-        evidence.observed.pods.iter().filter(unrecognized).take(MAX_DIAGNOSTICS).map(|pod| with_namespace(&pod.meta, running(evidence, pod))),
+        evidence
+            .observed
+            .pods
+            .iter()
+            .filter(unrecognized)
+            .take(MAX_DIAGNOSTICS)
+            .map(|pod| with_namespace(&pod.meta, running(evidence, pod))),
     );
     let mentioned = evidence.observed.pods.iter().flat_map(|pod| {
-        pod.claims.iter().flatten().map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
+        pod.claims
+            .iter()
+            .flatten()
+            .map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
     });
-    let only_events =
-        evidence.observed.claims.iter().map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
+    let only_events = evidence
+        .observed
+        .claims
+        .iter()
+        .map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
     let mut unobserved: Vec<&str> = Vec::new();
     for (namespace, name, line) in mentioned.chain(only_events).take(MAX_DIAGNOSTICS) {
         let status = evidence
@@ -67,10 +87,19 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         diagnostics.push(
             Diagnostic {
                 namespace: namespace.clone(),
-                ..Diagnostic::new(Kind::Pvc.object(name), Resolution::Unknown, Cause::Unknown, sentence)
+                ..Diagnostic::new(
+                    Kind::Pvc.object(name),
+                    Resolution::Unknown,
+                    Cause::Unknown,
+                    sentence,
+                )
             }
             .outlook(Text::default())
-            .because(localized!("入力には名前しかありません。", "Only its name appears."), &[], &[(line, line)])
+            .because(
+                localized!("入力には名前しかありません。", "Only its name appears."),
+                &[],
+                &[(line, line)],
+            )
             .ask(
                 format!("kubectl get pvc {name}{namespace_flag}"),
                 localized!("PVC {name} のステータス", "the status of PVC {name}"),
@@ -80,20 +109,31 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     // A pod stays Running and a PVC stays Bound for a while after their node fails or their PV is
     // deleted.
     let observed = evidence.observed;
-    let complete =
-        [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| observed.lists(kind))
-            && observed
-                .claims
-                .iter()
-                .all(|claim| evidence.index.volume_of(claim).is_some_and(|volume| volume.modes.is_some()))
-            && !observed.truncated
-            && observed.last_row.is_none();
-    if let [only @ Diagnostic { resolution: Resolution::Healthy, .. }] = &mut diagnostics[..]
+    let complete = [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment]
+        .into_iter()
+        .all(|kind| observed.lists(kind))
+        && observed.claims.iter().all(|claim| {
+            evidence
+                .index
+                .volume_of(claim)
+                .is_some_and(|volume| volume.modes.is_some())
+        })
+        && !observed.truncated
+        && observed.last_row.is_none();
+    if let [
+        only @ Diagnostic {
+            resolution: Resolution::Healthy,
+            ..
+        },
+    ] = &mut diagnostics[..]
         && !complete
     {
         only.ask.extend(NextStep::new(
             "kubectl get node,pv,volumeattachment",
-            localized!("ノードと PV にも問題がないか", "whether the nodes and PVs are healthy too"),
+            localized!(
+                "ノードと PV にも問題がないか",
+                "whether the nodes and PVs are healthy too"
+            ),
         ));
     }
     diagnostics
@@ -113,7 +153,10 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "{name} の状態は、入力からは判断できません。",
             "The state of {name} cannot be determined from the input."
         );
-        let command = format!("kubectl describe pod {name}{}", in_namespace(&pod.meta.namespace));
+        let command = format!(
+            "kubectl describe pod {name}{}",
+            in_namespace(&pod.meta.namespace)
+        );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
             .ask(command, localized!("最新のイベント", "its latest events"));
@@ -126,10 +169,13 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         )
     });
     let moved = warning.filter(|event| {
-        event.message.kind == MessageKind::AttachedElsewhere && event.last.ago.is_some_and(|ago| ago < RECENT_MOVE_SECS)
+        event.message.kind == MessageKind::AttachedElsewhere
+            && event.last.ago.is_some_and(|ago| ago < RECENT_MOVE_SECS)
     });
     let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
-    if let Some(event) = moved.filter(|event| !event.message.get("volume").is_some_and(has_attachments)) {
+    if let Some(event) =
+        moved.filter(|event| !event.message.get("volume").is_some_and(has_attachments))
+    {
         let sentence = localized!("{name} は実行中です。", "{name} is running.");
         return Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, sentence)
             .outlook(localized!(
@@ -153,7 +199,11 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             );
     }
     if pod.node_name().is_none()
-        && let Some(node) = evidence.observed.nodes.iter().find(|node| node.is_not_ready())
+        && let Some(node) = evidence
+            .observed
+            .nodes
+            .iter()
+            .find(|node| node.is_not_ready())
     {
         let (source_lines, node) = (lines(&node.status), &node.meta.name);
         let sentence = localized!(
@@ -171,19 +221,40 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[source_lines],
             )
             .ask(
-                format!("kubectl get pod{} -o wide", in_namespace(&pod.meta.namespace)),
+                format!(
+                    "kubectl get pod{} -o wide",
+                    in_namespace(&pod.meta.namespace)
+                ),
                 localized!("{node} にある Pod", "which pods are on {node}"),
             );
     }
-    let started = pod.status.is_some() && evidence.latest_event(pod, &[MessageKind::Started]).is_some();
-    let confirmed = pod.ready.is_some() || started || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);
+    let started = pod.status.is_some()
+        && evidence
+            .latest_event(pod, &[MessageKind::Started])
+            .is_some();
+    let confirmed = pod.ready.is_some()
+        || started
+        || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);
     if !confirmed {
-        let sentence = localized!("{name} は実行中のようです。", "{name} appears to be running.");
+        let sentence = localized!(
+            "{name} は実行中のようです。",
+            "{name} appears to be running."
+        );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
-            .outlook(localized!("入力には一部の情報しかありません。", "The input is incomplete."))
-            .because(localized!("{name} は起動済みです。", "{name} has started."), &[], &[(line, line)])
+            .outlook(localized!(
+                "入力には一部の情報しかありません。",
+                "The input is incomplete."
+            ))
+            .because(
+                localized!("{name} は起動済みです。", "{name} has started."),
+                &[],
+                &[(line, line)],
+            )
             .ask(
-                format!("kubectl get pod {name}{} -o wide", in_namespace(&pod.meta.namespace)),
+                format!(
+                    "kubectl get pod {name}{} -o wide",
+                    in_namespace(&pod.meta.namespace)
+                ),
                 localized!("{name} が現在も実行中か", "whether {name} is still running"),
             );
     }
@@ -191,11 +262,12 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         "{name} は実行中で、ボリュームを待っていません。",
         "{name} is running and is not waiting for a volume."
     );
-    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, sentence).because(
-        localized!("{name} は Running です。", "{name} is Running."),
-        &[],
-        &[(line, line)],
-    );
+    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, sentence)
+        .because(
+            localized!("{name} は Running です。", "{name} is Running."),
+            &[],
+            &[(line, line)],
+        );
     match warning {
         Some(event) => diagnostic.because(
             localized!(
@@ -212,16 +284,32 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
 /// Reports a terminated pod or a healthy PV.
 pub(super) fn settled(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
     let status = status.unwrap_or_default();
-    let sentence =
-        localized!("{name} は {status} で、ブロックされていません。", "{name} is {status} and is not blocked.");
-    Diagnostic::new(kind.object(name), Resolution::Healthy, Cause::Healthy, sentence)
+    let sentence = localized!(
+        "{name} は {status} で、ブロックされていません。",
+        "{name} is {status} and is not blocked."
+    );
+    Diagnostic::new(
+        kind.object(name),
+        Resolution::Healthy,
+        Cause::Healthy,
+        sentence,
+    )
 }
 
 /// Reports a healthy, bound PVC.
 pub(super) fn bound_claim(claim: &Claim) -> Diagnostic {
     let name = claim.name();
-    let sentence = localized!("PVC {name} は PV にバインドされています。", "PVC {name} is bound to a PV.");
-    Diagnostic::new(Kind::Pvc.object(&claim.meta.name), Resolution::Healthy, Cause::Healthy, sentence).because(
+    let sentence = localized!(
+        "PVC {name} は PV にバインドされています。",
+        "PVC {name} is bound to a PV."
+    );
+    Diagnostic::new(
+        Kind::Pvc.object(&claim.meta.name),
+        Resolution::Healthy,
+        Cause::Healthy,
+        sentence,
+    )
+    .because(
         localized!("{name} は Bound です。", "{name} is Bound."),
         &[],
         &[lines(&claim.status)],

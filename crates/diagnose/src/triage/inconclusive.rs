@@ -1,7 +1,7 @@
 //! Objects that are not visibly waiting, but that the evidence does not show to be healthy either.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
-use crate::diagnostic::{Diagnostic, Cause};
+use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
 use crate::shell::in_namespace;
@@ -11,8 +11,8 @@ use std::collections::HashSet;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, PodStatus, Volume, VolumeStatus,
-    Workload, lines, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, PodStatus, Volume,
+    VolumeStatus, Workload, lines, text,
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -22,8 +22,17 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, diagnostics: &[Diagnostic]) -
     let mentioned: HashSet<(&str, &str)> = diagnostics
         .iter()
         .flat_map(|diagnostic| {
-            let objects = diagnostic.because.iter().flat_map(|reason| &reason.objects).chain([&diagnostic.object]);
-            objects.flat_map(|object| [(diagnostic.namespace.as_str(), object.as_str()), ("", object.as_str())])
+            let objects = diagnostic
+                .because
+                .iter()
+                .flat_map(|reason| &reason.objects)
+                .chain([&diagnostic.object]);
+            objects.flat_map(|object| {
+                [
+                    (diagnostic.namespace.as_str(), object.as_str()),
+                    ("", object.as_str()),
+                ]
+            })
         })
         .collect();
 
@@ -32,8 +41,15 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, diagnostics: &[Diagnostic]) -
         .iter()
         .filter(|item| !is_leftover(evidence, item) && !evidence.is_blocked(Subject::Pod(item)))
         .filter_map(|item| pod(evidence, item));
-    let claims = observed.claims.iter().filter_map(|item| abnormal(evidence, item));
-    let volumes = observed.volumes.iter().filter(|item| item.status.is(VolumeStatus::Failed)).filter_map(volume);
+    let claims = observed
+        .claims
+        .iter()
+        .filter_map(|item| abnormal(evidence, item));
+    let volumes = observed
+        .volumes
+        .iter()
+        .filter(|item| item.status.is(VolumeStatus::Failed))
+        .filter_map(volume);
     let mut found: Vec<Diagnostic> = pods
         .chain(claims)
         .chain(volumes)
@@ -42,7 +58,13 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, diagnostics: &[Diagnostic]) -
         .collect();
 
     if diagnostics.is_empty() {
-        found.extend(observed.attachments.iter().filter_map(|item| attachment(evidence, item)).take(MAX_DIAGNOSTICS));
+        found.extend(
+            observed
+                .attachments
+                .iter()
+                .filter_map(|item| attachment(evidence, item))
+                .take(MAX_DIAGNOSTICS),
+        );
     }
     found.extend(workloads(evidence, diagnostics.iter().chain(&found)));
     found
@@ -50,15 +72,27 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, diagnostics: &[Diagnostic]) -
 
 /// Whether a terminated pod is only a record. A StatefulSet cannot replace a pod while it exists.
 fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
-    let owner = || workload_of(evidence.observed, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
+    let owner = || {
+        workload_of(
+            evidence.observed,
+            &pod.meta.namespace,
+            &Kind::Pod.object(pod.name()),
+        )
+    };
     // In a table, these two are also shown for a container that is about to restart.
-    let ambiguous =
-        pod.terminal.is_none() && matches!(pod.status.value(), Some(PodStatus::Completed | PodStatus::Error));
+    let ambiguous = pod.terminal.is_none()
+        && matches!(
+            pod.status.value(),
+            Some(PodStatus::Completed | PodStatus::Error)
+        );
     pod.finished() && !ambiguous && !matches!(owner(), Some((Kind::StatefulSet, _)))
 }
 
 /// Diagnoses the workloads that lack ready replicas, unless one of their pods explains that.
-fn workloads<'a>(evidence: &Evidence<'a>, diagnostics: impl Iterator<Item = &'a Diagnostic>) -> Vec<Diagnostic> {
+fn workloads<'a>(
+    evidence: &Evidence<'a>,
+    diagnostics: impl Iterator<Item = &'a Diagnostic>,
+) -> Vec<Diagnostic> {
     let observed = evidence.observed;
     let waiting = observed
         .pods
@@ -69,21 +103,32 @@ fn workloads<'a>(evidence: &Evidence<'a>, diagnostics: impl Iterator<Item = &'a 
     let explained: HashSet<_> = diagnosed
         .filter_map(|(namespace, object)| {
             let (kind, name) = workload_of(observed, namespace, &object)?;
-            Some([(kind, namespace.clone(), name.clone()), (kind, String::new(), name)])
+            Some([
+                (kind, namespace.clone(), name.clone()),
+                (kind, String::new(), name),
+            ])
         })
         .flatten()
         .collect();
-    let workloads = evidence.workloads.iter().filter(|((kind, namespace, name), _)| {
-        !explained.contains(&(*kind, (*namespace).into(), (*name).into()))
-    });
-    workloads.filter_map(|((kind, ..), item)| workload(*kind, item)).take(MAX_DIAGNOSTICS).collect()
+    let workloads = evidence
+        .workloads
+        .iter()
+        .filter(|((kind, namespace, name), _)| {
+            !explained.contains(&(*kind, (*namespace).into(), (*name).into()))
+        });
+    workloads
+        .filter_map(|((kind, ..), item)| workload(*kind, item))
+        .take(MAX_DIAGNOSTICS)
+        .collect()
 }
 
 /// Diagnoses an attach that has failed or is overdue, although no blocked pod is in the input.
 fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagnostic> {
     let (volume, node) = (text(&attachment.volume)?, text(&attachment.node)?);
-    let in_scope = evidence.observed.scope.is_none() || evidence.observed.volumes.get("", volume).is_some();
-    let stuck = attachment.attach_error.is_some() || attachment.meta.creation_timestamp.ago > Some(SLOW_CALL_SECS);
+    let in_scope =
+        evidence.observed.scope.is_none() || evidence.observed.volumes.get("", volume).is_some();
+    let stuck = attachment.attach_error.is_some()
+        || attachment.meta.creation_timestamp.ago > Some(SLOW_CALL_SECS);
     (in_scope && stuck && !attachment.attached.as_ref()?.value).then(|| {
         inconclusive(
             Kind::VolumeAttachment,
@@ -105,14 +150,35 @@ fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagno
 /// no reason for doubt.
 pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
     let (name, status) = (pod.name(), pod.status.display().unwrap_or_default());
-    let diagnostic = |sentence, reason, source_lines| Some(inconclusive(Kind::Pod, &pod.meta, sentence, reason, source_lines));
+    let diagnostic = |sentence, reason, source_lines| {
+        Some(inconclusive(
+            Kind::Pod,
+            &pod.meta,
+            sentence,
+            reason,
+            source_lines,
+        ))
+    };
     let has_status = || localized!("ステータスは {status} です。", "Its status is {status}.");
     match evidence.lifecycle(pod) {
-        PodLifecycle::Finished if !matches!(pod.status.value(), Some(PodStatus::Completed | PodStatus::Succeeded)) => {
-            diagnostic(localized!("{name} は異常終了しました。", "{name} has failed."), has_status(), pod.lines())
+        PodLifecycle::Finished
+            if !matches!(
+                pod.status.value(),
+                Some(PodStatus::Completed | PodStatus::Succeeded)
+            ) =>
+        {
+            diagnostic(
+                localized!("{name} は異常終了しました。", "{name} has failed."),
+                has_status(),
+                pod.lines(),
+            )
         }
         PodLifecycle::Finished if pod.terminal.is_none() => {
-            let (kind, owner) = workload_of(evidence.observed, &pod.meta.namespace, &Kind::Pod.object(name))?;
+            let (kind, owner) = workload_of(
+                evidence.observed,
+                &pod.meta.namespace,
+                &Kind::Pod.object(name),
+            )?;
             let owner = kind.object(&owner);
             let mut found = diagnostic(
                 localized!(
@@ -127,8 +193,14 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
             )?;
             found.ask.clear();
             Some(found.ask(
-                format!("kubectl get pod {name}{} -o yaml", in_namespace(&pod.meta.namespace)),
-                localized!("deletionTimestamp と finalizers", "its deletionTimestamp and finalizers"),
+                format!(
+                    "kubectl get pod {name}{} -o yaml",
+                    in_namespace(&pod.meta.namespace)
+                ),
+                localized!(
+                    "deletionTimestamp と finalizers",
+                    "its deletionTimestamp and finalizers"
+                ),
             ))
         }
         PodLifecycle::Running if let Some(found) = evidence.io_error(pod) => {
@@ -138,15 +210,24 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                     "{name} は実行中ですが、ボリュームに障害がある可能性があります。",
                     "{name} is running, but a volume may be failing."
                 ),
-                localized!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
+                localized!(
+                    "ログに I/O エラーがあります: {error}",
+                    "The logs show an I/O error: {error}"
+                ),
                 (found.line, found.line),
             )
         }
         PodLifecycle::Running => abnormal(evidence, pod).or_else(|| {
             pod.ready.as_ref().filter(|ready| !ready.value)?;
             diagnostic(
-                localized!("{name} は実行中ですが、Ready ではありません。", "{name} is running but not Ready."),
-                localized!("Ready でないコンテナがあります。", "At least one container is not ready."),
+                localized!(
+                    "{name} は実行中ですが、Ready ではありません。",
+                    "{name} is running but not Ready."
+                ),
+                localized!(
+                    "Ready でないコンテナがあります。",
+                    "At least one container is not ready."
+                ),
                 lines(&pod.ready),
             )
         }),
@@ -156,7 +237,12 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
 
 /// Diagnoses a PVC that is not Pending but cannot be called healthy.
 pub(super) fn claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
-    abnormal(evidence, claim).or_else(|| claim.status.is_none().then(|| no_status(Kind::Pvc, &claim.meta)))
+    abnormal(evidence, claim).or_else(|| {
+        claim
+            .status
+            .is_none()
+            .then(|| no_status(Kind::Pvc, &claim.meta))
+    })
 }
 
 /// Diagnoses a PV that is not Terminating but cannot be called healthy.
@@ -168,7 +254,10 @@ pub(super) fn volume(volume: &Volume) -> Option<Diagnostic> {
         Some(status) => Some(inconclusive(
             Kind::Pv,
             &volume.meta,
-            localized!("PV {name} は使用できない状態です。", "PV {name} is neither Bound nor Available."),
+            localized!(
+                "PV {name} は使用できない状態です。",
+                "PV {name} is neither Bound nor Available."
+            ),
             localized!("ステータスは {status} です。", "Its status is {status}."),
             lines(&volume.status),
         )),
@@ -187,7 +276,10 @@ fn workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
                 "{object} の Ready なレプリカが足りません。",
                 "{object} has fewer ready replicas than desired."
             ),
-            localized!("{desired} 個のうち {ready} 個が Ready です。", "Ready replicas: {ready} of {desired}."),
+            localized!(
+                "{desired} 個のうち {ready} 個が Ready です。",
+                "Ready replicas: {ready} of {desired}."
+            ),
             lines(&workload.ready_replicas),
         )
     })
@@ -200,8 +292,9 @@ fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Diagnostic
         (event.message.kind == MessageKind::MountFailed || event.reason == "FailedMount")
             && started.is_some_and(|started| started.older_than(event))
     };
-    let event = evidence
-        .newest(object, |event| event.reason.starts_with("VolumeCondition") || remount_failed(event))?;
+    let event = evidence.newest(object, |event| {
+        event.reason.starts_with("VolumeCondition") || remount_failed(event)
+    })?;
     let (name, message) = (T::KIND.object(&object.meta().name), &event.message.text);
     (event.reason != "VolumeConditionNormal" && !event.outdated()).then(|| {
         inconclusive(
@@ -222,16 +315,41 @@ fn no_status(kind: Kind, meta: &Meta) -> Diagnostic {
     inconclusive(
         kind,
         meta,
-        localized!("{object} のステータスは入力に含まれていません。", "The input does not show the status of {object}."),
+        localized!(
+            "{object} のステータスは入力に含まれていません。",
+            "The input does not show the status of {object}."
+        ),
         localized!("入力には名前しかありません。", "Only its name appears."),
         (meta.line, meta.line),
     )
 }
 
-fn inconclusive(kind: Kind, meta: &Meta, sentence: Text, reason: Text, source_lines: Lines) -> Diagnostic {
-    let command = format!("kubectl describe {} {}{}", kind.short(), meta.name, in_namespace(&meta.namespace));
-    with_namespace(meta, Diagnostic::new(kind.object(&meta.name), Resolution::Unknown, Cause::Unknown, sentence))
-        .outlook(Text::default())
-        .because(reason, &[], &[source_lines])
-        .ask(command, localized!("現在の状態とイベント", "its current status and events"))
+fn inconclusive(
+    kind: Kind,
+    meta: &Meta,
+    sentence: Text,
+    reason: Text,
+    source_lines: Lines,
+) -> Diagnostic {
+    let command = format!(
+        "kubectl describe {} {}{}",
+        kind.short(),
+        meta.name,
+        in_namespace(&meta.namespace)
+    );
+    with_namespace(
+        meta,
+        Diagnostic::new(
+            kind.object(&meta.name),
+            Resolution::Unknown,
+            Cause::Unknown,
+            sentence,
+        ),
+    )
+    .outlook(Text::default())
+    .because(reason, &[], &[source_lines])
+    .ask(
+        command,
+        localized!("現在の状態とイベント", "its current status and events"),
+    )
 }

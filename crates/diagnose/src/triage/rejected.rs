@@ -1,7 +1,7 @@
 //! Diagnoses requests that the API server rejected. They created no object, so there is nothing for
 //! the model to simulate.
 
-use crate::diagnostic::{Diagnostic, Cause, ManualStep, Fix};
+use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
 use crate::evidence::{Evidence, newest, workload_of};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;
@@ -15,12 +15,16 @@ const MAX_BACKOFF: u64 = 1000;
 
 /// Diagnoses a PVC whose resize request was rejected.
 pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
-    let (event, name) = (evidence.latest_event(claim, &[MessageKind::ResizeRejected])?, claim.name());
+    let (event, name) = (
+        evidence.latest_event(claim, &[MessageKind::ResizeRejected])?,
+        claim.name(),
+    );
     let sentence = localized!(
         "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
         "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
     );
-    let class = Vec::from_iter(non_empty(&claim.class).map(|class| Kind::StorageClass.object(class)));
+    let class =
+        Vec::from_iter(non_empty(&claim.class).map(|class| Kind::StorageClass.object(class)));
     let rule = localized!(
         "拡張できるのは、Bound で、StorageClass が拡張を許可している PVC だけです。縮小はできません。",
         "Only a Bound PVC whose StorageClass allows volume expansion can be expanded. A PVC cannot be shrunk."
@@ -30,23 +34,45 @@ pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnosti
         "To expand it, set allowVolumeExpansion: true on the StorageClass. To shrink it, copy the data to a new PVC."
     );
     Some(
-        Diagnostic::new(Kind::Pvc.object(name), Resolution::Healthy, Cause::Resize, sentence)
-            .because(rule, &class, &[event.lines])
-            .advice(fix, &[], None),
+        Diagnostic::new(
+            Kind::Pvc.object(name),
+            Resolution::Healthy,
+            Cause::Resize,
+            sentence,
+        )
+        .because(rule, &class, &[event.lines])
+        .advice(fix, &[], None),
     )
 }
 
 /// Diagnoses the objects that controllers failed to create.
 pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Diagnostic> {
-    let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
-    let creates = |event: &&Event| matches!(event.message.kind, MessageKind::CreateFailed | MessageKind::PodCreated);
-    let objects = evidence.events.iter().filter(move |((kind, ..), _)| controllers.contains(kind));
+    let controllers = [
+        Kind::StatefulSet,
+        Kind::ReplicaSet,
+        Kind::Job,
+        Kind::DaemonSet,
+        Kind::Pod,
+    ];
+    let creates = |event: &&Event| {
+        matches!(
+            event.message.kind,
+            MessageKind::CreateFailed | MessageKind::PodCreated
+        )
+    };
+    let objects = evidence
+        .events
+        .iter()
+        .filter(move |((kind, ..), _)| controllers.contains(kind));
     objects.filter_map(move |(_, events)| {
         let failed = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
         let last = newest(events.iter().copied().filter(creates)).filter(failed)?;
         // Each retry of a ReplicaSet names another pod, and so is a separate event.
-        let recent =
-            events.iter().copied().filter(failed).filter(|event| event.last.ago <= Some(MAX_BACKOFF));
+        let recent = events
+            .iter()
+            .copied()
+            .filter(failed)
+            .filter(|event| event.last.ago <= Some(MAX_BACKOFF));
         let repeated = last.count != Some(1) || recent.count() > 1;
         (!resolved(evidence, last)).then(|| not_created(last, repeated))
     })
@@ -55,11 +81,15 @@ pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = 
 /// Whether the objects show that a FailedCreate event no longer applies.
 fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     let (observed, namespace) = (evidence.observed, event.namespace.as_str());
-    let pod = event.message.get("pod").and_then(|name| observed.pods.get(namespace, name));
+    let pod = event
+        .message
+        .get("pod")
+        .and_then(|name| observed.pods.get(namespace, name));
     if pod.is_some_and(|pod| pod.status.is_some()) {
         return true;
     }
-    let Some((kind, name)) = workload_of(observed, namespace, &event.kind.object(&event.name)) else {
+    let Some((kind, name)) = workload_of(observed, namespace, &event.kind.object(&event.name))
+    else {
         return false;
     };
     match [namespace, ""]
@@ -68,8 +98,13 @@ fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     {
         // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
         Some(workload) => {
-            workload.ready_replicas.as_ref().is_some_and(|ready| ready.value >= workload.replicas)
-                && (kind == Kind::StatefulSet || workload.replicas == 0 || event.last.ago > Some(MAX_BACKOFF))
+            workload
+                .ready_replicas
+                .as_ref()
+                .is_some_and(|ready| ready.value >= workload.replicas)
+                && (kind == Kind::StatefulSet
+                    || workload.replicas == 0
+                    || event.last.ago > Some(MAX_BACKOFF))
         }
         None => {
             kind == Kind::StatefulSet
@@ -86,9 +121,14 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
     let (object, object_name) = match (named("claim"), named("pod")) {
         (Some(claim), _) => (Kind::Pvc.object(claim), claim),
         (None, Some(pod)) => (Kind::Pod.object(pod), pod),
-        (None, None) => {
-            (kind.object(name), if name.is_empty() { tsunagu_kubectl::placeholder::POD } else { name })
-        }
+        (None, None) => (
+            kind.object(name),
+            if name.is_empty() {
+                tsunagu_kubectl::placeholder::POD
+            } else {
+                name
+            },
+        ),
     };
     let sentence = if object_name == name {
         localized!(
@@ -96,12 +136,17 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
             "The API server is rejecting new pods for {object_name}."
         )
     } else {
-        localized!("API サーバーが、{object_name} の作成を拒否しています。", "The API server is rejecting the creation of {object_name}.")
+        localized!(
+            "API サーバーが、{object_name} の作成を拒否しています。",
+            "The API server is rejecting the creation of {object_name}."
+        )
     };
     let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
         Cause::InUseProtection
     } else if named("claim").is_some()
-        || ["pvc", "volume", "storage"].iter().any(|word| error.to_ascii_lowercase().contains(word))
+        || ["pvc", "volume", "storage"]
+            .iter()
+            .any(|word| error.to_ascii_lowercase().contains(word))
     {
         Cause::Unknown
     } else {
@@ -111,9 +156,22 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
     let ongoing = last.last.ago <= Some(MAX_BACKOFF) && repeated && cause != Cause::InUseProtection;
     let diagnostic = Diagnostic {
         namespace: last.namespace.clone(),
-        ..Diagnostic::new(object, if ongoing { Resolution::Never } else { Resolution::Unknown }, cause, sentence)
+        ..Diagnostic::new(
+            object,
+            if ongoing {
+                Resolution::Never
+            } else {
+                Resolution::Unknown
+            },
+            cause,
+            sentence,
+        )
     }
-    .because(localized!("API サーバーのエラー: {error}", "API server error: {error}"), &[], &[last.lines]);
+    .because(
+        localized!("API サーバーのエラー: {error}", "API server error: {error}"),
+        &[],
+        &[last.lines],
+    );
     if !ongoing {
         return diagnostic
             .outlook(localized!(
@@ -121,8 +179,14 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
                 "This event may no longer apply."
             ))
             .ask(
-                format!("kubectl get deployment,statefulset,pod,pvc{}", in_namespace(&last.namespace)),
-                localized!("その後 Pod が作成されたか", "whether the pod has been created since"),
+                format!(
+                    "kubectl get deployment,statefulset,pod,pvc{}",
+                    in_namespace(&last.namespace)
+                ),
+                localized!(
+                    "その後 Pod が作成されたか",
+                    "whether the pod has been created since"
+                ),
             );
     }
     let fix = Fix {
@@ -131,8 +195,15 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
             "Fix the quota or policy that the error names. The controller retries automatically."
         ),
         manual: true,
-        manual_steps: vec![if error.contains("quota") { ManualStep::RaiseQuota } else { ManualStep::Other }],
+        manual_steps: vec![if error.contains("quota") {
+            ManualStep::RaiseQuota
+        } else {
+            ManualStep::Other
+        }],
         ..Fix::default()
     };
-    Diagnostic { fixes: vec![fix], ..diagnostic }
+    Diagnostic {
+        fixes: vec![fix],
+        ..diagnostic
+    }
 }

@@ -7,14 +7,15 @@ use crate::convert::Index;
 use crate::fix;
 use crate::simulation::coverage::Gap;
 use crate::simulation::data_loss::Loss;
-use crate::text::{Text, format_list, localized, format_time_range};
+use crate::text::{Text, format_list, format_time_range, localized};
 use std::collections::BTreeSet;
+use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_model::cluster::{
-    DrainBlocker, Resolution, Impact, Blocker, LossKind, Operator, PodImpact, Rule, Eta, WorkloadKind, World,
+    Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Resolution, Rule,
+    WorkloadKind, World,
 };
 use tsunagu_model::time::Millis;
-use tsunagu_i18n::Lang;
 
 pub(super) struct Report<'a, 's> {
     pub(super) index: &'a Index<'s>,
@@ -26,11 +27,19 @@ pub(super) struct Report<'a, 's> {
 
 impl Report<'_, '_> {
     pub(super) fn build(&self) -> WhatIf {
-        let Simulation { likely, arbitrary, .. } = self.simulation;
-        let mut gaps =
-            BTreeSet::from_iter(gaps::action_gaps(self.index, self.action, self.target, self.simulation));
-        let mut pods: Vec<PodOutcome> =
-            self.reported(likely).filter_map(|impact| self.outcome(impact, &mut gaps)).collect();
+        let Simulation {
+            likely, arbitrary, ..
+        } = self.simulation;
+        let mut gaps = BTreeSet::from_iter(gaps::action_gaps(
+            self.index,
+            self.action,
+            self.target,
+            self.simulation,
+        ));
+        let mut pods: Vec<PodOutcome> = self
+            .reported(likely)
+            .filter_map(|impact| self.outcome(impact, &mut gaps))
+            .collect();
         pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
         if let Action::Cordon(_) = self.action {
             pods.retain(|pod| pod.runs != Runs::Yes);
@@ -38,17 +47,29 @@ impl Report<'_, '_> {
                 "安全: cordon で停止する Pod はありません。",
                 "Safe: a cordon stops no pod."
             ));
-            return WhatIf { verdict: Verdict::Safe, sentence, stranded: pods, ..WhatIf::default() };
+            return WhatIf {
+                verdict: Verdict::Safe,
+                sentence,
+                stranded: pods,
+                ..WhatIf::default()
+            };
         }
         if !self.fails(likely) && self.fails(arbitrary) {
             gaps.insert(Gap::Scoring);
         }
         let losses = self.losses();
-        let blockers = [self.drain_rejections(), self.drain_blockers(), self.scale_blockers(&pods)].concat();
+        let blockers = [
+            self.drain_rejections(),
+            self.drain_blockers(),
+            self.scale_blockers(&pods),
+        ]
+        .concat();
         let (verdict, sentence) = match self.unsafe_headline(&losses, &blockers, &pods) {
             Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
-            None if gaps.iter().all(Gap::is_omission) => (Verdict::Unknown, super::incomplete_input()),
+            None if gaps.iter().all(Gap::is_omission) => {
+                (Verdict::Unknown, super::incomplete_input())
+            }
             None => (
                 Verdict::Unknown,
                 localized!(
@@ -60,13 +81,31 @@ impl Report<'_, '_> {
         WhatIf {
             verdict,
             sentence: self.localize(&sentence),
-            deletes: Vec::from_iter(losses.iter().filter_map(Loss::deletes).collect::<BTreeSet<_>>()),
-            data_loss: losses.iter().map(|loss| self.localize(&loss.sentence())).collect(),
-            protect: losses.iter().filter_map(|loss| fix::retain_command(self.index.observed, loss)).collect(),
+            deletes: Vec::from_iter(
+                losses
+                    .iter()
+                    .filter_map(Loss::deletes)
+                    .collect::<BTreeSet<_>>(),
+            ),
+            data_loss: losses
+                .iter()
+                .map(|loss| self.localize(&loss.sentence()))
+                .collect(),
+            protect: losses
+                .iter()
+                .filter_map(|loss| fix::retain_command(self.index.observed, loss))
+                .collect(),
             rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
             blockers: blockers.iter().map(|text| self.localize(text)).collect(),
-            unknown: gaps.iter().map(|gap| self.localize(&gap.sentence())).collect(),
-            assumes: self.assumptions(&pods).iter().map(|text| self.localize(text)).collect(),
+            unknown: gaps
+                .iter()
+                .map(|gap| self.localize(&gap.sentence()))
+                .collect(),
+            assumes: self
+                .assumptions(&pods)
+                .iter()
+                .map(|text| self.localize(text))
+                .collect(),
             pods,
             ..WhatIf::default()
         }
@@ -82,19 +121,29 @@ impl Report<'_, '_> {
             Action::Cordon(_) => pod.controller().is_none(),
             action => action.is_outage() && belongs_to_node(pod),
         };
-        impact.pods.iter().filter(move |affected| !self.simulation.pod(affected.pod).is_some_and(expected))
+        impact
+            .pods
+            .iter()
+            .filter(move |affected| !self.simulation.pod(affected.pod).is_some_and(expected))
     }
 
     fn fails(&self, impact: &Impact) -> bool {
         !impact.blocked.is_empty()
             || impact.incomplete_scale.is_some()
-            || self.reported(impact).any(|pod| !matches!(pod.ready, Eta::Within(..)))
+            || self
+                .reported(impact)
+                .any(|pod| !matches!(pod.ready, Eta::Within(..)))
     }
 
     /// Returns the data lost under any placement, except generic ephemeral volumes, which are meant
     /// to be deleted.
     fn losses(&self) -> Vec<Loss> {
-        let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
+        let Simulation {
+            likely,
+            arbitrary,
+            forecast,
+            ..
+        } = self.simulation;
         let all = likely.data_loss.union(&arbitrary.data_loss);
         all.map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
             .filter(|loss| !loss.ephemeral)
@@ -103,10 +152,16 @@ impl Report<'_, '_> {
 
     /// Explains how to get the data back, if a PV loses its PVC.
     fn rebinding(&self, losses: &[Loss]) -> Option<Text> {
-        let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
+        let Simulation {
+            likely,
+            arbitrary,
+            forecast,
+            ..
+        } = self.simulation;
         let released = likely.released.union(&arbitrary.released);
-        let released =
-            Vec::from_iter(released.filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str())));
+        let released = Vec::from_iter(
+            released.filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str())),
+        );
         if released.is_empty() {
             return losses
                 .iter()
@@ -124,11 +179,22 @@ impl Report<'_, '_> {
     /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to `all_gaps`.
     fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
         let (pod, existing) = (likely.end.pod(likely.pod)?, self.simulation.pod(likely.pod));
-        let other =
-            self.simulation.arbitrary.pods.iter().find(|other| other.pod == likely.pod).unwrap_or(likely);
+        let other = self
+            .simulation
+            .arbitrary
+            .pods
+            .iter()
+            .find(|other| other.pod == likely.pod)
+            .unwrap_or(likely);
         let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
-        let awaits_resync = !pod.removed && likely.blockers.iter().any(|blocker| blocker.rule == Rule::QuotaExceeded);
-        gaps.extend(awaits_resync.then(|| Gap::QuotaResync { pod: pod.name.to_string() }));
+        let awaits_resync = !pod.removed
+            && likely
+                .blockers
+                .iter()
+                .any(|blocker| blocker.rule == Rule::QuotaExceeded);
+        gaps.extend(awaits_resync.then(|| Gap::QuotaResync {
+            pod: pod.name.to_string(),
+        }));
         let (runs, within, explained) = match (likely.ready, other.ready) {
             (Eta::Within(a, b), Eta::Within(c, d)) if gaps.is_empty() => {
                 (Runs::Yes, Some([a.min(c), b.max(d)]), likely)
@@ -140,18 +206,31 @@ impl Report<'_, '_> {
         };
         all_gaps.extend(gaps);
         // A Job's backoff and `minReadySeconds` add delays that are not simulated.
-        let owner = existing.map_or(self.target.scaled, |pod| self.index.observed.controller_of(pod));
+        let owner = existing.map_or(self.target.scaled, |pod| {
+            self.index.observed.controller_of(pod)
+        });
         let timed = owner.is_none_or(|owner| owner.job.is_none() && owner.min_ready_seconds == 0);
-        let workload = pod.owner.and_then(|owner| likely.end.workload(owner.workload));
-        let generated =
-            workload.filter(|workload| existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet);
+        let workload = pod
+            .owner
+            .and_then(|owner| likely.end.workload(owner.workload));
+        let generated = workload.filter(|workload| {
+            existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet
+        });
         Some(PodOutcome {
             namespace: pod.spec.namespace.to_string(),
-            pod: generated.map_or(pod.name.to_string(), |workload| format!("{}-…", workload.name())),
+            pod: generated.map_or(pod.name.to_string(), |workload| {
+                format!("{}-…", workload.name())
+            }),
             claims: pod.spec.claims.iter().map(ToString::to_string).collect(),
             runs,
-            within: within.filter(|_| timed).map(|range| range.map(Millis::as_secs)),
-            because: self.reasons(explained).iter().map(|text| self.localize(text)).collect(),
+            within: within
+                .filter(|_| timed)
+                .map(|range| range.map(Millis::as_secs)),
+            because: self
+                .reasons(explained)
+                .iter()
+                .map(|text| self.localize(text))
+                .collect(),
         })
     }
 
@@ -163,17 +242,23 @@ impl Report<'_, '_> {
                 "It is preempted by a pod of higher priority."
             ));
         }
-        if impact.end.pod(impact.pod).is_some_and(|pod| pod.owner.is_none()) {
-            reasons.push(match self.simulation.pod(impact.pod).and_then(Pod::controller) {
-                Some((_, job)) => localized!(
-                    "Job {job} は再試行しません (backoffLimit)。",
-                    "Job {job} has no retries left (backoffLimit), so it is not recreated."
-                ),
-                None => localized!(
-                    "コントローラーがないため、再作成されません。",
-                    "It has no controller, so it is not recreated."
-                ),
-            });
+        if impact
+            .end
+            .pod(impact.pod)
+            .is_some_and(|pod| pod.owner.is_none())
+        {
+            reasons.push(
+                match self.simulation.pod(impact.pod).and_then(Pod::controller) {
+                    Some((_, job)) => localized!(
+                        "Job {job} は再試行しません (backoffLimit)。",
+                        "Job {job} has no retries left (backoffLimit), so it is not recreated."
+                    ),
+                    None => localized!(
+                        "コントローラーがないため、再作成されません。",
+                        "It has no controller, so it is not recreated."
+                    ),
+                },
+            );
         }
         let blocking = impact
             .blockers
@@ -196,7 +281,10 @@ impl Report<'_, '_> {
         blockers.sort_by_key(|blocker| blocker.rule != Rule::VolumeNodeAffinityConflict);
         blockers
             .into_iter()
-            .map(|blocker| self.describe(world, blocker).unwrap_or_else(|| generic_sentence(world, blocker)))
+            .map(|blocker| {
+                self.describe(world, blocker)
+                    .unwrap_or_else(|| generic_sentence(world, blocker))
+            })
             .collect()
     }
 
@@ -207,33 +295,47 @@ impl Report<'_, '_> {
         let (name, count) = (&pod.name, blocker.refs.count);
         let claims = || {
             pod.spec.claims.iter().map(|name| {
-                (name, world.claim_named(&pod.spec.namespace, name).and_then(|id| world.claim(id)))
+                (
+                    name,
+                    world
+                        .claim_named(&pod.spec.namespace, name)
+                        .and_then(|id| world.claim(id)),
+                )
             })
         };
         Some(match blocker.rule {
             Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
-                localized!("{name} は現在 Ready ではありません。", "{name} is not Ready now.")
+                localized!(
+                    "{name} は現在 Ready ではありません。",
+                    "{name} is not Ready now."
+                )
             }
             Rule::ClaimMissing | Rule::ClaimTerminating => {
-                let (claim, _) =
-                    claims().find(|(_, claim)| claim.is_none_or(|claim| claim.deletion_timestamp.is_some()))?;
+                let (claim, _) = claims().find(|(_, claim)| {
+                    claim.is_none_or(|claim| claim.deletion_timestamp.is_some())
+                })?;
                 localized!(
                     "PVC {claim} が存在しないか、削除中です。",
                     "PVC {claim} does not exist or is being deleted."
                 )
             }
-            Rule::NodeAffinityMismatch if !pod.spec.scheduling.excluded_nodes.is_empty() => localized!(
-                "CSI ドライバーがないか、nodeSelector やノードアフィニティに一致しないノード: {count} 台。",
-                "Nodes that lack the CSI driver or do not match the nodeSelector or node affinity: {count}."
-            ),
+            Rule::NodeAffinityMismatch if !pod.spec.scheduling.excluded_nodes.is_empty() => {
+                localized!(
+                    "CSI ドライバーがないか、nodeSelector やノードアフィニティに一致しないノード: {count} 台。",
+                    "Nodes that lack the CSI driver or do not match the nodeSelector or node affinity: {count}."
+                )
+            }
             Rule::VolumeNodeAffinityConflict => {
                 let volumes = claims().filter_map(|(_, claim)| world.volume(claim?.volume?));
                 let required = volumes
                     .flat_map(|volume| volume.spec.requirements())
                     .filter(|requirement| requirement.operator == Operator::In);
-                let topology: BTreeSet<&str> =
-                    required.flat_map(|requirement| &requirement.values).map(|value| &**value).collect();
-                let topology = Some(format_list(&Vec::from_iter(topology))).filter(|topology| !topology.is_empty())?;
+                let topology: BTreeSet<&str> = required
+                    .flat_map(|requirement| &requirement.values)
+                    .map(|value| &**value)
+                    .collect();
+                let topology = Some(format_list(&Vec::from_iter(topology)))
+                    .filter(|topology| !topology.is_empty())?;
                 localized!(
                     "ボリュームは {topology} にあり、そこにスケジュールできるノードがありません。",
                     "Its volume is in {topology}, where no node can run it."
@@ -246,7 +348,9 @@ impl Report<'_, '_> {
     /// Returns the failures of the checks that `kubectl drain` makes before it evicts anything.
     /// Source: `kubectl/pkg/drain/filters.go`.
     fn drain_rejections(&self) -> Vec<Text> {
-        let Action::Drain(_, options) = self.action else { return Vec::new() };
+        let Action::Drain(_, options) = self.action else {
+            return Vec::new();
+        };
         let unmanaged = self.target_pods(|pod| pod.controller().is_none()).filter(|_| !options.force).map(|pods| localized!(
             "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
             "kubectl refuses to delete pods that have no controller: {pods}. --force deletes them permanently."
@@ -261,7 +365,11 @@ impl Report<'_, '_> {
     /// Returns a short list of the target's live pods that match, or `None` if there are none.
     fn target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
         let names = Vec::from_iter(
-            self.target.pods.iter().filter(|pod| !pod.finished() && matches(pod)).map(|pod| qualified(pod)),
+            self.target
+                .pods
+                .iter()
+                .filter(|pod| !pod.finished() && matches(pod))
+                .map(|pod| qualified(pod)),
         );
         (!names.is_empty()).then(|| format_list(&Vec::from_iter(names.iter().map(String::as_str))))
     }
@@ -299,7 +407,9 @@ impl Report<'_, '_> {
             .incomplete_scale
             .as_ref()
             .filter(|_| pods.iter().all(|pod| pod.runs > Runs::Perhaps));
-        let Some((world, why)) = incomplete else { return Vec::new() };
+        let Some((world, why)) = incomplete else {
+            return Vec::new();
+        };
         let object = self.action.object();
         let first = localized!(
             "{object} は指定したレプリカ数になりません。",
@@ -309,18 +419,32 @@ impl Report<'_, '_> {
     }
 
     /// Describes the worst consequence, or returns `None` if there is none.
-    fn unsafe_headline(&self, losses: &[Loss], blockers: &[Text], pods: &[PodOutcome]) -> Option<Text> {
+    fn unsafe_headline(
+        &self,
+        losses: &[Loss],
+        blockers: &[Text],
+        pods: &[PodOutcome],
+    ) -> Option<Text> {
         if !losses.is_empty() {
             return Some(localized!("データが失われます。", "data would be lost."));
         }
         if !blockers.is_empty() {
             return Some(match self.action {
-                Action::Drain(..) => localized!("drain は完了しません。", "the drain would not complete."),
-                Action::Delete { .. } => localized!("削除は完了しません。", "the deletion would not complete."),
-                _ => localized!("スケーリングは完了しません。", "scaling would not complete."),
+                Action::Drain(..) => {
+                    localized!("drain は完了しません。", "the drain would not complete.")
+                }
+                Action::Delete { .. } => {
+                    localized!("削除は完了しません。", "the deletion would not complete.")
+                }
+                _ => localized!(
+                    "スケーリングは完了しません。",
+                    "scaling would not complete."
+                ),
             });
         }
-        let PodOutcome { pod: name, runs, .. } = pods.first()?;
+        let PodOutcome {
+            pod: name, runs, ..
+        } = pods.first()?;
         match (runs, pods.iter().filter(|pod| pod.runs == *runs).count()) {
             (Runs::Never, 1) => Some(localized!(
                 "{name} は、対処しない限り起動しません。",
@@ -343,9 +467,15 @@ impl Report<'_, '_> {
     }
 
     fn safe_headline(&self, pods: &[PodOutcome]) -> Text {
-        let latest = pods.iter().try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
-        let ja = latest.map(|latest| format_time_range(0, latest, Lang::Ja)).unwrap_or_default();
-        let en = latest.map(|latest| format!(" {}", format_time_range(0, latest, Lang::En))).unwrap_or_default();
+        let latest = pods
+            .iter()
+            .try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
+        let ja = latest
+            .map(|latest| format_time_range(0, latest, Lang::Ja))
+            .unwrap_or_default();
+        let en = latest
+            .map(|latest| format!(" {}", format_time_range(0, latest, Lang::En)))
+            .unwrap_or_default();
         let count = pods.len();
         match pods {
             [] => localized!(
@@ -358,7 +488,10 @@ impl Report<'_, '_> {
                     "Safe: {pod} would stop, and its replacement would run{en}."
                 )
             }
-            [PodOutcome { pod, .. }] => localized!("安全: {pod} は{ja}起動します。", "Safe: {pod} would run{en}."),
+            [PodOutcome { pod, .. }] => localized!(
+                "安全: {pod} は{ja}起動します。",
+                "Safe: {pod} would run{en}."
+            ),
             _ => localized!(
                 "安全: 影響を受ける {count} 個の Pod はすべて{ja}起動します。",
                 "Safe: all {count} affected pods would run{en}."
@@ -370,7 +503,10 @@ impl Report<'_, '_> {
         let observed = self.index.observed;
         let mut assumptions = Vec::new();
         if !pods.is_empty() || self.target.scaled.is_some() {
-            assumptions.push(localized!("オートスケーラーは動作しないものとします。", "No autoscaler reacts."));
+            assumptions.push(localized!(
+                "オートスケーラーは動作しないものとします。",
+                "No autoscaler reacts."
+            ));
         }
         if !pods.is_empty() {
             assumptions.push(localized!(
@@ -385,9 +521,12 @@ impl Report<'_, '_> {
                 "ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は、今の Pod の作成時から変わっていないものとします。",
                 "ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses have not changed since the current pods were created."
             ));
-            let kinds =
-                Vec::from_iter(gaps::unlisted_policies(observed, self.action).into_iter().map(Kind::short))
-                    .join(", ");
+            let kinds = Vec::from_iter(
+                gaps::unlisted_policies(observed, self.action)
+                    .into_iter()
+                    .map(Kind::short),
+            )
+            .join(", ");
             if !observed.request_known && !kinds.is_empty() {
                 assumptions.push(localized!(
                     "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
@@ -401,7 +540,8 @@ impl Report<'_, '_> {
                 "The control plane and CSI controllers stay up, and nothing deletes the Node or taints it out-of-service."
             ));
         }
-        if let Some(pods) = self.target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
+        if let Some(pods) =
+            self.target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
         {
             assumptions.push(localized!(
                 "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
@@ -418,7 +558,11 @@ fn qualified(pod: &Pod) -> String {
 
 /// Returns the model's sentence for a blocker, without its timing.
 fn generic_sentence(world: &World, blocker: &Blocker) -> Text {
-    let untimed = Blocker { resolution: Resolution::WithNext, ..blocker.clone() };
-    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_i18n::cluster::blocker(world, &untimed, lang));
+    let untimed = Blocker {
+        resolution: Resolution::WithNext,
+        ..blocker.clone()
+    };
+    let [ja, en] =
+        [Lang::Ja, Lang::En].map(|lang| tsunagu_i18n::cluster::blocker(world, &untimed, lang));
     Text { ja, en }
 }

@@ -30,7 +30,9 @@ impl<'s> Target<'s> {
                 target.nodes.push(find(nodes, Kind::Node, "", name)?)
             }
             Action::LoseZone(zone) => {
-                target.nodes.extend(nodes.filter(|node| node.zone() == Some(zone)));
+                target
+                    .nodes
+                    .extend(nodes.filter(|node| node.zone() == Some(zone)));
                 if target.nodes.is_empty() {
                     return Err(localized!(
                         "ゾーン {zone} にノードはありません。",
@@ -39,16 +41,32 @@ impl<'s> Target<'s> {
                 }
             }
             Action::Delete { namespace, pod } => {
-                target.pods.push(find(observed.pods.iter(), Kind::Pod, namespace, pod)?)
+                target
+                    .pods
+                    .push(find(observed.pods.iter(), Kind::Pod, namespace, pod)?)
             }
-            Action::Scale { namespace, kind, name, .. } => {
-                let manifests = observed.workloads(*kind).iter().filter(|object| object.strategy.is_some());
+            Action::Scale {
+                namespace,
+                kind,
+                name,
+                ..
+            } => {
+                let manifests = observed
+                    .workloads(*kind)
+                    .iter()
+                    .filter(|object| object.strategy.is_some());
                 target.scaled = Some(find(manifests, *kind, namespace, name)?);
             }
         }
-        let on_nodes =
-            observed.pods.iter().filter(|pod| target.nodes.iter().any(|node| pod.node_name() == Some(&node.meta.name)));
-        target.pods.extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
+        let on_nodes = observed.pods.iter().filter(|pod| {
+            target
+                .nodes
+                .iter()
+                .any(|node| pod.node_name() == Some(&node.meta.name))
+        });
+        target
+            .pods
+            .extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
         Ok(target)
     }
 }
@@ -59,8 +77,9 @@ fn find<'s, T: Object>(
     namespace: &str,
     name: &str,
 ) -> Result<&'s T, Text> {
-    let mut found = objects
-        .filter(|object| object.meta().name == name && (namespace.is_empty() || object.meta().namespace == namespace));
+    let mut found = objects.filter(|object| {
+        object.meta().name == name && (namespace.is_empty() || object.meta().namespace == namespace)
+    });
     let kind = kind.short();
     match (found.next(), found.next()) {
         (Some(object), None) => Ok(object),
@@ -68,7 +87,10 @@ fn find<'s, T: Object>(
             "{kind}/{name} は複数の Namespace にあります。-n で選んでください。",
             "{kind}/{name} exists in several namespaces: select one with -n"
         )),
-        _ if namespace.is_empty() => Err(localized!("{kind}/{name} が見つかりません。", "{kind}/{name} not found")),
+        _ if namespace.is_empty() => Err(localized!(
+            "{kind}/{name} が見つかりません。",
+            "{kind}/{name} not found"
+        )),
         _ => Err(localized!(
             "Namespace {namespace} に {kind}/{name} が見つかりません。",
             "{kind}/{name} not found in namespace {namespace}"

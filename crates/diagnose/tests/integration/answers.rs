@@ -2,14 +2,18 @@
 
 use crate::support::{Verdict, all_cases, cases};
 use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 /// Returns the name, text and diagnostics of every Kubernetes case in every format.
 fn all(lang: Lang) -> Vec<(String, String, Diagnostics)> {
-    let cases = all_cases().into_iter().filter(|case| case.want["object"] != "etcd");
+    let cases = all_cases()
+        .into_iter()
+        .filter(|case| case.want["object"] != "etcd");
     let forms = cases.flat_map(|case| {
-        case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+        case.forms()
+            .into_iter()
+            .map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
     });
     forms
         .map(|(name, text)| {
@@ -22,11 +26,19 @@ fn all(lang: Lang) -> Vec<(String, String, Diagnostics)> {
 #[test]
 fn placeholder_names_never_appear_in_output() {
     for (name, text, diagnostics) in Lang::ALL.into_iter().flat_map(all) {
-        assert!(!serde_json::to_string(&diagnostics).expect("JSON").contains("\\u000"), "{name}: {diagnostics:?}");
+        assert!(
+            !serde_json::to_string(&diagnostics)
+                .expect("JSON")
+                .contains("\\u000"),
+            "{name}: {diagnostics:?}"
+        );
         // A name may be wrapped across lines.
         let text = text.replace([' ', '\n', '│'], "");
-        let objects =
-            diagnostics.answers.iter().flat_map(|diagnostic| &diagnostic.because).flat_map(|reason| &reason.objects);
+        let objects = diagnostics
+            .answers
+            .iter()
+            .flat_map(|diagnostic| &diagnostic.because)
+            .flat_map(|reason| &reason.objects);
         for object in objects.filter_map(|object| object.rsplit('/').next()) {
             assert!(text.contains(object), "{name}: {object}");
         }
@@ -38,18 +50,21 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     let mut lacking = Vec::new();
     for (name, _, diagnostics) in all(Lang::En) {
         // An object that the API server rejected does not exist, so it cannot be simulated.
-        for diagnostic in diagnostics
-            .answers
-            .iter()
-            .filter(|candidate| candidate.ends == Resolution::Never && !candidate.sentence.contains("API server"))
-        {
-            let complete = diagnostic.ways.iter().any(|fix| !fix.manual || !fix.manual_steps.is_empty());
-            let cites_lines = diagnostic
-                .because
+        for diagnostic in diagnostics.answers.iter().filter(|candidate| {
+            candidate.ends == Resolution::Never && !candidate.sentence.contains("API server")
+        }) {
+            let complete = diagnostic
+                .ways
                 .iter()
-                .all(|reason| !reason.lines.is_empty() || reason.sentence.starts_with("Before applying a fix"));
+                .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
+            let cites_lines = diagnostic.because.iter().all(|reason| {
+                !reason.lines.is_empty() || reason.sentence.starts_with("Before applying a fix")
+            });
             if !complete || !cites_lines {
-                lacking.push(format!("{name}, complete {complete}, lines {cites_lines}: {}", diagnostic.sentence));
+                lacking.push(format!(
+                    "{name}, complete {complete}, lines {cites_lines}: {}",
+                    diagnostic.sentence
+                ));
             }
         }
     }
@@ -78,7 +93,9 @@ fn following_the_next_steps_makes_a_diagnostic_conclusive() {
                     };
                     text = format!(
                         "{text}\n$\n{}\n$\n",
-                        case.section(&section).or(case.section("yaml")).unwrap_or_default()
+                        case.section(&section)
+                            .or(case.section("yaml"))
+                            .unwrap_or_default()
                     );
                 }
                 right

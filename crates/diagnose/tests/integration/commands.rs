@@ -1,8 +1,8 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
 use tsunagu_diagnose::diagnose_all;
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 const STUCK: &str = "\
 NAME     STATUS     ROLES    AGE   VERSION
@@ -20,8 +20,14 @@ Warning  FailedAttachVolume  16m  attachdetach-controller  Multi-Attach error fo
 /// Returns the commands of the first diagnostic's fixes, followed by the next steps.
 fn commands(text: &str) -> String {
     let diagnostics = diagnose_all(&read(text), Lang::En);
-    let fixes = diagnostics.answers[0].ways.iter().flat_map(|fix| fix.commands.clone());
-    fixes.chain(diagnostics.ask.iter().map(|ask| ask.command.clone())).collect::<Vec<_>>().join("\n")
+    let fixes = diagnostics.answers[0]
+        .ways
+        .iter()
+        .flat_map(|fix| fix.commands.clone());
+    fixes
+        .chain(diagnostics.ask.iter().map(|ask| ask.command.clone()))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 #[test]
@@ -39,7 +45,10 @@ fn names_from_the_input_cannot_inject_shell_syntax() {
 fn commands_use_the_context_of_the_input() {
     let suggested = commands(&format!("$ kubectl --context prod get nodes,pods\n{STUCK}"));
     assert!(
-        suggested.contains("--force") && suggested.lines().all(|line| line.ends_with(" --context prod")),
+        suggested.contains("--force")
+            && suggested
+                .lines()
+                .all(|line| line.ends_with(" --context prod")),
         "{suggested}"
     );
 }
@@ -49,5 +58,8 @@ fn inferred_node_is_flagged_and_overridden_by_evidence() {
     assert!(commands(STUCK).contains("kubectl get pod old -o wide"));
     let attached = "NAME    ATTACHER   PV     NODE     ATTACHED   AGE\ncsi-1   disk       pv-1   edge-3   true       41m\n";
     let suggested = commands(&format!("{STUCK}{attached}"));
-    assert!(!suggested.contains("--force") && !suggested.contains("taint"), "{suggested}");
+    assert!(
+        !suggested.contains("--force") && !suggested.contains("taint"),
+        "{suggested}"
+    );
 }

@@ -3,8 +3,8 @@
 use crate::support::{Verdict, all_cases, cases, is_full_run, judge};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 /// A deterministic pseudorandom number generator (SplitMix64).
 struct Rng(u64);
@@ -29,13 +29,19 @@ fn char_at(text: &str, mut index: usize) -> usize {
 /// Here the object itself is well, and only another one shows what is wrong: a part without that
 /// one is, letter for letter, a part of a healthy cluster (two cases in `reported` want "healthy" for just so
 /// much). The answer then has to name what was not seen.
-const SHOWN_ELSEWHERE: [&str; 4] =
-    ["node-dead-notready", "pv-deleted-while-bound", "detach-fails", "expansion-waits-for-pod"];
+const SHOWN_ELSEWHERE: [&str; 4] = [
+    "node-dead-notready",
+    "pv-deleted-while-bound",
+    "detach-fails",
+    "expansion-waits-for-pod",
+];
 
 /// The number of random cuts per input. `TSUNAGU_CUTS` overrides it.
 fn rounds() -> usize {
     let default = if is_full_run() { 100 } else { 4 };
-    std::env::var("TSUNAGU_CUTS").map_or(default, |count| count.parse().expect("TSUNAGU_CUTS should be a number"))
+    std::env::var("TSUNAGU_CUTS").map_or(default, |count| {
+        count.parse().expect("TSUNAGU_CUTS should be a number")
+    })
 }
 
 #[test]
@@ -49,16 +55,25 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                 // Users truncate at the end of a line, and buffers truncate anywhere.
                 let mut cut = || {
                     let index = char_at(&text, rng.below(text.len()));
-                    if round % 2 == 0 { index } else { text[..index].rfind('\n').map_or(0, |end| end + 1) }
+                    if round % 2 == 0 {
+                        index
+                    } else {
+                        text[..index].rfind('\n').map_or(0, |end| end + 1)
+                    }
                 };
                 let (a, b) = (cut(), cut());
                 for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
                     let diagnostics = diagnose_all(&read(&text[range.clone()]), Lang::En);
                     // Nothing is expected of an excerpt that does not show the blocked object.
-                    let Some(subject) = case.subject_diagnostic(&diagnostics) else { continue };
-                    let excused = may_look_healthy && subject.ends == Resolution::Healthy && !diagnostics.ask.is_empty();
+                    let Some(subject) = case.subject_diagnostic(&diagnostics) else {
+                        continue;
+                    };
+                    let excused = may_look_healthy
+                        && subject.ends == Resolution::Healthy
+                        && !diagnostics.ask.is_empty();
                     if judge(&case.want, &diagnostics, complete) == Verdict::Wrong && !excused {
-                        let lines = [range.start, range.end].map(|index| text[..index].lines().count());
+                        let lines =
+                            [range.start, range.end].map(|index| text[..index].lines().count());
                         wrong.insert(
                             format!("{}/{form}: {}", case.name, subject.sentence),
                             format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
@@ -74,8 +89,10 @@ fn truncation_never_makes_a_diagnostic_wrong() {
 #[test]
 fn corrupted_input_does_not_panic() {
     let mut rng = Rng(11);
-    let all: Vec<String> =
-        cases().iter().flat_map(|case| case.forms().into_iter().map(|(_, text, _)| text)).collect();
+    let all: Vec<String> = cases()
+        .iter()
+        .flat_map(|case| case.forms().into_iter().map(|(_, text, _)| text))
+        .collect();
     for round in 0..400 {
         let first = &all[rng.below(all.len())];
         let other = &all[rng.below(all.len())];
@@ -94,7 +111,11 @@ fn corrupted_input_does_not_panic() {
                 lines.join("\n")
             }
             2 => first.split_whitespace().collect::<Vec<_>>().join(" "),
-            _ => first.lines().map(str::trim).collect::<Vec<_>>().join("\r\n"),
+            _ => first
+                .lines()
+                .map(str::trim)
+                .collect::<Vec<_>>()
+                .join("\r\n"),
         }
         .into_bytes();
         for _ in 0..rng.below(20) {
@@ -115,8 +136,22 @@ fn corrupted_input_does_not_panic() {
 #[test]
 fn inconsistent_states_can_be_diagnosed() {
     const INTERCHANGEABLE: [&[&str]; 8] = [
-        &["Running", "Terminating", "Pending", "ContainerCreating", "Completed", "Succeeded"],
-        &["Bound", "Pending", "Lost", "Released", "Available", "Terminating"],
+        &[
+            "Running",
+            "Terminating",
+            "Pending",
+            "ContainerCreating",
+            "Completed",
+            "Succeeded",
+        ],
+        &[
+            "Bound",
+            "Pending",
+            "Lost",
+            "Released",
+            "Available",
+            "Terminating",
+        ],
         &[" Ready ", " NotReady ", " Ready,SchedulingDisabled "],
         &["True", "False", "Unknown"],
         &["true", "false"],
@@ -126,7 +161,10 @@ fn inconsistent_states_can_be_diagnosed() {
     ];
     let mut rng = Rng(13);
     let cases = all_cases().into_iter();
-    let all: Vec<String> = cases.flat_map(|case| case.forms()).map(|(_, text, _)| text).collect();
+    let all: Vec<String> = cases
+        .flat_map(|case| case.forms())
+        .map(|(_, text, _)| text)
+        .collect();
     for round in 0..100 * rounds() {
         let mut text = all[rng.below(all.len())].clone();
         if round % 2 == 0 {

@@ -1,9 +1,9 @@
 //! Tests that "healthy", "not a storage problem", "resolves on its own" and "will not recover" each
 //! need evidence.
 
-use tsunagu_diagnose::{Cause, Resolution, LocalizedDiagnostic, diagnose_all, diagnose_objects};
-use tsunagu_kubectl::read;
+use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";
 const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  0  2h\n\n";
@@ -20,23 +20,41 @@ fn diagnose(input: &str) -> LocalizedDiagnostic {
 fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
-    assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Resolution::Unknown));
-    assert_eq!(diagnose_objects(&read(dump), &["pod/db-0"], Lang::En).expect("the pod should be in the input").answers, [early]);
-    let later = diagnose(
-        &dump.replace("lastHeartbeatTime: '2026-12-25T11:40", "lastHeartbeatTime: '2026-12-25T11:44"),
+    assert_eq!(
+        (early.object.as_str(), early.ends),
+        ("pod/db-0", Resolution::Unknown)
     );
-    assert_eq!((later.ends, later.cause), (Resolution::Never, Cause::DetachFailed));
+    assert_eq!(
+        diagnose_objects(&read(dump), &["pod/db-0"], Lang::En)
+            .expect("the pod should be in the input")
+            .answers,
+        [early]
+    );
+    let later = diagnose(&dump.replace(
+        "lastHeartbeatTime: '2026-12-25T11:40",
+        "lastHeartbeatTime: '2026-12-25T11:44",
+    ));
+    assert_eq!(
+        (later.ends, later.cause),
+        (Resolution::Never, Cause::DetachFailed)
+    );
 }
 
 #[test]
 fn a_failed_creation_counts_only_while_it_is_current() {
-    assert_eq!(diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends, Resolution::Healthy);
+    assert_eq!(
+        diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends,
+        Resolution::Healthy
+    );
     let event = |age| {
         format!(
             "{age}  Warning  FailedCreate  replicaset/web-5c547db8d7  Error creating: exceeded quota: cpu\n\n"
         )
     };
-    assert_eq!(["2m", "50m"].map(|age| diagnose(&event(age)).ends), [Resolution::Never, Resolution::Unknown]);
+    assert_eq!(
+        ["2m", "50m"].map(|age| diagnose(&event(age)).ends),
+        [Resolution::Never, Resolution::Unknown]
+    );
     let recovered = format!(
         "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
         event("50m")
@@ -62,14 +80,23 @@ lastTimestamp: '2026-01-01T00:00:00Z'
         )
     };
     assert_eq!(diagnose(&event("cnfk2")).ends, Resolution::Unknown);
-    assert_eq!(diagnose(&(event("cnfk2") + &event("f95lf"))).ends, Resolution::Never);
+    assert_eq!(
+        diagnose(&(event("cnfk2") + &event("f95lf"))).ends,
+        Resolution::Never
+    );
 }
 
 #[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
-    assert_eq!((found.ends, found.cause), (Resolution::Never, Cause::ClassUnknown));
-    assert!(!format!("{} {:?}", found.sentence, found.ways).contains("other-team"), "{found:#?}");
+    assert_eq!(
+        (found.ends, found.cause),
+        (Resolution::Never, Cause::ClassUnknown)
+    );
+    assert!(
+        !format!("{} {:?}", found.sentence, found.ways).contains("other-team"),
+        "{found:#?}"
+    );
 }
 
 #[test]
@@ -83,7 +110,10 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
     );
     for (more, object) in [
         ("NAME  READY  AGE\nweb  1/3  2h", "statefulset/web"),
-        ("NAME  READY  UP-TO-DATE  AVAILABLE  AGE\napi  0/1  0  0  2h", "deployment/api"),
+        (
+            "NAME  READY  UP-TO-DATE  AVAILABLE  AGE\napi  0/1  0  0  2h",
+            "deployment/api",
+        ),
         (
             "apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: db\nspec:\n  template: {}\nstatus:\n  replicas: 0",
             "statefulset/db",
@@ -92,17 +122,30 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
         ("db-0  0/1  Error  3  1h", "pod/db-0"),
         ("db-0  0/1  Evicted  0  1h", "pod/db-0"),
         ("NAME  STATUS  ROLES\na  NotReady  <none>", "pod/web-0"),
-        ("NAME  ATTACHER  PV  NODE  ATTACHED  AGE\ncsi-1  disk  v  a  false  1h", "volumeattachment/csi-1"),
+        (
+            "NAME  ATTACHER  PV  NODE  ATTACHED  AGE\ncsi-1  disk  v  a  false  1h",
+            "volumeattachment/csi-1",
+        ),
         ("db-0  1/2  Running  0  1h", "pod/db-0"),
-        ("NAME  RECLAIM POLICY  STATUS\nold  Delete  Failed", "pv/old"),
-        ("$ kubectl logs web-0\nwrite /data/wal: no space left on device", "pod/web-0"),
+        (
+            "NAME  RECLAIM POLICY  STATUS\nold  Delete  Failed",
+            "pv/old",
+        ),
+        (
+            "$ kubectl logs web-0\nwrite /data/wal: no space left on device",
+            "pod/web-0",
+        ),
         (
             "1m  Warning  VolumeConditionAbnormal  pod/web-0  Volume data: The volume isn't mounted",
             "pod/web-0",
         ),
     ] {
         let found = diagnose(&format!("{RUNNING}{more}\n"));
-        assert_eq!((found.object.as_str(), found.ends), (object, Resolution::Unknown), "{more}");
+        assert_eq!(
+            (found.object.as_str(), found.ends),
+            (object, Resolution::Unknown),
+            "{more}"
+        );
     }
 }
 
@@ -113,20 +156,36 @@ fn storage_is_ruled_out_only_by_another_cause() {
         ("db-0  0/1  CrashLoopBackOff  9  1h", false),
         ("db-0  0/1  CreateContainerConfigError  0  1h", false),
         ("0/1 nodes are available: 1 Insufficient memory.", true),
-        ("0/1 nodes are available: 1 Insufficient example.com/capacity.", false),
+        (
+            "0/1 nodes are available: 1 Insufficient example.com/capacity.",
+            false,
+        ),
         (
             "0/1 nodes are available: 1 node(s) had untolerated taint {ebs.csi.aws.com/agent-not-ready: }.",
             false,
         ),
-        (r#"MountVolume.SetUp failed for volume "tls" : secret "tls" not found"#, true),
+        (
+            r#"MountVolume.SetUp failed for volume "tls" : secret "tls" not found"#,
+            true,
+        ),
         (
             r#"MountVolume.MountDevice failed for volume "smb" : kubernetes.io/csi: secrets "smb" not found"#,
             false,
         ),
-        ("Error creating: exceeded quota: q, requested: requests.storage=1Ti", false),
-        (include_str!("../fixtures/regressions/scale-up-with-zone-conflict.txt"), false),
+        (
+            "Error creating: exceeded quota: q, requested: requests.storage=1Ti",
+            false,
+        ),
+        (
+            include_str!("../fixtures/regressions/scale-up-with-zone-conflict.txt"),
+            false,
+        ),
     ] {
-        assert_eq!(diagnose(&format!("{input}\n")).cause == Cause::NotStorage, ruled_out, "{input}");
+        assert_eq!(
+            diagnose(&format!("{input}\n")).cause == Cause::NotStorage,
+            ruled_out,
+            "{input}"
+        );
     }
 }
 
@@ -146,10 +205,26 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
         "driver name d not found in the list of registered CSI drivers",
     ] {
         assert_eq!(resolution(&["3s"], error), Resolution::Unknown, "{error}");
-        assert_eq!(resolution(&["3s (x20 over 30m)"], error), Resolution::Never, "{error}");
-        assert_eq!(resolution(&["12m", "6m", "3s"], error), Resolution::Never, "{error}");
-        assert_eq!(resolution(&["50m", "3s"], error), Resolution::Unknown, "{error}");
-        assert_eq!(resolution(&["40m (x20 over 59m)"], error), Resolution::Unknown, "{error}");
+        assert_eq!(
+            resolution(&["3s (x20 over 30m)"], error),
+            Resolution::Never,
+            "{error}"
+        );
+        assert_eq!(
+            resolution(&["12m", "6m", "3s"], error),
+            Resolution::Never,
+            "{error}"
+        );
+        assert_eq!(
+            resolution(&["50m", "3s"], error),
+            Resolution::Unknown,
+            "{error}"
+        );
+        assert_eq!(
+            resolution(&["40m (x20 over 59m)"], error),
+            Resolution::Unknown,
+            "{error}"
+        );
     }
 }
 
@@ -167,7 +242,12 @@ fn a_slow_detach_is_not_yet_a_failed_one() {
     };
     assert_eq!(
         ["5s", "40s", "4m", "20m"].map(resolution),
-        [Resolution::Itself, Resolution::Unknown, Resolution::Unknown, Resolution::Never]
+        [
+            Resolution::Itself,
+            Resolution::Unknown,
+            Resolution::Unknown,
+            Resolution::Never
+        ]
     );
 }
 
@@ -193,10 +273,16 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
             event(age, "tls", "secret \"tls\" not found")
         )
     };
-    assert_eq!(["5s", "57m"].map(|age| diagnose(&secret(age)).cause), [Cause::NotStorage, Cause::Unknown]);
+    assert_eq!(
+        ["5s", "57m"].map(|age| diagnose(&secret(age)).cause),
+        [Cause::NotStorage, Cause::Unknown]
+    );
     for age in ["5s", "57m"] {
         let found = diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
-        assert_eq!((found.ends, found.cause), (Resolution::Never, Cause::MountFailed));
+        assert_eq!(
+            (found.ends, found.cause),
+            (Resolution::Never, Cause::MountFailed)
+        );
     }
 }
 
@@ -205,7 +291,10 @@ fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
     let resolution = |age| {
         diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).ends
     };
-    assert_eq!(["1s", "1s (x9 over 40m)", "55m"].map(resolution), [Resolution::Unknown, Resolution::Never, Resolution::Unknown]);
+    assert_eq!(
+        ["1s", "1s (x9 over 40m)", "55m"].map(resolution),
+        [Resolution::Unknown, Resolution::Never, Resolution::Unknown]
+    );
 }
 
 #[test]

@@ -2,9 +2,11 @@
 //! real control planes on which earlier advice failed or deleted volumes.
 
 use crate::support::{all_cases, fixture_files, recorded_dump};
-use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
-use tsunagu_kubectl::read;
+use tsunagu_diagnose::{
+    LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects,
+};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
 
@@ -13,16 +15,24 @@ fn diagnose(input: &str) -> LocalizedDiagnostic {
 }
 
 fn lines(fix: &LocalizedFix) -> Vec<&str> {
-    fix.commands.iter().flat_map(|command| command.split(" &&\n")).collect()
+    fix.commands
+        .iter()
+        .flat_map(|command| command.split(" &&\n"))
+        .collect()
 }
 
 fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
-    fix.risk.as_ref().is_some_and(|risk| risk.contains(fragment))
+    fix.risk
+        .as_ref()
+        .is_some_and(|risk| risk.contains(fragment))
 }
 
 #[track_caller]
 fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
-    let found = diagnostic.ways.iter().find(|fix| fix.commands.concat().contains(command));
+    let found = diagnostic
+        .ways
+        .iter()
+        .find(|fix| fix.commands.concat().contains(command));
     assert!(found.is_some(), "no {command} in {diagnostic:#?}");
     found.unwrap()
 }
@@ -31,7 +41,10 @@ fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a Local
 #[track_caller]
 fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
     let lines = lines(fix);
-    let matches = lines.iter().zip(fragments).all(|(line, fragment)| line.contains(fragment));
+    let matches = lines
+        .iter()
+        .zip(fragments)
+        .all(|(line, fragment)| line.contains(fragment));
     assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
 }
 
@@ -58,31 +71,73 @@ fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
     let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
     assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
 
-    let relaxed = recorded_dump("dead-node-and-topology-spread").replace("DoNotSchedule", "ScheduleAnyway");
-    assert!(fencing(&relaxed).after.is_some(), "{:#?}", fencing(&relaxed));
+    let relaxed =
+        recorded_dump("dead-node-and-topology-spread").replace("DoNotSchedule", "ScheduleAnyway");
+    assert!(
+        fencing(&relaxed).after.is_some(),
+        "{:#?}",
+        fencing(&relaxed)
+    );
 
-    let unmodelled = fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
-    assert!(unmodelled.after.is_none() && warns(&unmodelled, "spec.schedulerName"), "{unmodelled:#?}");
+    let unmodelled =
+        fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
+    assert!(
+        unmodelled.after.is_none() && warns(&unmodelled, "spec.schedulerName"),
+        "{unmodelled:#?}"
+    );
 }
 
 #[test]
 fn without_the_statefulset_its_pvc_is_not_deleted() {
     let diagnostic = diagnose(
-        &recorded_dump("statefulset-storage-class-typo").replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+        &recorded_dump("statefulset-storage-class-typo")
+            .replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
     );
-    assert!(diagnostic.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{diagnostic:#?}");
-    assert!(diagnostic.ways.iter().any(|fix| fix.sentence.contains("volumeClaimTemplates")), "{diagnostic:#?}");
+    assert!(
+        diagnostic
+            .ways
+            .iter()
+            .all(|fix| fix.manual && fix.commands.is_empty()),
+        "{diagnostic:#?}"
+    );
+    assert!(
+        diagnostic
+            .ways
+            .iter()
+            .any(|fix| fix.sentence.contains("volumeClaimTemplates")),
+        "{diagnostic:#?}"
+    );
 }
 
 #[test]
 fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
     let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
-    assert!(diagnostic.sentence.starts_with("Data will be lost"), "{}", diagnostic.sentence);
-    assert_eq!(diagnostic.deletes, ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]);
-    assert!(diagnostic.ways.iter().all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty()));
+    assert!(
+        diagnostic.sentence.starts_with("Data will be lost"),
+        "{}",
+        diagnostic.sentence
+    );
+    assert_eq!(
+        diagnostic.deletes,
+        ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]
+    );
+    assert!(
+        diagnostic
+            .ways
+            .iter()
+            .all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
+    );
     assert_eq!(diagnostic.ways[0].manual_steps, [ManualStep::StartNode]);
     let taint = fix_with(&diagnostic, "taint");
-    assert_commands(taint, &[RETAIN, "deletionTimestamp", r#""uid":null"#, "taint nodes node-a"]);
+    assert_commands(
+        taint,
+        &[
+            RETAIN,
+            "deletionTimestamp",
+            r#""uid":null"#,
+            "taint nodes node-a",
+        ],
+    );
     assert!(warns(taint, "two pods write") && !warns(&diagnostic.ways[0], "two pods write"));
 }
 
@@ -98,15 +153,32 @@ fn the_reclaim_policy_decides_the_headline() {
     let retained = with("persistentVolumeReclaimPolicy: Retain");
     assert!(retained.deletes.is_empty());
     // The pod would still come back on an empty volume.
-    assert_commands(fix_with(&retained, "taint"), &["deletionTimestamp", r#""uid":null"#, "taint"]);
+    assert_commands(
+        fix_with(&retained, "taint"),
+        &["deletionTimestamp", r#""uid":null"#, "taint"],
+    );
 }
 
 #[test]
 fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
     let input = read(&recorded_dump("what-if-pvc-terminating"));
-    let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
-    assert_eq!(diagnostic.deletes, ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]);
-    assert_commands(&diagnostic.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+    let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
+    assert_eq!(
+        diagnostic.deletes,
+        ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]
+    );
+    assert_commands(
+        &diagnostic.ways[0],
+        &[
+            RETAIN,
+            "deletionTimestamp",
+            r#""uid":null"#,
+            "delete pod db-0",
+        ],
+    );
     let last = diagnostic.ways.last().unwrap();
     assert_eq!(last.deletes, diagnostic.deletes);
     assert!(warns(last, "new, empty volume"));
@@ -140,11 +212,19 @@ metadata:
 #[test]
 fn scaling_to_zero_protects_the_volumes_of_every_replica() {
     let input = recorded_dump("scale-to-zero-deletes-data");
-    let scale =
-        |policy| fix_with(&diagnose(&input.replace("whenScaled: Delete", policy)), "--replicas=0").clone();
+    let scale = |policy| {
+        fix_with(
+            &diagnose(&input.replace("whenScaled: Delete", policy)),
+            "--replicas=0",
+        )
+        .clone()
+    };
     for policy in ["whenScaled: Delete", "other: field"] {
         let fix = scale(policy);
-        assert_commands(&fix, &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"]);
+        assert_commands(
+            &fix,
+            &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
+        );
         assert_eq!(warns(&fix, "is assumed"), policy == "other: field");
         assert!(fix.deletes.is_empty() && warns(&fix, "Stops db-"));
     }
@@ -154,15 +234,29 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
 #[test]
 fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
     let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
-    assert_commands(&diagnostic.ways[0], &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="]);
-    assert!(diagnostic.ways.iter().flat_map(lines).all(|line| !line.contains("delete")), "{diagnostic:#?}");
+    assert_commands(
+        &diagnostic.ways[0],
+        &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="],
+    );
+    assert!(
+        diagnostic
+            .ways
+            .iter()
+            .flat_map(lines)
+            .all(|line| !line.contains("delete")),
+        "{diagnostic:#?}"
+    );
 }
 
 #[test]
 fn a_paused_deployment_gets_no_rollout_commands() {
-    let diagnostic =
-        diagnose(&recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"));
-    assert!(diagnostic.ways.iter().all(|fix| fix.commands.is_empty()), "{diagnostic:#?}");
+    let diagnostic = diagnose(
+        &recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"),
+    );
+    assert!(
+        diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+        "{diagnostic:#?}"
+    );
     assert!(warns(&diagnostic.ways[0], "paused"), "{diagnostic:#?}");
 }
 
@@ -182,9 +276,15 @@ status:
     pods: '1'
 ";
     let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
-    let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En).unwrap().answers[0].ways[0];
+    let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En)
+        .unwrap()
+        .answers[0]
+        .ways[0];
     assert_commands(fix, &[RETAIN]);
-    assert!(fix.manual && fix.sentence.contains("ResourceQuota (team)"), "{fix:#?}");
+    assert!(
+        fix.manual && fix.sentence.contains("ResourceQuota (team)"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
@@ -198,10 +298,18 @@ NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES  
 persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
 ";
     let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
-    let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En).unwrap().answers[0];
+    let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En)
+        .unwrap()
+        .answers[0];
     assert_commands(
         fix_with(diagnostic, "taint"),
-        &[RETAIN, "patch pv pv-spool", "deletionTimestamp", "uid", "taint"],
+        &[
+            RETAIN,
+            "patch pv pv-spool",
+            "deletionTimestamp",
+            "uid",
+            "taint",
+        ],
     );
 }
 
@@ -226,16 +334,32 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
 #[test]
 fn a_missing_pvc_is_rebound_to_its_retained_pv() {
     let diagnostic = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
-    assert_commands(&diagnostic.ways[0], &["=Released", "| kubectl create -f - -n released", r#""uid":null"#]);
+    assert_commands(
+        &diagnostic.ways[0],
+        &[
+            "=Released",
+            "| kubectl create -f - -n released",
+            r#""uid":null"#,
+        ],
+    );
 }
 
 #[test]
 fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     let diagnostic = diagnose(&recorded_dump("statefulset-wrong-zone"));
-    assert_commands(&diagnostic.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
-    assert_commands(&diagnostic.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
+    assert_commands(
+        &diagnostic.ways[0],
+        &["rollout undo statefulset/w", "delete pod w-1"],
+    );
+    assert_commands(
+        &diagnostic.ways[1],
+        &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"],
+    );
     let last = diagnostic.ways.last().unwrap();
-    assert!(!last.sentence.contains("nodeSelector"), "that alone would keep the data");
+    assert!(
+        !last.sentence.contains("nodeSelector"),
+        "that alone would keep the data"
+    );
     assert!(
         lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
         "{last:#?}"
@@ -253,18 +377,26 @@ fn an_unsupported_access_mode_needs_another_class() {
 
 #[test]
 fn the_default_namespace_is_spelled_out() {
-    let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
+    let diagnostic =
+        diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
     assert_commands(&diagnostic.ways[0], &["deployment/web -n default "]);
 }
 
 #[test]
 fn hostile_names_suppress_the_whole_sequence() {
-    let cases =
-        [("dead-node-and-deleted-pvc", "pvc-89785c64"), ("statefulset-storage-class-typo", "class-typo-sts")];
+    let cases = [
+        ("dead-node-and-deleted-pvc", "pvc-89785c64"),
+        ("statefulset-storage-class-typo", "class-typo-sts"),
+    ];
     for (case, name) in cases {
-        for hostile in ["x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil"] {
+        for hostile in [
+            "x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil",
+        ] {
             let diagnostic = diagnose(&recorded_dump(case).replace(name, hostile));
-            assert!(diagnostic.ways.iter().all(|fix| fix.commands.is_empty()), "{diagnostic:#?}");
+            assert!(
+                diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+                "{diagnostic:#?}"
+            );
         }
     }
 }
@@ -275,10 +407,15 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let namespaced = |line: &&&str| {
-        [" pod ", " pvc ", " deployment", " statefulset ", " -f "].iter().any(|kind| line.contains(kind))
+        [" pod ", " pvc ", " deployment", " statefulset ", " -f "]
+            .iter()
+            .any(|kind| line.contains(kind))
     };
     let rules = [
-        ("a duration for manual steps", !fix.manual || fix.after.is_none()),
+        (
+            "a duration for manual steps",
+            !fix.manual || fix.after.is_none(),
+        ),
         (
             "half of a sequence",
             fix.manual_steps
@@ -287,18 +424,28 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
                 || !(has("delete pvc") || has("kubectl scale")),
         ),
         ("nothing to do", fix.manual || !lines.is_empty()),
-        ("unannounced deletion", fix.deletes.is_empty() || warns(fix, "Deletes")),
-        ("unchained steps", fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n'))),
+        (
+            "unannounced deletion",
+            fix.deletes.is_empty() || warns(fix, "Deletes"),
+        ),
+        (
+            "unchained steps",
+            fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n')),
+        ),
         ("late protection", !has(RETAIN) || lines[0].contains(RETAIN)),
         (
             "no context",
-            lines
-                .iter()
-                .all(|line| line.matches("kubectl ").count() == line.matches(" --context prod").count()),
+            lines.iter().all(|line| {
+                line.matches("kubectl ").count() == line.matches(" --context prod").count()
+            }),
         ),
         (
             "no namespace",
-            lines.iter().filter(namespaced).all(|line| line.contains(" -n ")) || warns(fix, "namespace"),
+            lines
+                .iter()
+                .filter(namespaced)
+                .all(|line| line.contains(" -n "))
+                || warns(fix, "namespace"),
         ),
         (
             "may hang",
@@ -307,7 +454,10 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
                 .filter(blocks)
                 .all(|line| line.contains("--timeout") || line.contains("--wait=false")),
         ),
-        ("PVC not recreated", !has("delete pvc") || has("create -f") || has("delete pod")),
+        (
+            "PVC not recreated",
+            !has("delete pvc") || has("create -f") || has("delete pod"),
+        ),
         (
             "StatefulSet not recreated",
             !has("delete statefulset") || has("--cascade=orphan") && has("create -f"),
@@ -318,12 +468,24 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
                 || has("=Pending")
                 || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
         ),
-        ("breaks kubectl apply", !has("--type=merge") || has(r#"last-applied-configuration":null"#)),
-        ("no admission check", !has("create -f tsunagu") || has("--dry-run=server")),
+        (
+            "breaks kubectl apply",
+            !has("--type=merge") || has(r#"last-applied-configuration":null"#),
+        ),
+        (
+            "no admission check",
+            !has("create -f tsunagu") || has("--dry-run=server"),
+        ),
         ("readable manifest", !has("printf") || has("umask 077")),
-        ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
+        (
+            "no fencing",
+            !(has("--force") || has(":NoExecute")) || warns(fix, "powered off"),
+        ),
     ];
-    rules.into_iter().find(|(_, holds)| !holds).map(|(rule, _)| rule)
+    rules
+        .into_iter()
+        .find(|(_, holds)| !holds)
+        .map(|(rule, _)| rule)
 }
 
 #[test]
@@ -333,14 +495,24 @@ fn every_fix_of_every_case_is_safe_to_paste() {
         .filter(|case| case.want["object"] != "etcd")
         .flat_map(|case| case.forms())
         .map(|(_, text, _)| text);
-    let dumps = fixture_files("dumps").into_iter().map(|file| std::fs::read_to_string(file).unwrap());
+    let dumps = fixture_files("dumps")
+        .into_iter()
+        .map(|file| std::fs::read_to_string(file).unwrap());
     let mut scripts = Vec::new();
     for text in inputs.chain(dumps) {
         let mut input = read(&text);
         input.context = Some("prod".into());
         for diagnostic in diagnose_all(&input, Lang::En).answers {
-            assert!(diagnostic.ways.is_sorted_by_key(|fix| !fix.deletes.is_empty()), "{diagnostic:#?}");
-            assert!(diagnostic.deletes.is_empty() || diagnostic.ways[0].deletes.is_empty(), "{diagnostic:#?}");
+            assert!(
+                diagnostic
+                    .ways
+                    .is_sorted_by_key(|fix| !fix.deletes.is_empty()),
+                "{diagnostic:#?}"
+            );
+            assert!(
+                diagnostic.deletes.is_empty() || diagnostic.ways[0].deletes.is_empty(),
+                "{diagnostic:#?}"
+            );
             for fix in diagnostic.ways {
                 assert_eq!(violation(&fix), None, "{fix:#?}");
                 scripts.extend(fix.commands);
@@ -351,7 +523,11 @@ fn every_fix_of_every_case_is_safe_to_paste() {
     #[cfg(unix)]
     for script in scripts {
         assert!(
-            std::process::Command::new("sh").args(["-n", "-c", &script]).status().unwrap().success(),
+            std::process::Command::new("sh")
+                .args(["-n", "-c", &script])
+                .status()
+                .unwrap()
+                .success(),
             "{script}"
         );
     }
@@ -359,10 +535,16 @@ fn every_fix_of_every_case_is_safe_to_paste() {
 
 #[test]
 fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
-    for case in ["rwop-holder-cannot-unmount", "terminating-pvc-cannot-unmount"] {
+    for case in [
+        "rwop-holder-cannot-unmount",
+        "terminating-pvc-cannot-unmount",
+    ] {
         for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).answers {
             let fix = &found.ways[0];
-            assert!(fix.manual_steps.contains(&ManualStep::RepairDriver), "{found:#?}");
+            assert!(
+                fix.manual_steps.contains(&ManualStep::RepairDriver),
+                "{found:#?}"
+            );
             assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
         }
     }
@@ -371,15 +553,26 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 #[test]
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
     let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).ways[0];
-    assert!(fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"), "{fix:#?}");
+    assert!(
+        fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
 fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
-    let input = recorded_dump("what-if-pvc-terminating")
-        .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
-    let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
-    assert_commands(&diagnostic.ways[0], &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+    let input = recorded_dump("what-if-pvc-terminating").replace(
+        "persistentVolumeReclaimPolicy: Delete",
+        "persistentVolumeReclaimPolicy: Retain",
+    );
+    let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
+    assert_commands(
+        &diagnostic.ways[0],
+        &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"],
+    );
 }
 
 #[test]
@@ -387,22 +580,30 @@ fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
     let input = recorded_dump("what-if-pvc-terminating")
         .replace("volumeClaimTemplates:", "unrelated:")
         .replace("\n      spec:\n        containers:", "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:");
-    fix_with(&diagnose(&input), "create -f tsunagu.shop9.pvc.data-db-0.yaml");
+    fix_with(
+        &diagnose(&input),
+        "create -f tsunagu.shop9.pvc.data-db-0.yaml",
+    );
 
     let guessed = diagnose(
-        &recorded_dump("what-if-pvc-terminating").replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+        &recorded_dump("what-if-pvc-terminating")
+            .replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
     );
-    assert!(warns(fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"), "is assumed to come from"));
+    assert!(warns(
+        fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"),
+        "is assumed to come from"
+    ));
 }
 
 #[test]
 fn a_workload_that_an_operator_owns_is_not_edited() {
-    let owner =
-        "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
-    let diagnostic =
-        diagnose(&recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner));
+    let owner = "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
+    let diagnostic = diagnose(
+        &recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner),
+    );
     assert!(
-        warns(&diagnostic.ways[0], "managed by main") && diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+        warns(&diagnostic.ways[0], "managed by main")
+            && diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
 }
@@ -420,7 +621,13 @@ db-1     1/1     Running             0          9d    <none>   node-c
 #[test]
 fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
     let diagnostic = diagnose(HELD_BY_STATEFULSET);
-    assert!(warns(fix_with(&diagnostic, "delete pod db-0"), "kubectl get pvc,pv -n shop"), "{diagnostic:#?}");
+    assert!(
+        warns(
+            fix_with(&diagnostic, "delete pod db-0"),
+            "kubectl get pvc,pv -n shop"
+        ),
+        "{diagnostic:#?}"
+    );
 }
 
 #[test]
@@ -431,7 +638,10 @@ data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
 data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 ";
     let input = read(&[HELD_BY_STATEFULSET, claims].concat());
-    let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En).unwrap().answers.remove(0);
+    let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
     let scale = fix_with(&diagnostic, "--replicas=0");
     assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
 }
@@ -439,13 +649,29 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 #[test]
 fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
     let first_fix = |input: &str| diagnose(input).ways.remove(0);
-    let retained = |fix: &LocalizedFix| lines(fix).iter().filter(|line| line.contains(RETAIN)).count();
+    let retained = |fix: &LocalizedFix| {
+        lines(fix)
+            .iter()
+            .filter(|line| line.contains(RETAIN))
+            .count()
+    };
     let input = recorded_dump("job-owns-pvc");
     let fix = first_fix(&input);
-    assert!(retained(&fix) == 2 && warns(&fix, "job/migrate then fails"), "{fix:#?}");
-    assert_eq!(retained(&first_fix(&input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds"))), 1);
+    assert!(
+        retained(&fix) == 2 && warns(&fix, "job/migrate then fails"),
+        "{fix:#?}"
+    );
+    assert_eq!(
+        retained(&first_fix(
+            &input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds")
+        )),
+        1
+    );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
-    assert!(retained(&retried) == 1 && warns(&retried, "Restarts"), "{retried:#?}");
+    assert!(
+        retained(&retried) == 1 && warns(&retried, "Restarts"),
+        "{retried:#?}"
+    );
 }
 
 #[test]
@@ -465,7 +691,10 @@ QoS Class:    BestEffort
 ";
     let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
     let fix = fix_with(&diagnostic, "delete pod db-0");
-    assert!(lines(fix)[0].contains(RETAIN) && warns(fix, "Deletes the PV of PVC db-0-scratch"), "{fix:#?}");
+    assert!(
+        lines(fix)[0].contains(RETAIN) && warns(fix, "Deletes the PV of PVC db-0-scratch"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
@@ -475,19 +704,29 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
         .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
     let fix = &diagnose(&input).ways[0];
     assert_commands(fix, &[RETAIN]);
-    assert!(fix.after.is_none() && warns(fix, "example.com/backup"), "{fix:#?}");
+    assert!(
+        fix.after.is_none() && warns(fix, "example.com/backup"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
 fn an_interrupted_rebinding_is_resumed() {
     let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
-    assert_commands(&diagnostic.ways[0], &["=Available", "| kubectl create -f - -n limitrange", r#""uid":null"#]);
+    assert_commands(
+        &diagnostic.ways[0],
+        &[
+            "=Available",
+            "| kubectl create -f - -n limitrange",
+            r#""uid":null"#,
+        ],
+    );
 }
 
 #[test]
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
-    let input =
-        recorded_dump("pvc-deleted-pv-retained").replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
+    let input = recorded_dump("pvc-deleted-pv-retained")
+        .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
     assert_commands(&diagnose(&input).ways[0], &[RETAIN]);
 }
 
@@ -495,8 +734,14 @@ fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
 fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
     let input = read(&recorded_dump("two-pvcs-one-released-pv"));
     for claim in ["data", "aaa"] {
-        let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En).unwrap().answers.remove(0);
-        fix_with(&diagnostic, &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#));
+        let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En)
+            .unwrap()
+            .answers
+            .remove(0);
+        fix_with(
+            &diagnostic,
+            &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#),
+        );
     }
 }
 
@@ -505,22 +750,35 @@ fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
     let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
     assert_commands(&diagnostic.ways[0], &[RETAIN]);
     assert_commands(&diagnostic.ways[1], &[RETAIN, "delete pod db-0"]);
-    assert!(warns(&diagnostic.ways[1], "empty volume"), "{diagnostic:#?}");
+    assert!(
+        warns(&diagnostic.ways[1], "empty volume"),
+        "{diagnostic:#?}"
+    );
 }
 
 #[test]
 fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
     let name = "    name: pvc-1c075674-ce9c-4678-a75f-6a1c02289cf6\n";
-    let input = recorded_dump("two-stuck-rollouts")
-        .replace(name, &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
+    let input = recorded_dump("two-stuck-rollouts").replace(
+        name,
+        &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
+    );
     let diagnostics = diagnose_all(&read(&input), Lang::En).answers;
-    assert!(diagnostics.iter().any(|diagnostic| diagnostic.object.starts_with("pv/pvc-1c075674")), "{diagnostics:#?}");
+    assert!(
+        diagnostics
+            .iter()
+            .any(|diagnostic| diagnostic.object.starts_with("pv/pvc-1c075674")),
+        "{diagnostics:#?}"
+    );
 }
 
 #[test]
 fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
     let diagnostic = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
-    assert_commands(&diagnostic.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#]);
+    assert_commands(
+        &diagnostic.ways[0],
+        &[RETAIN, "deletionTimestamp", r#""uid":null"#],
+    );
 }
 
 #[test]
@@ -534,23 +792,43 @@ fn any_pod_of_a_job_can_make_it_fail() {
   spec: {nodeName: node-b}
   status: {phase: Running}
 ";
-    let diagnostic =
-        diagnose(&recorded_dump("job-owns-pvc").replacen("items:\n", &format!("items:\n{sibling}"), 1));
-    assert_eq!(lines(&diagnostic.ways[0]).iter().filter(|line| line.contains(RETAIN)).count(), 2, "{diagnostic:#?}");
+    let diagnostic = diagnose(&recorded_dump("job-owns-pvc").replacen(
+        "items:\n",
+        &format!("items:\n{sibling}"),
+        1,
+    ));
+    assert_eq!(
+        lines(&diagnostic.ways[0])
+            .iter()
+            .filter(|line| line.contains(RETAIN))
+            .count(),
+        2,
+        "{diagnostic:#?}"
+    );
 }
 
 #[cfg(unix)]
 #[test]
 fn the_admission_check_fails_only_if_the_copy_is_rejected() {
     let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
-    let check = lines(&diagnostic.ways[0]).into_iter().find(|line| line.contains("--dry-run=server")).unwrap();
+    let check = lines(&diagnostic.ways[0])
+        .into_iter()
+        .find(|line| line.contains("--dry-run=server"))
+        .unwrap();
     for options in ["", "set -o pipefail;"] {
         for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
             let script = format!(
                 "{options} kubectl() {{ echo 'Error from server ({error})' >&2; return 1; }}; {check}"
             );
-            let output = std::process::Command::new("bash").args(["-c", &script]).output().unwrap();
-            assert_eq!((output.status.success(), output.stdout.is_empty()), (passes, passes), "{script}");
+            let output = std::process::Command::new("bash")
+                .args(["-c", &script])
+                .output()
+                .unwrap();
+            assert_eq!(
+                (output.status.success(), output.stdout.is_empty()),
+                (passes, passes),
+                "{script}"
+            );
         }
     }
 }
@@ -565,7 +843,10 @@ fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
 #[test]
 fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
     let input = read(&recorded_dump("second-replica-unschedulable"));
-    let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
+    let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
     assert_commands(&diagnostic.ways[0], &["--replicas=1"]);
 }
 
@@ -579,9 +860,15 @@ spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {request
 status: {phase: Pending}
 ";
     let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
-    let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En).unwrap().answers.remove(0);
+    let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
     assert!(
-        diagnostic.because.iter().any(|reason| reason.sentence.contains("data of an earlier PVC data")),
+        diagnostic
+            .because
+            .iter()
+            .any(|reason| reason.sentence.contains("data of an earlier PVC data")),
         "{diagnostic:#?}"
     );
 }
@@ -589,9 +876,16 @@ status: {phase: Pending}
 #[test]
 fn a_fix_that_leaves_a_pvc_terminating_says_so() {
     let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
-    let input = recorded_dump("deployment-wrong-zone")
-        .replace(metadata, &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
-    let diagnostic =
-        diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En).unwrap().answers.remove(0);
-    assert!(warns(fix_with(&diagnostic, "rollout undo"), "stays Terminating"), "{diagnostic:#?}");
+    let input = recorded_dump("deployment-wrong-zone").replace(
+        metadata,
+        &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
+    );
+    let diagnostic = diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En)
+        .unwrap()
+        .answers
+        .remove(0);
+    assert!(
+        warns(fix_with(&diagnostic, "rollout undo"), "stays Terminating"),
+        "{diagnostic:#?}"
+    );
 }

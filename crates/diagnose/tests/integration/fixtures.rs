@@ -41,8 +41,12 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
 #[test]
 fn independently_written_inputs_are_diagnosed() {
     let cases = cases_in("synthetic");
-    let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
-    let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Correct).collect();
+    let verdicts = cases
+        .iter()
+        .map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
+    let others: Vec<_> = verdicts
+        .filter(|(_, verdict)| *verdict != Verdict::Correct)
+        .collect();
     // An expert might say more about these, but each could be part of a different problem or go
     // either way.
     assert_eq!(
@@ -70,7 +74,10 @@ fn message_after_describe_output_is_parsed_separately() {
     let claim = case("reported/bound-pvc-description");
     let message = case("reported/multi-attach-message-in-table-cell");
     assert_eq!(
-        message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true),
+        message.judge(
+            &format!("{}{}", claim.forms()[0].1, message.forms()[0].1),
+            true
+        ),
         Verdict::Correct
     );
 }
@@ -79,5 +86,8 @@ fn message_after_describe_output_is_parsed_separately() {
 fn regression_cases_are_diagnosed_correctly() {
     let mut cases = cases_in("regressions");
     cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Correct);
-    assert_eq!(Vec::from_iter(cases.iter().map(|case| case.name.as_str())), [""; 0]);
+    assert_eq!(
+        Vec::from_iter(cases.iter().map(|case| case.name.as_str())),
+        [""; 0]
+    );
 }

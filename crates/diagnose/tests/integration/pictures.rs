@@ -2,14 +2,19 @@
 
 use crate::support::{case, cases};
 use tsunagu_diagnose::{
-    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures, minimize,
+    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, minimize,
+    pictures,
 };
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 fn pictures_of(text: &str) -> Vec<Pictures> {
     let observed = read(text);
-    diagnose_all(&observed, Lang::En).answers.iter().filter_map(|diagnostic| pictures(&observed, diagnostic)).collect()
+    diagnose_all(&observed, Lang::En)
+        .answers
+        .iter()
+        .filter_map(|diagnostic| pictures(&observed, diagnostic))
+        .collect()
 }
 
 /// Renders one line per node: its name, its volume in brackets, and its pods.
@@ -20,7 +25,12 @@ fn render(picture: &Picture) -> Vec<String> {
             PodState::Waits => format!(" {} waits", pod.name),
             PodState::Unconfirmed => format!(" {}?", pod.name),
         });
-        format!("{} [{}]{}", node.name, node.disk.as_deref().unwrap_or_default(), pods.collect::<String>())
+        format!(
+            "{} [{}]{}",
+            node.name,
+            node.disk.as_deref().unwrap_or_default(),
+            pods.collect::<String>()
+        )
     };
     picture.nodes.iter().map(node).collect()
 }
@@ -46,15 +56,34 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
     let all = pictures_of(DEAD);
     assert_eq!(
         render(&all[0].now),
-        ["node-d [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]
+        [
+            "node-d [disk-1] web-bcd557559-l9pxq?",
+            "node-a [] web-bcd557559-9fbjc waits"
+        ]
     );
-    let after: Vec<_> = all[0].ways.iter().map(|frames| render(&frames.last().unwrap().picture)).collect();
+    let after: Vec<_> = all[0]
+        .ways
+        .iter()
+        .map(|frames| render(&frames.last().unwrap().picture))
+        .collect();
     // A restarted node terminates the old pod. Otherwise, whether that pod is still running is
     // unknown.
-    assert_eq!(after[0], ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]);
-    assert_eq!(after[1], ["node-d [] web-bcd557559-l9pxq?", "node-a [disk-1] web-bcd557559-9fbjc"]);
+    assert_eq!(
+        after[0],
+        ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]
+    );
+    assert_eq!(
+        after[1],
+        [
+            "node-d [] web-bcd557559-l9pxq?",
+            "node-a [disk-1] web-bcd557559-9fbjc"
+        ]
+    );
     // After a force deletion, the volume stays attached for six minutes.
-    let leaves = all[0].ways[2].iter().find(|frame| frame.picture.nodes[0].disk.is_none()).unwrap();
+    let leaves = all[0].ways[2]
+        .iter()
+        .find(|frame| frame.picture.nodes[0].disk.is_none())
+        .unwrap();
     assert!((360..420).contains(&leaves.at), "{}", leaves.at);
 }
 
@@ -62,7 +91,13 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
 fn node_known_only_from_an_event_has_no_name() {
     let events = &DEAD[DEAD.find("Events:").unwrap()..];
     let all = pictures_of(events);
-    assert_eq!(render(&all[0].now), [" [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]);
+    assert_eq!(
+        render(&all[0].now),
+        [
+            " [disk-1] web-bcd557559-l9pxq?",
+            "node-a [] web-bcd557559-9fbjc waits"
+        ]
+    );
     assert!(all[0].ways.iter().all(Vec::is_empty));
 }
 
@@ -74,8 +109,16 @@ fn pictures_use_only_names_from_the_input() {
             for pictures in pictures_of(&text) {
                 let context = format!("{}/{form}: {pictures:?}", case.name);
                 let now = &pictures.now.nodes;
-                assert!(now.iter().filter(|node| node.disk.is_some()).count() <= 1, "{context}");
-                let ends = || pictures.ways.iter().filter_map(|frames| Some(&frames.last()?.picture));
+                assert!(
+                    now.iter().filter(|node| node.disk.is_some()).count() <= 1,
+                    "{context}"
+                );
+                let ends = || {
+                    pictures
+                        .ways
+                        .iter()
+                        .filter_map(|frames| Some(&frames.last()?.picture))
+                };
                 for node in ends().chain([&pictures.now]).flat_map(|item| &item.nodes) {
                     let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
                     let names = pods.chain(node.disk.as_deref()).chain([node.name.as_str()]);
@@ -84,7 +127,8 @@ fn pictures_use_only_names_from_the_input() {
                 // After every suggested fix, some pod uses the volume.
                 for after in ends() {
                     let uses = |node: &NodePicture| {
-                        node.disk.is_some() && node.pods.iter().any(|pod| pod.state == PodState::Uses)
+                        node.disk.is_some()
+                            && node.pods.iter().any(|pod| pod.state == PodState::Uses)
                     };
                     assert!(after.nodes.iter().any(uses), "{context}");
                     moved += 1;
@@ -94,34 +138,65 @@ fn pictures_use_only_names_from_the_input() {
         }
     }
     // A sketch needs a duration, which manual and unverified fixes do not have.
-    assert!(drawn_count > 150 && moved > 40, "only {drawn_count} diagnostics and {moved} fixes were drawn");
+    assert!(
+        drawn_count > 150 && moved > 40,
+        "only {drawn_count} diagnostics and {moved} fixes were drawn"
+    );
 }
 
 #[test]
 fn each_cause_shows_the_volume_in_the_right_place() {
-    let first_pictures = |name: &str| pictures_of(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
-    let now =
-        |name| first_pictures(name).now.nodes.iter().map(|node| (node.state, node.disk.is_some())).collect::<Vec<_>>();
-    assert_eq!(now("storage-class-missing"), [(NodeState::Storage, false), (NodeState::Unscheduled, false)]);
-    assert_eq!(now("zone-conflict"), [(NodeState::Storage, true), (NodeState::Unscheduled, false)]);
-    assert_eq!(now("attach-fails"), [(NodeState::Storage, true), (NodeState::Well, false)]);
+    let first_pictures =
+        |name: &str| pictures_of(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
+    let now = |name| {
+        first_pictures(name)
+            .now
+            .nodes
+            .iter()
+            .map(|node| (node.state, node.disk.is_some()))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        now("storage-class-missing"),
+        [(NodeState::Storage, false), (NodeState::Unscheduled, false)]
+    );
+    assert_eq!(
+        now("zone-conflict"),
+        [(NodeState::Storage, true), (NodeState::Unscheduled, false)]
+    );
+    assert_eq!(
+        now("attach-fails"),
+        [(NodeState::Storage, true), (NodeState::Well, false)]
+    );
     assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Well, true)]);
     assert_eq!(
         now("node-dead-statefulset-terminating"),
         [(NodeState::Silent, true), (NodeState::Well, false)]
     );
-    assert!(first_pictures("node-dead-statefulset-terminating").ways.iter().all(|frames| !frames.is_empty()));
+    assert!(
+        first_pictures("node-dead-statefulset-terminating")
+            .ways
+            .iter()
+            .all(|frames| !frames.is_empty())
+    );
 }
 
 #[test]
 fn share_link_has_the_evidence_but_no_input_text() {
     let mount_error = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
-    for input in [format!("{DEAD}\npassword: hunter2\n"), mount_error.to_owned()] {
+    for input in [
+        format!("{DEAD}\npassword: hunter2\n"),
+        mount_error.to_owned(),
+    ] {
         let observed = read(&input);
         let all = diagnose_all(&observed, Lang::En);
         let text = minimize(&observed, &all.answers[0], Names::Kept).unwrap();
         assert!(!text.contains("hunter2"), "{text}");
-        assert_eq!(diagnose_all(&read(&text), Lang::En).answers[0].ways, all.answers[0].ways, "{text}");
+        assert_eq!(
+            diagnose_all(&read(&text), Lang::En).answers[0].ways,
+            all.answers[0].ways,
+            "{text}"
+        );
     }
 }
 
@@ -132,14 +207,27 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
         for (form, text, _) in case.forms() {
             // Mark the names of the pods, PVCs, nodes, StorageClasses and zones of the recorded
             // cluster.
-            let own = ["web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-"];
-            let text = own.iter().fold(text, |text, name| text.replace(name, &format!("qy{}", &name[2..])));
+            let own = [
+                "web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-",
+            ];
+            let text = own.iter().fold(text, |text, name| {
+                text.replace(name, &format!("qy{}", &name[2..]))
+            });
             let observed = read(&text);
             let diagnostics = diagnose_all(&observed, Lang::Ja).answers;
-            let Some(first) = diagnostics.first().filter(|item| item.cause != Cause::Unknown) else { continue };
+            let Some(first) = diagnostics
+                .first()
+                .filter(|item| item.cause != Cause::Unknown)
+            else {
+                continue;
+            };
             all += 1;
             match minimize(&observed, first, Names::Replaced) {
-                Some(link) => assert!(!link.contains("qy") && link.len() < 4000, "{}: {link}", case.name),
+                Some(link) => assert!(
+                    !link.contains("qy") && link.len() < 4000,
+                    "{}: {link}",
+                    case.name
+                ),
                 None => missed.push(format!("{}/{form} {:?}", case.name, first.cause)),
             }
         }
@@ -151,9 +239,14 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
 #[test]
 fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
     let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
-    let observed = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
+    let observed = read(&format!(
+        "9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"
+    ));
     let first = &diagnose_all(&observed, Lang::En).answers[0];
     assert_eq!(first.cause, Cause::ProvisioningFailed);
     let link = minimize(&observed, first, Names::Kept).expect("the input should be reducible");
-    assert_eq!(diagnose_all(&read(&link), Lang::En).answers[0].cause, first.cause);
+    assert_eq!(
+        diagnose_all(&read(&link), Lang::En).answers[0].cause,
+        first.cause
+    );
 }

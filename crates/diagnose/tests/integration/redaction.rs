@@ -1,8 +1,8 @@
 //! Tests that credentials in the input reach neither a diagnostic nor a share link.
 
 use tsunagu_diagnose::{Names, diagnose_all, minimize};
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 #[test]
 fn diagnostics_and_share_links_contain_no_credentials() {
@@ -19,7 +19,10 @@ fn diagnostics_and_share_links_contain_no_credentials() {
             let diagnostics = diagnose_all(&observed, lang);
             let link = minimize(&observed, &diagnostics.answers[0], Names::Kept).expect(input);
             let output = format!("{diagnostics:?} {link}");
-            assert!(!output.contains("hunter2") && output.contains("REDACTED"), "{output}");
+            assert!(
+                !output.contains("hunter2") && output.contains("REDACTED"),
+                "{output}"
+            );
         }
     }
 }

@@ -7,8 +7,8 @@ use crate::support::Case;
 use std::fmt::{self, Display};
 use std::path::Path;
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
-use tsunagu_kubectl::{Lines, read};
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::{Lines, read};
 
 #[test]
 fn recorded() {
@@ -32,7 +32,9 @@ fn regressions() {
 
 #[test]
 fn dumps() {
-    assert_snapshots("dumps", |file| render(&std::fs::read_to_string(file).unwrap()));
+    assert_snapshots("dumps", |file| {
+        render(&std::fs::read_to_string(file).unwrap())
+    });
 }
 
 /// Checks every fixture in a folder, and reports all mismatches before it fails.
@@ -51,7 +53,10 @@ fn assert_snapshots(folder: &str, render_file: fn(&Path) -> String) {
 /// The answers for each form of a case, under a heading.
 fn render_case(file: &Path) -> String {
     let forms = Case::load(file).forms().into_iter();
-    forms.map(|(form, input, _)| format!("# {form}\n\n{}", render(&input))).collect::<Vec<_>>().join("\n")
+    forms
+        .map(|(form, input, _)| format!("# {form}\n\n{}", render(&input)))
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 fn render(input: &str) -> String {
@@ -63,7 +68,11 @@ struct Report(Diagnostics);
 
 impl Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Diagnostics { answers, ask, unread } = &self.0;
+        let Diagnostics {
+            answers,
+            ask,
+            unread,
+        } = &self.0;
         for answer in answers {
             write_answer(f, answer)?;
         }
@@ -78,13 +87,32 @@ impl Display for Report {
 }
 
 fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt::Result {
-    let LocalizedDiagnostic { object, ends, cause, sentence, outlook, .. } = answer;
-    writeln!(f, "{object}: {ends:?}, {cause:?}{}", duration(answer.within))?;
-    for line in [sentence, outlook].into_iter().filter(|line| !line.is_empty()) {
+    let LocalizedDiagnostic {
+        object,
+        ends,
+        cause,
+        sentence,
+        outlook,
+        ..
+    } = answer;
+    writeln!(
+        f,
+        "{object}: {ends:?}, {cause:?}{}",
+        duration(answer.within)
+    )?;
+    for line in [sentence, outlook]
+        .into_iter()
+        .filter(|line| !line.is_empty())
+    {
         writeln!(f, "  {line}")?;
     }
     for reason in &answer.because {
-        writeln!(f, "  because: {}{}", reason.sentence, line_numbers(&reason.lines))?;
+        writeln!(
+            f,
+            "  because: {}{}",
+            reason.sentence,
+            line_numbers(&reason.lines)
+        )?;
     }
     for volume in &answer.deletes {
         writeln!(f, "  deletes: {volume}")?;
@@ -107,12 +135,18 @@ fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
 }
 
 fn duration(seconds: Option<[u64; 2]>) -> String {
-    seconds.map(|[earliest, latest]| format!(" ({earliest}-{latest} s)")).unwrap_or_default()
+    seconds
+        .map(|[earliest, latest]| format!(" ({earliest}-{latest} s)"))
+        .unwrap_or_default()
 }
 
 fn line_numbers(ranges: &[Lines]) -> String {
     let range = |&(first, last): &Lines| {
-        if first == last { format!(" [line {first}]") } else { format!(" [lines {first}-{last}]") }
+        if first == last {
+            format!(" [line {first}]")
+        } else {
+            format!(" [lines {first}-{last}]")
+        }
     };
     ranges.iter().map(range).collect()
 }

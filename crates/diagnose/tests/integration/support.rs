@@ -5,8 +5,8 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, diagnose_all};
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 
@@ -49,17 +49,26 @@ pub(crate) fn recorded_dump(name: &str) -> String {
 
 /// The cases that come from real clusters: recordings and public reports.
 pub(crate) fn cases() -> Vec<Case> {
-    ["recorded", "reported"].into_iter().flat_map(cases_in).collect()
+    ["recorded", "reported"]
+        .into_iter()
+        .flat_map(cases_in)
+        .collect()
 }
 
 /// The cases of every folder.
 pub(crate) fn all_cases() -> Vec<Case> {
-    ["recorded", "reported", "synthetic", "regressions"].into_iter().flat_map(cases_in).collect()
+    ["recorded", "reported", "synthetic", "regressions"]
+        .into_iter()
+        .flat_map(cases_in)
+        .collect()
 }
 
 /// The cases of one folder below `tests/fixtures`.
 pub(crate) fn cases_in(folder: &str) -> Vec<Case> {
-    fixture_files(folder).iter().map(|file| Case::load(file)).collect()
+    fixture_files(folder)
+        .iter()
+        .map(|file| Case::load(file))
+        .collect()
 }
 
 /// One case, such as `recorded/rolling-update`.
@@ -114,11 +123,13 @@ impl Case {
     }
 
     /// Returns the diagnostic for the blocked object of the case.
-    pub(crate) fn subject_diagnostic<'a>(&self, diagnostics: &'a Diagnostics) -> Option<&'a LocalizedDiagnostic> {
-        diagnostics
-            .answers
-            .iter()
-            .find(|diagnostic| last(&diagnostic.object) == last(self.want["object"].as_str().unwrap()))
+    pub(crate) fn subject_diagnostic<'a>(
+        &self,
+        diagnostics: &'a Diagnostics,
+    ) -> Option<&'a LocalizedDiagnostic> {
+        diagnostics.answers.iter().find(|diagnostic| {
+            last(&diagnostic.object) == last(self.want["object"].as_str().unwrap())
+        })
     }
 }
 
@@ -128,16 +139,32 @@ fn last(object: &str) -> &str {
 
 pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict {
     let got = serde_json::to_value(got).unwrap();
-    let (object, ends, cause) = (want["object"].as_str().unwrap(), &want["ends"], &want["cause"]);
+    let (object, ends, cause) = (
+        want["object"].as_str().unwrap(),
+        &want["ends"],
+        &want["cause"],
+    );
     let all = got["answers"].as_array().unwrap();
     let asks = !got["ask"].as_array().unwrap().is_empty();
-    let inconclusive = if asks { Verdict::Unknown } else { Verdict::Vague };
-    let same =
-        |diagnostic: &&Value| object.ends_with('?') || last(object) == last(diagnostic["object"].as_str().unwrap());
+    let inconclusive = if asks {
+        Verdict::Unknown
+    } else {
+        Verdict::Vague
+    };
+    let same = |diagnostic: &&Value| {
+        object.ends_with('?') || last(object) == last(diagnostic["object"].as_str().unwrap())
+    };
     let healthy = ends == "healthy";
-    let found = all.iter().find(same).or_else(|| all.first().filter(|_| !healthy));
+    let found = all
+        .iter()
+        .find(same)
+        .or_else(|| all.first().filter(|_| !healthy));
     let Some(actual) = found else {
-        return if healthy || (ends == "unknown" && asks) { Verdict::Correct } else { inconclusive };
+        return if healthy || (ends == "unknown" && asks) {
+            Verdict::Correct
+        } else {
+            inconclusive
+        };
     };
     if cause == "waits-for-first-consumer"
         && cause == &actual["cause"]
@@ -160,7 +187,11 @@ pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict 
                 .all(|name| text.contains(last(name.as_str().unwrap())));
             let span = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
             let disjoint = matches!((span(&want["within"]), span(&actual["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
-            if complete && (!named || disjoint) { Verdict::Vague } else { Verdict::Correct }
+            if complete && (!named || disjoint) {
+                Verdict::Vague
+            } else {
+                Verdict::Correct
+            }
         }
     }
 }

@@ -3,8 +3,8 @@
 use crate::support::fixture_files;
 use std::fs;
 use tsunagu_diagnose::{Cause, Resolution, diagnose_all};
-use tsunagu_kubectl::read;
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
 
 #[test]
 fn every_spelling_gives_the_same_diagnosis() {
@@ -13,13 +13,18 @@ fn every_spelling_gives_the_same_diagnosis() {
     for file in files {
         let text = fs::read_to_string(file).unwrap();
         let manifests = text.trim_start_matches('\u{feff}');
-        let surrounded = format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
+        let surrounded =
+            format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
         for input in [&text, &surrounded] {
             let observed = read(input);
-            assert!(observed.volumes.get("", "ghost").is_none(), "a string was read as an object:\n{input}");
+            assert!(
+                observed.volumes.get("", "ghost").is_none(),
+                "a string was read as an object:\n{input}"
+            );
             let diagnoses = diagnose_all(&observed, Lang::En).answers;
-            let found =
-                diagnoses.iter().any(|one| (one.ends, one.cause) == (Resolution::Never, Cause::NoMatchingVolume));
+            let found = diagnoses
+                .iter()
+                .any(|one| (one.ends, one.cause) == (Resolution::Never, Cause::NoMatchingVolume));
             assert!(found, "{input}");
         }
     }

@@ -1,23 +1,43 @@
 //! Renders the outage report line by line, most urgent findings first.
 
 use super::messages::{Fragment, Phrase, Served as Gets, Standing as Stood};
-use super::{recovery_time, join_names, machine, node_name, nodes, workload_name};
+use super::{join_names, machine, node_name, nodes, recovery_time, workload_name};
 use crate::Lang;
 use crate::template::fill;
 use tsunagu_lessons::blackout::{
-    OutageReport, WorkloadReport, Recovery, LoadBalancerReport, Risk, Rule, Availability, SessionReport, SessionStatus, VolumeReport, World,
+    Availability, LoadBalancerReport, OutageReport, Recovery, Risk, Rule, SessionReport,
+    SessionStatus, VolumeReport, WorkloadReport, World,
 };
 use tsunagu_model::{Model, cluster, quorum};
 
 /// Returns each finding followed by its reasons, from the symptom down to the root cause.
 pub(super) fn lines(world: &World, answer: &OutageReport, lang: Lang) -> Vec<String> {
-    let writer = Writer { world, answer, lang };
+    let writer = Writer {
+        world,
+        answer,
+        lang,
+    };
     let sessions = answer.sessions.iter().enumerate();
     let mut lines = writer.writes();
-    lines.extend(group_lines(answer.apps.iter().map(|app| writer.app(app)), lang));
-    lines.extend(group_lines(answer.volumes.iter().map(|item| writer.volume(item)), lang));
-    lines.extend(group_lines(sessions.map(|(index, item)| writer.session(index, item)), lang));
-    lines.extend(group_lines(answer.balancers.iter().flat_map(|balancer| writer.balancer(balancer)), lang));
+    lines.extend(group_lines(
+        answer.apps.iter().map(|app| writer.app(app)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        answer.volumes.iter().map(|item| writer.volume(item)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        sessions.map(|(index, item)| writer.session(index, item)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        answer
+            .balancers
+            .iter()
+            .flat_map(|balancer| writer.balancer(balancer)),
+        lang,
+    ));
     lines
 }
 
@@ -36,7 +56,10 @@ const NAME_PLACEHOLDER: (&str, &str) = ("what", "{what}");
 fn group_lines(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Line)> = Vec::new();
     for line in all {
-        match groups.iter_mut().find(|(_, first)| (&first.template, &first.reasons) == (&line.template, &line.reasons)) {
+        match groups
+            .iter_mut()
+            .find(|(_, first)| (&first.template, &first.reasons) == (&line.template, &line.reasons))
+        {
             Some((names, _)) => names.push(line.name),
             None => groups.push((vec![line.name.clone()], line)),
         }
@@ -72,18 +95,37 @@ impl Writer<'_> {
             _ if has_leader => Phrase::WritesPause,
             _ => Phrase::WritesWait,
         };
-        let alive = quorum.reachability().up.intersection(quorum.placement().voters());
+        let alive = quorum
+            .reachability()
+            .up
+            .intersection(quorum.placement().voters());
         let rejection_via = |via| {
-            let refusal = quorum.decide(&quorum::Command::Write { via, replicate_to: None }).err()?;
+            let refusal = quorum
+                .decide(&quorum::Command::Write {
+                    via,
+                    replicate_to: None,
+                })
+                .err()?;
             Some(crate::quorum::rejection(quorum, &refusal, lang))
         };
         let contacted = alive.lowest().or(quorum.placement().voters().lowest());
-        let mut lines = vec![fill(template.text(lang), &[("when", &recovery_time(answer.write_recovery, lang))])];
+        let mut lines = vec![fill(
+            template.text(lang),
+            &[("when", &recovery_time(answer.write_recovery, lang))],
+        )];
         lines.extend(contacted.filter(|_| !has_leader).and_then(rejection_via));
         for member in alive.iter().filter(|_| has_leader) {
-            let Some(reason) = rejection_via(member) else { continue };
-            let name = quorum.placement().member(member).map_or("?", |member| &member.name);
-            lines.extend([fill(Phrase::ApiServerUnavailable.text(lang), &[("member", name)]), reason]);
+            let Some(reason) = rejection_via(member) else {
+                continue;
+            };
+            let name = quorum
+                .placement()
+                .member(member)
+                .map_or("?", |member| &member.name);
+            lines.extend([
+                fill(Phrase::ApiServerUnavailable.text(lang), &[("member", name)]),
+                reason,
+            ]);
         }
         lines
     }
@@ -93,22 +135,56 @@ impl Writer<'_> {
         let (answer, lang) = (self.answer, self.lang);
         let name = workload_name(answer, app).to_string();
         if app.all_pods_recovery == Recovery::Unaffected {
-            return Line { name, template: Phrase::AppKept.text(lang).into(), reasons: Vec::new() };
+            return Line {
+                name,
+                template: Phrase::AppKept.text(lang).into(),
+                reasons: Vec::new(),
+            };
         }
-        let desired = answer.end.cluster.workload(app.workload).map_or(0, |workload| workload.spec.replicas);
-        let min_ready = app.working.iter().map(|(_, working)| *working).min().unwrap_or_default();
-        let template = if app.all_pods_recovery == Recovery::Never { Phrase::AppNever } else { Phrase::AppBack };
+        let desired = answer
+            .end
+            .cluster
+            .workload(app.workload)
+            .map_or(0, |workload| workload.spec.replicas);
+        let min_ready = app
+            .working
+            .iter()
+            .map(|(_, working)| *working)
+            .min()
+            .unwrap_or_default();
+        let template = if app.all_pods_recovery == Recovery::Never {
+            Phrase::AppNever
+        } else {
+            Phrase::AppBack
+        };
         let [min_ready, desired] = [min_ready, desired].map(|count| count.to_string());
-        let values = [NAME_PLACEHOLDER, ("least", &min_ready), ("wanted", &desired), ("when", &recovery_time(app.all_pods_recovery, lang))];
+        let values = [
+            NAME_PLACEHOLDER,
+            ("least", &min_ready),
+            ("wanted", &desired),
+            ("when", &recovery_time(app.all_pods_recovery, lang)),
+        ];
         let mut template = fill(template.text(lang), &values);
         if !app.nodes.end.is_empty() {
             template += Fragment::Space.text(lang);
-            template += &fill(Phrase::AppOn.text(lang), &[("nodes", &nodes(answer, &app.nodes.end, lang))]);
+            template += &fill(
+                Phrase::AppOn.text(lang),
+                &[("nodes", &nodes(answer, &app.nodes.end, lang))],
+            );
         }
         // Without writes, the cluster model cannot predict a recovery. The outage result can.
-        let ends = |link: &cluster::Blocker| if app.all_pods_recovery.is_guaranteed() { cluster::Resolution::WithNext } else { link.resolution };
+        let ends = |link: &cluster::Blocker| {
+            if app.all_pods_recovery.is_guaranteed() {
+                cluster::Resolution::WithNext
+            } else {
+                link.resolution
+            }
+        };
         let link = |link: &cluster::Blocker| {
-            let link = cluster::Blocker { resolution: ends(link), ..link.clone() };
+            let link = cluster::Blocker {
+                resolution: ends(link),
+                ..link.clone()
+            };
             crate::cluster::blocker(&answer.during_outage.cluster, &link, lang)
         };
         let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(link).collect();
@@ -116,13 +192,21 @@ impl Writer<'_> {
             // No pods are missing: they are running, but blocked on disk I/O.
             reasons.push(self.rule(Rule::StorageDown));
         }
-        Line { name, template, reasons }
+        Line {
+            name,
+            template,
+            reasons,
+        }
     }
 
     /// Reports where a volume is attached during the outage, and the risk to its data.
     fn volume(&self, volume: &VolumeReport) -> Line {
         let (answer, lang) = (self.answer, self.lang);
-        let name = answer.end.cluster.volume(volume.volume).map(|volume| volume.spec.name.to_string());
+        let name = answer
+            .end
+            .cluster
+            .volume(volume.volume)
+            .map(|volume| volume.spec.name.to_string());
         let held = || Some(crate::cluster::rule(cluster::Rule::StillInUse, lang).into());
         let (template, reason) = match volume.risk.end.max(volume.risk.during_outage) {
             Risk::None => (Phrase::VolumeIntact, None),
@@ -131,10 +215,23 @@ impl Writer<'_> {
             Risk::UnflushedWritesLost => (Phrase::VolumeCut, held()),
             Risk::ConcurrentWriters => (Phrase::VolumeTwoWriters, held()),
         };
-        let store = volume.store.map_or("?", |store| machine(self.world.layout(), store));
-        let values = [NAME_PLACEHOLDER, ("store", store), ("nodes", &nodes(answer, &volume.attached.during_outage, lang))];
+        let store = volume
+            .store
+            .map_or("?", |store| machine(self.world.layout(), store));
+        let values = [
+            NAME_PLACEHOLDER,
+            ("store", store),
+            (
+                "nodes",
+                &nodes(answer, &volume.attached.during_outage, lang),
+            ),
+        ];
         let template = fill(template.text(lang), &values);
-        Line { name: name.unwrap_or_default(), template, reasons: reason.into_iter().collect() }
+        Line {
+            name: name.unwrap_or_default(),
+            template,
+            reasons: reason.into_iter().collect(),
+        }
     }
 
     /// Reports the status of a session during and after the outage.
@@ -153,11 +250,30 @@ impl Writer<'_> {
             describe.text(lang)
         };
         let (during, end) = (session.status.during_outage, session.status.end);
-        let template = if during == end { Phrase::Session } else { Phrase::SessionThen };
-        let template = fill(template.text(lang), &[NAME_PLACEHOLDER, ("dark", describe(during)), ("end", describe(end))]);
-        let reason = during.rule().map(|rule| crate::sandbox::rule(rule, lang).into());
-        let node = session.node.map_or("?", |node| node_name(self.answer, node));
-        Line { name: format!("{} ({node})", number + 1), template, reasons: reason.into_iter().collect() }
+        let template = if during == end {
+            Phrase::Session
+        } else {
+            Phrase::SessionThen
+        };
+        let template = fill(
+            template.text(lang),
+            &[
+                NAME_PLACEHOLDER,
+                ("dark", describe(during)),
+                ("end", describe(end)),
+            ],
+        );
+        let reason = during
+            .rule()
+            .map(|rule| crate::sandbox::rule(rule, lang).into());
+        let node = session
+            .node
+            .map_or("?", |node| node_name(self.answer, node));
+        Line {
+            name: format!("{} ({node})", number + 1),
+            template,
+            reasons: reason.into_iter().collect(),
+        }
     }
 
     /// Reports the availability of each workload through a load balancer at the end of the outage.
@@ -168,8 +284,15 @@ impl Writer<'_> {
             let served = self.answer.served(balancer, index);
             Line {
                 name: workload.name.to_string(),
-                template: fill(service_text(served).text(self.lang), &[NAME_PLACEHOLDER, ("door", name)]),
-                reasons: served.rule().map(|rule| self.rule(rule)).into_iter().collect(),
+                template: fill(
+                    service_text(served).text(self.lang),
+                    &[NAME_PLACEHOLDER, ("door", name)],
+                ),
+                reasons: served
+                    .rule()
+                    .map(|rule| self.rule(rule))
+                    .into_iter()
+                    .collect(),
             }
         });
         rows.collect()

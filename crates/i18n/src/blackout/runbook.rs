@@ -12,27 +12,62 @@ pub fn step(world: &World, answer: &OutageReport, step: &RunbookStep, lang: Lang
     let layout = world.layout();
     match step {
         RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),
-        RunbookStep::RestoreQuorum { from, has_all_writes: whole } => {
-            let from = layout.etcd_placement().member(*from).map_or("?", |member| &member.name);
-            let template = if *whole { Runbook::RestoreUpToDate } else { Runbook::RestoreBehind };
+        RunbookStep::RestoreQuorum {
+            from,
+            has_all_writes: whole,
+        } => {
+            let from = layout
+                .etcd_placement()
+                .member(*from)
+                .map_or("?", |member| &member.name);
+            let template = if *whole {
+                Runbook::RestoreUpToDate
+            } else {
+                Runbook::RestoreBehind
+            };
             fill(template.text(lang), &[("from", from)])
         }
         RunbookStep::BypassLoadBalancers => Runbook::RedirectTraffic.text(lang).to_string(),
-        RunbookStep::Taint { node, recovered_workloads: frees, sessions } => {
-            let freed = answer.apps.iter().filter(|app| frees.contains(&app.workload));
-            let mut names: Vec<String> = freed.map(|app| workload_name(answer, app).to_string()).collect();
-            let number = |index: &usize| fill(Runbook::Session.text(lang), &[("number", &(index + 1).to_string())]);
+        RunbookStep::Taint {
+            node,
+            recovered_workloads: frees,
+            sessions,
+        } => {
+            let freed = answer
+                .apps
+                .iter()
+                .filter(|app| frees.contains(&app.workload));
+            let mut names: Vec<String> = freed
+                .map(|app| workload_name(answer, app).to_string())
+                .collect();
+            let number = |index: &usize| {
+                fill(
+                    Runbook::Session.text(lang),
+                    &[("number", &(index + 1).to_string())],
+                )
+            };
             names.extend(sessions.iter().map(number));
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            let values = [("node", node_name(answer, *node)), ("what", &*join_names(&names, lang))];
+            let values = [
+                ("node", node_name(answer, *node)),
+                ("what", &*join_names(&names, lang)),
+            ];
             fill(Runbook::Taint.text(lang), &values)
         }
-        RunbookStep::DoNotTaint(node) => fill(Runbook::LeaveAlone.text(lang), &[("node", node_name(answer, *node))]),
-        RunbookStep::RepairStorage { machine: index } => {
-            fill(Runbook::RepairStore.text(lang), &[("store", machine(layout, *index))])
-        }
+        RunbookStep::DoNotTaint(node) => fill(
+            Runbook::LeaveAlone.text(lang),
+            &[("node", node_name(answer, *node))],
+        ),
+        RunbookStep::RepairStorage { machine: index } => fill(
+            Runbook::RepairStore.text(lang),
+            &[("store", machine(layout, *index))],
+        ),
         RunbookStep::CheckFilesystem(volume) => {
-            let name = answer.end.cluster.volume(*volume).map_or("?", |volume| volume.spec.name.as_str());
+            let name = answer
+                .end
+                .cluster
+                .volume(*volume)
+                .map_or("?", |volume| volume.spec.name.as_str());
             fill(Runbook::CheckFiles.text(lang), &[("volume", name)])
         }
     }

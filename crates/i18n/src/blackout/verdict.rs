@@ -1,11 +1,13 @@
 //! The lesson's verdict on an outage: who is affected, for how long, and why.
 
-use super::messages::{RecoveryText, Cause, Sentence, Status};
+use super::messages::{Cause, RecoveryText, Sentence, Status};
 use super::{domains, join_names, machine, node_name, workload_name};
 use crate::template::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::blackout::{OutageReport, WorkloadReport, Recovery, Layout, Outcome, MachineRole, Risk, Rule, Availability};
+use tsunagu_lessons::blackout::{
+    Availability, Layout, MachineRole, OutageReport, Outcome, Recovery, Risk, Rule, WorkloadReport,
+};
 use tsunagu_model::cluster;
 use tsunagu_model::time::Millis;
 
@@ -29,8 +31,13 @@ pub fn service(served: Availability, missing: u32, lang: Lang) -> String {
 pub fn recovery(back: Recovery, passed: bool, lang: Lang) -> String {
     let (recovery, time) = match back {
         Recovery::Unaffected => (RecoveryText::Kept, String::new()),
-        Recovery::Between(from, to) if passed => (RecoveryText::Passed, format_range(from, to, lang)),
-        Recovery::Between(_, to) => (RecoveryText::Within, format_range(round_up(to), round_up(to), lang)),
+        Recovery::Between(from, to) if passed => {
+            (RecoveryText::Passed, format_range(from, to, lang))
+        }
+        Recovery::Between(_, to) => (
+            RecoveryText::Within,
+            format_range(round_up(to), round_up(to), lang),
+        ),
         Recovery::Uncertain(from) => (RecoveryText::Perhaps, format_range(from, from, lang)),
         Recovery::Never => (RecoveryText::Never, String::new()),
     };
@@ -53,23 +60,42 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
         (true, true) => RecoveryText::Minutes,
         (true, false) => RecoveryText::MinutesTo,
     };
-    fill(recovery.text(lang), &[("from", &from.to_string()), ("to", &to.to_string())])
+    fill(
+        recovery.text(lang),
+        &[("from", &from.to_string()), ("to", &to.to_string())],
+    )
 }
 
 /// Returns the verdict shown before any outage, which asks what happens if `name` fails.
 #[must_use]
 pub fn healthy(name: &str, lang: Lang) -> Verdict {
     let reason = fill(Cause::Question.text(lang), &[("name", name)]);
-    Verdict { tone: Tone::Works, sentence: Sentence::Healthy.text(lang).into(), reason }
+    Verdict {
+        tone: Tone::Works,
+        sentence: Sentence::Healthy.text(lang).into(),
+        reason,
+    }
 }
 
 /// Returns the outcome of an outage and its cause.
 #[must_use]
 pub fn verdict(layout: &Layout, answer: &OutageReport, lang: Lang) -> Verdict {
     let outcome = answer.outcome();
-    let tone = if outcome == Outcome::QuorumAndService { Tone::Works } else { Tone::Danger };
-    let builder = VerdictBuilder { layout, answer, lang };
-    Verdict { tone, sentence: builder.sentence(outcome), reason: builder.reason() }
+    let tone = if outcome == Outcome::QuorumAndService {
+        Tone::Works
+    } else {
+        Tone::Danger
+    };
+    let builder = VerdictBuilder {
+        layout,
+        answer,
+        lang,
+    };
+    Verdict {
+        tone,
+        sentence: builder.sentence(outcome),
+        reason: builder.reason(),
+    }
 }
 
 struct VerdictBuilder<'a> {
@@ -100,25 +126,46 @@ impl VerdictBuilder<'_> {
             Outcome::PartialServiceOnly => Sentence::FrozenInPart,
             Outcome::Neither => Sentence::Neither,
         };
-        let names = affected.into_iter().map(|(_, app)| workload_name(self.answer, app)).collect::<Vec<_>>();
-        fill(sentence.text(self.lang), &[("apps", &join_names(&names, self.lang))])
+        let names = affected
+            .into_iter()
+            .map(|(_, app)| workload_name(self.answer, app))
+            .collect::<Vec<_>>();
+        fill(
+            sentence.text(self.lang),
+            &[("apps", &join_names(&names, self.lang))],
+        )
     }
 
     fn unnoticed(&self) -> bool {
-        self.answer.write_recovery == Recovery::Unaffected && self.answer.apps.iter().all(|app| app.service_recovery == Recovery::Unaffected)
+        self.answer.write_recovery == Recovery::Unaffected
+            && self
+                .answer
+                .apps
+                .iter()
+                .all(|app| app.service_recovery == Recovery::Unaffected)
     }
 
     /// Returns the apps whose availability matches the predicate.
-    fn apps(&self, predicate: impl Fn(Availability) -> bool) -> Vec<(Availability, &WorkloadReport)> {
+    fn apps(
+        &self,
+        predicate: impl Fn(Availability) -> bool,
+    ) -> Vec<(Availability, &WorkloadReport)> {
         let apps = self.answer.apps.iter().enumerate();
-        apps.map(|(index, app)| (self.answer.service(index), app)).filter(|(served, _)| predicate(*served)).collect()
+        apps.map(|(index, app)| (self.answer.service(index), app))
+            .filter(|(served, _)| predicate(*served))
+            .collect()
     }
 
     /// Returns the apps that are missing pods.
     fn under_replicated(&self) -> Vec<(Availability, &WorkloadReport)> {
         let workloads = self.layout.workloads().iter().enumerate();
-        let under_replicated = workloads.filter(|(index, workload)| self.answer.working(*index) < workload.replicas);
-        under_replicated.filter_map(|(index, _)| Some((self.answer.service(index), self.answer.apps.get(index)?))).collect()
+        let under_replicated =
+            workloads.filter(|(index, workload)| self.answer.working(*index) < workload.replicas);
+        under_replicated
+            .filter_map(|(index, _)| {
+                Some((self.answer.service(index), self.answer.apps.get(index)?))
+            })
+            .collect()
     }
 
     /// Returns the root cause: the one reason without which the others would not matter.
@@ -128,7 +175,10 @@ impl VerdictBuilder<'_> {
         let voters = quorum.placement().voters();
         let up = quorum.reachability().up.intersection(voters);
         let members = |cause: Cause| {
-            let values = [("up", &*up.len().to_string()), ("voters", &*voters.len().to_string())];
+            let values = [
+                ("up", &*up.len().to_string()),
+                ("voters", &*voters.len().to_string()),
+            ];
             fill(cause.text(self.lang), &values)
         };
         if quorum.leader().is_none() {
@@ -139,14 +189,25 @@ impl VerdictBuilder<'_> {
             };
         }
         let affected = self.apps(|served| served != Availability::All);
-        let worst = affected.into_iter().max_by_key(|(served, _)| matches!(served, Availability::None(_)));
+        let worst = affected
+            .into_iter()
+            .max_by_key(|(served, _)| matches!(served, Availability::None(_)));
         if let Some((served, app)) = worst {
             return self.unserved(served, app);
         }
-        if let Some(reason) = self.under_replicated().first().and_then(|(_, app)| self.blocked_reason(app)) {
+        if let Some(reason) = self
+            .under_replicated()
+            .first()
+            .and_then(|(_, app)| self.blocked_reason(app))
+        {
             return reason;
         }
-        if !self.unnoticed() && answer.apps.iter().any(|app| app.service_recovery != Recovery::Unaffected) {
+        if !self.unnoticed()
+            && answer
+                .apps
+                .iter()
+                .any(|app| app.service_recovery != Recovery::Unaffected)
+        {
             return Cause::Replaced.text(self.lang).into();
         }
         if up != voters {
@@ -161,31 +222,58 @@ impl VerdictBuilder<'_> {
 
     /// Explains why an app is fully or partly unavailable.
     fn unserved(&self, served: Availability, app: &WorkloadReport) -> String {
-        let stores = self.answer.volumes.iter().filter(|volume| volume.risk.during_outage == Risk::StorageDown);
-        let mut stores: Vec<&str> =
-            stores.filter_map(|volume| volume.store).map(|store| machine(self.layout, store)).collect();
+        let stores = self
+            .answer
+            .volumes
+            .iter()
+            .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
+        let mut stores: Vec<&str> = stores
+            .filter_map(|volume| volume.store)
+            .map(|store| machine(self.layout, store))
+            .collect();
         stores.dedup();
         match served.rule() {
             Some(Rule::LoadBalancerDown) => {
-                let balancers = self.layout.machines_with_role(MachineRole::LoadBalancer).map(|index| machine(self.layout, index));
-                self.with_names(Cause::Entrance, &join_names(&balancers.collect::<Vec<_>>(), self.lang))
+                let balancers = self
+                    .layout
+                    .machines_with_role(MachineRole::LoadBalancer)
+                    .map(|index| machine(self.layout, index));
+                self.with_names(
+                    Cause::Entrance,
+                    &join_names(&balancers.collect::<Vec<_>>(), self.lang),
+                )
             }
             Some(Rule::NoRoute) => Cause::NoRoute.text(self.lang).into(),
             Some(Rule::StaleEndpoints) => Cause::Stale.text(self.lang).into(),
-            _ if !stores.is_empty() => self.with_names(Cause::Disks, &join_names(&stores, self.lang)),
-            _ => self.blocked_reason(app).unwrap_or_else(|| super::rule(Rule::NoWorkingEndpoints, self.lang).into()),
+            _ if !stores.is_empty() => {
+                self.with_names(Cause::Disks, &join_names(&stores, self.lang))
+            }
+            _ => self
+                .blocked_reason(app)
+                .unwrap_or_else(|| super::rule(Rule::NoWorkingEndpoints, self.lang).into()),
         }
     }
 
     /// Explains what blocks the missing pods of an app.
     fn blocked_reason(&self, app: &WorkloadReport) -> Option<String> {
-        let nodes = self.answer.during_outage.cluster.nodes().filter(|(_, node)| !node.powered);
+        let nodes = self
+            .answer
+            .during_outage
+            .cluster
+            .nodes()
+            .filter(|(_, node)| !node.powered);
         let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.answer, id)).collect();
         match app.blockers.during_outage.last()?.rule {
-            cluster::Rule::TerminationUnconfirmed => Some(self.with_names(Cause::Unconfirmed, &join_names(&off, self.lang))),
+            cluster::Rule::TerminationUnconfirmed => {
+                Some(self.with_names(Cause::Unconfirmed, &join_names(&off, self.lang)))
+            }
             cluster::Rule::VolumeNodeAffinityConflict => {
                 let node = *self.answer.before.running_nodes(app.workload).first()?;
-                let site = self.layout.site(self.layout.machines_with_role(MachineRole::Node).nth(node.index())?)?;
+                let site = self.layout.site(
+                    self.layout
+                        .machines_with_role(MachineRole::Node)
+                        .nth(node.index())?,
+                )?;
                 Some(self.with_names(Cause::OnlyThere, site))
             }
             cluster::Rule::TaintTolerated => Some(Cause::Tolerated.text(self.lang).into()),

@@ -4,7 +4,7 @@ use super::messages::AnswerText;
 use super::{TemplateArgs, advice, single_points};
 use crate::Lang;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, DomainKind, Members, World};
+use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, DomainKind, Domains, Members, World};
 
 /// Answers the article's four questions for the current state, in the article's order:
 ///
@@ -14,7 +14,12 @@ use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, DomainKind
 /// - What can the surviving sites do?
 #[must_use]
 pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
-    [power(world, lang), sites(world, lang), links(world, lang), survivors(world, lang)]
+    [
+        power(world, lang),
+        sites(world, lang),
+        links(world, lang),
+        survivors(world, lang),
+    ]
 }
 
 /// Returns a runbook with one item per line: the placement's single points of failure, the four
@@ -39,8 +44,15 @@ pub fn runbook(world: &World, lang: Lang) -> String {
     for site in healthy_domains(world, DomainKind::Site).iter() {
         let remaining = after_failure(world, site);
         if remaining.leader().is_none() {
-            let up = remaining.reachability().up.intersection(remaining.placement().voters());
-            let sentence = if world.have_all_writes(up) { AnswerText::HasAll } else { AnswerText::MayLack };
+            let up = remaining
+                .reachability()
+                .up
+                .intersection(remaining.placement().voters());
+            let sentence = if world.have_all_writes(up) {
+                AnswerText::HasAll
+            } else {
+                AnswerText::MayLack
+            };
             if !up.is_empty() {
                 add(&render(world, sentence, site, up, lang));
             }
@@ -62,16 +74,34 @@ fn after_failure(world: &World, domain: DomainId) -> World {
     world
 }
 
-fn render(world: &World, sentence: AnswerText, domain: DomainId, members: Members, lang: Lang) -> String {
-    let args = TemplateArgs { domains: Domains::singleton(domain), members, leader: world.leader(), ..TemplateArgs::default() };
+fn render(
+    world: &World,
+    sentence: AnswerText,
+    domain: DomainId,
+    members: Members,
+    lang: Lang,
+) -> String {
+    let args = TemplateArgs {
+        domains: Domains::singleton(domain),
+        members,
+        leader: world.leader(),
+        ..TemplateArgs::default()
+    };
     args.fill(sentence.text(lang), world, lang)
 }
 
 fn power(world: &World, lang: Lang) -> Vec<String> {
-    let Some((domain, voters)) = world.placement().most_critical_domain(world.failed(), DomainKind::Power) else {
+    let Some((domain, voters)) = world
+        .placement()
+        .most_critical_domain(world.failed(), DomainKind::Power)
+    else {
         return vec![AnswerText::PowerUnknown.text(lang).into()];
     };
-    let args = TemplateArgs { domains: Domains::singleton(domain), count: voters as u32, ..TemplateArgs::default() };
+    let args = TemplateArgs {
+        domains: Domains::singleton(domain),
+        count: voters as u32,
+        ..TemplateArgs::default()
+    };
     vec![args.fill(AnswerText::PowerOf.text(lang), world, lang)]
 }
 
@@ -80,10 +110,18 @@ fn sites(world: &World, lang: Lang) -> Vec<String> {
     if all.is_empty() {
         return vec![AnswerText::SitesUnknown.text(lang).into()];
     }
-    let kept = world.placement().tolerated_domains(world.failed(), DomainKind::Site);
+    let kept = world
+        .placement()
+        .tolerated_domains(world.failed(), DomainKind::Site);
     let mut output = Vec::new();
-    for (sentence, domains) in [(AnswerText::SitesKept, kept), (AnswerText::SitesFatal, all.difference(kept))] {
-        let args = TemplateArgs { domains, ..TemplateArgs::default() };
+    for (sentence, domains) in [
+        (AnswerText::SitesKept, kept),
+        (AnswerText::SitesFatal, all.difference(kept)),
+    ] {
+        let args = TemplateArgs {
+            domains,
+            ..TemplateArgs::default()
+        };
         output.push(args.fill(sentence.text(lang), world, lang));
     }
     output
@@ -118,9 +156,17 @@ fn survivors(world: &World, lang: Lang) -> Vec<String> {
     for site in healthy_domains(world, DomainKind::Site).iter() {
         let remaining = after_failure(world, site);
         let all = |answers: fn(tsunagu_model::quorum::EndpointStatus) -> bool| -> Members {
-            remaining.placement().current_members().iter().filter(|&id| answers(remaining.endpoint(id))).collect()
+            remaining
+                .placement()
+                .current_members()
+                .iter()
+                .filter(|&id| answers(remaining.endpoint(id)))
+                .collect()
         };
-        let (writes, reads) = (all(|endpoint| endpoint.writes), all(|endpoint| endpoint.serializable));
+        let (writes, reads) = (
+            all(|endpoint| endpoint.writes),
+            all(|endpoint| endpoint.serializable),
+        );
         let (sentence, members) = match (writes.is_empty(), reads.is_empty()) {
             (false, _) => (AnswerText::SurvivorsServe, writes),
             (true, false) => (AnswerText::SurvivorsRead, reads),
@@ -130,7 +176,10 @@ fn survivors(world: &World, lang: Lang) -> Vec<String> {
         output.push(render(world, sentence, site, members, lang));
     }
     if writes_lost {
-        let args = TemplateArgs { timing: Some(CACHED_READS), ..TemplateArgs::default() };
+        let args = TemplateArgs {
+            timing: Some(CACHED_READS),
+            ..TemplateArgs::default()
+        };
         output.push(args.fill(AnswerText::CachedReads.text(lang), world, lang));
     }
     if output.is_empty() {

@@ -34,27 +34,60 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         };
         match (votes.isolated.is_empty(), connected == votes.total) {
             (false, _) => {
-                let writes = voters.iter().filter(|&id| world.endpoint(id).writes).collect();
-                (render(StatusText::OnlyAt, writes, 0), render(StatusText::StaleReads, votes.isolated, 0))
+                let writes = voters
+                    .iter()
+                    .filter(|&id| world.endpoint(id).writes)
+                    .collect();
+                (
+                    render(StatusText::OnlyAt, writes, 0),
+                    render(StatusText::StaleReads, votes.isolated, 0),
+                )
             }
             (true, true) => (render(StatusText::Healthy, voters, connected), margin),
-            (true, false) => (render(StatusText::WritesContinue, voters, connected), margin),
+            (true, false) => (
+                render(StatusText::WritesContinue, voters, connected),
+                margin,
+            ),
         }
     } else if alive.is_empty() {
-        (render(StatusText::NoVote, voters, 0), render(StatusText::WentWith, voters, 0))
+        (
+            render(StatusText::NoVote, voters, 0),
+            render(StatusText::WentWith, voters, 0),
+        )
     } else if connected >= votes.needed {
-        (render(StatusText::Blocked, voters, connected), render(StatusText::StaleReads, alive, 0))
+        (
+            render(StatusText::Blocked, voters, connected),
+            render(StatusText::StaleReads, alive, 0),
+        )
     } else if alive.len() >= votes.needed {
-        (render(StatusText::Apart, voters, alive.len()), render(StatusText::Together, voters, 0))
+        (
+            render(StatusText::Apart, voters, alive.len()),
+            render(StatusText::Together, voters, 0),
+        )
     } else {
-        (render(StatusText::WritesStop, voters, alive.len()), render(StatusText::StaleReads, alive, 0))
+        (
+            render(StatusText::WritesStop, voters, alive.len()),
+            render(StatusText::StaleReads, alive, 0),
+        )
     };
     if !world.split_brain_leaders().is_empty() {
         let sentence = render(StatusText::SplitBrain, voters, 0);
-        return Verdict { tone: Tone::Danger, sentence, reason: String::new() };
+        return Verdict {
+            tone: Tone::Danger,
+            sentence,
+            reason: String::new(),
+        };
     }
-    let tone = if world.leader().is_some() { Tone::Works } else { Tone::Danger };
-    Verdict { tone, sentence, reason }
+    let tone = if world.leader().is_some() {
+        Tone::Works
+    } else {
+        Tone::Danger
+    };
+    Verdict {
+        tone,
+        sentence,
+        reason,
+    }
 }
 
 /// Like `verdict`, after switching to another placement with the same failures. The reason compares
@@ -71,7 +104,12 @@ pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
         _ => return verdict,
     };
     let (needed_before, needed) = (needed_before.to_string(), needed.to_string());
-    let args = TemplateArgs { other: placement_name(text, lang), all: &needed_before, needed: &needed, ..TemplateArgs::default() };
+    let args = TemplateArgs {
+        other: placement_name(text, lang),
+        all: &needed_before,
+        needed: &needed,
+        ..TemplateArgs::default()
+    };
     verdict.reason = args.fill(reason.text(lang), now, lang);
     verdict
 }
@@ -81,20 +119,35 @@ pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
 pub fn weakness(world: &World, lang: Lang) -> String {
     let cuts = world.placement().smallest_cuts(Domains::EMPTY);
     let cut = cuts.first().copied().unwrap_or_default();
-    let status = if cut.len() > 1 { StatusText::WeakPoints } else { StatusText::WeakPoint };
-    let args = TemplateArgs { domains: cut, count: cut.len() as u32, ..TemplateArgs::default() };
+    let status = if cut.len() > 1 {
+        StatusText::WeakPoints
+    } else {
+        StatusText::WeakPoint
+    };
+    let args = TemplateArgs {
+        domains: cut,
+        count: cut.len() as u32,
+        ..TemplateArgs::default()
+    };
     args.fill(status.text(lang), world, lang)
 }
 
 /// Formats the quorum size.
 #[must_use]
 pub fn needed(votes: VoteCount, lang: Lang) -> String {
-    fill(StatusText::Needed.text(lang), &[("needed", &votes.needed.to_string())])
+    fill(
+        StatusText::Needed.text(lang),
+        &[("needed", &votes.needed.to_string())],
+    )
 }
 
 /// Introduces the voting members and their leader.
 #[must_use]
 pub fn intro(world: &World, lang: Lang) -> String {
-    let args = TemplateArgs { members: world.placement().voters(), leader: world.leader(), ..TemplateArgs::default() };
+    let args = TemplateArgs {
+        members: world.placement().voters(),
+        leader: world.leader(),
+        ..TemplateArgs::default()
+    };
     args.fill(StatusText::Intro.text(lang), world, lang)
 }

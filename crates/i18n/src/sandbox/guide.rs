@@ -5,7 +5,7 @@ use crate::template::fill;
 use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::late_binding::{Variation, Outcome, GuideRun, GuideStep};
+use tsunagu_lessons::late_binding::{GuideRun, GuideStep, Outcome, Variation};
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 
 texts! {
@@ -172,8 +172,16 @@ pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
         ("next", world.pod_name(run.next_pod()).as_str()),
         ("volume", world.volumes()[VOLUME.index()].spec.name.as_str()),
     ];
-    let tone = if result == Outcome::FilesKept { Tone::Works } else { Tone::Danger };
-    Verdict { tone, sentence: fill(sentence.text(lang), &values), reason: reason.to_owned() }
+    let tone = if result == Outcome::FilesKept {
+        Tone::Works
+    } else {
+        Tone::Danger
+    };
+    Verdict {
+        tone,
+        sentence: fill(sentence.text(lang), &values),
+        reason: reason.to_owned(),
+    }
 }
 
 const fn prompt(next: Option<Variation>) -> Prompt {

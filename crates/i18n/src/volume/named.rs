@@ -30,12 +30,16 @@ impl TemplateArgs<'_> {
     pub(super) fn fill(&self, template: &str, world: &World) -> String {
         let claim = self.claim.and_then(|id| world.claim(id));
         let volume = self.volume.and_then(|id| world.volume(id));
-        let node =
-            |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or(UNKNOWN_NAME, |node| node.name.as_str());
+        let node = |id: Option<NodeId>| {
+            id.and_then(|id| world.node(id))
+                .map_or(UNKNOWN_NAME, |node| node.name.as_str())
+        };
         let mode = volume.map_or(self.mode, |volume| volume.mode.as_str());
         fill_in(
             template,
-            &["claim", "volume", "node", "holder", "pod", "zone", "mode", "other", "count"],
+            &[
+                "claim", "volume", "node", "holder", "pod", "zone", "mode", "other", "count",
+            ],
             [
                 claim.map_or(UNKNOWN_NAME, |claim| claim.spec.name.as_str()),
                 volume.map_or(UNKNOWN_NAME, |volume| volume.name.as_str()),

@@ -1,10 +1,12 @@
 //! Selects the status message for a PVC and collects the values that fill it.
 
-use super::messages::{StatusReason, Punctuation, StatusText};
+use super::messages::{Punctuation, StatusReason, StatusText};
 use crate::template::{fill, fill_in, list};
 use crate::{Lang, Tone};
 use tsunagu_model::place::Zone;
-use tsunagu_model::volume::{AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+};
 
 pub(super) struct State<'w> {
     pub(super) sentence: StatusText,
@@ -28,13 +30,24 @@ struct Facts<'w> {
 
 impl<'w> State<'w> {
     pub(super) fn new(world: &'w World, id: ClaimId) -> State<'w> {
-        let without_volume =
-            |sentence, badge, claim| State { sentence, badge, tone: Tone::Plain, claim, facts: None };
-        let Some(claim) = world.claim(id) else { return without_volume(StatusText::Nothing, StatusText::NoVolume, "") };
+        let without_volume = |sentence, badge, claim| State {
+            sentence,
+            badge,
+            tone: Tone::Plain,
+            claim,
+            facts: None,
+        };
+        let Some(claim) = world.claim(id) else {
+            return without_volume(StatusText::Nothing, StatusText::NoVolume, "");
+        };
         let name = claim.spec.name.as_str();
         let volume = match claim.phase {
-            ClaimPhase::Pending => return without_volume(StatusText::Waiting, StatusText::NoVolumeYet, name),
-            ClaimPhase::Deleted { leftover_volume: left } => left,
+            ClaimPhase::Pending => {
+                return without_volume(StatusText::Waiting, StatusText::NoVolumeYet, name);
+            }
+            ClaimPhase::Deleted {
+                leftover_volume: left,
+            } => left,
             phase => phase.volume(),
         };
         let Some(volume) = volume.and_then(|id| world.volume(id)) else {
@@ -42,31 +55,49 @@ impl<'w> State<'w> {
         };
         let facts = Facts::new(world, volume);
         let free = facts.nodes.is_empty();
-        let badge = if free { StatusText::VolumeFree } else { StatusText::VolumeOnNodes };
+        let badge = if free {
+            StatusText::VolumeFree
+        } else {
+            StatusText::VolumeOnNodes
+        };
         let (sentence, badge) = match claim.phase {
             ClaimPhase::Bound { .. } => (facts.bound(), badge),
             ClaimPhase::Terminating { .. } => (StatusText::Terminating, badge),
             _ if volume.phase == VolumePhase::Deleted => (StatusText::Gone, StatusText::VolumeGone),
-            _ if matches!(volume.phase, VolumePhase::Available { .. }) => (StatusText::Available, badge),
+            _ if matches!(volume.phase, VolumePhase::Available { .. }) => {
+                (StatusText::Available, badge)
+            }
             _ if free => (StatusText::Kept, badge),
             _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::KeptOnNodes, badge),
             _ => (StatusText::DeletedAfterDetach, badge),
         };
         let tone = match claim.phase {
             _ if volume.phase == VolumePhase::Deleted => Tone::Plain,
-            _ if !facts.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => Tone::Danger,
+            _ if !facts.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
+                Tone::Danger
+            }
             ClaimPhase::Deleted { .. } => Tone::Plain,
             _ if facts.pods.is_empty() => Tone::Plain,
             _ => Tone::Works,
         };
-        State { sentence, badge, tone, claim: name, facts: Some(facts) }
+        State {
+            sentence,
+            badge,
+            tone,
+            claim: name,
+            facts: Some(facts),
+        }
     }
 
     /// Returns the reason for the status, or an empty string if the sentence needs none.
     pub(super) fn reason(&self, lang: Lang) -> String {
         let Some(facts) = &self.facts else {
             let waits = self.sentence == StatusText::Waiting;
-            return if waits { StatusReason::Waiting.text(lang).to_owned() } else { String::new() };
+            return if waits {
+                StatusReason::Waiting.text(lang).to_owned()
+            } else {
+                String::new()
+            };
         };
         let reason = match self.sentence {
             StatusText::Terminating => StatusReason::Terminating,
@@ -78,7 +109,9 @@ impl<'w> State<'w> {
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
             StatusText::Attached => StatusReason::Attached,
-            StatusText::Used if facts.volume.mode == AccessMode::ReadWriteOncePod => StatusReason::OnePod,
+            StatusText::Used if facts.volume.mode == AccessMode::ReadWriteOncePod => {
+                StatusReason::OnePod
+            }
             StatusText::Used => StatusReason::OneNode,
             StatusText::Shared => StatusReason::NodesNotPods,
             StatusText::UsedMultiNode | StatusText::SharedMultiNode => StatusReason::ManyNodes,
@@ -92,17 +125,42 @@ impl<'w> State<'w> {
     }
 
     fn fill(&self, template: &str, lang: Lang) -> String {
-        let Some(facts) = &self.facts else { return fill(template, &[("claim", self.claim)]) };
-        let join = |names: &[&str]| list(names, Punctuation::Comma.text(lang), Punctuation::And.text(lang));
+        let Some(facts) = &self.facts else {
+            return fill(template, &[("claim", self.claim)]);
+        };
+        let join = |names: &[&str]| {
+            list(
+                names,
+                Punctuation::Comma.text(lang),
+                Punctuation::And.text(lang),
+            )
+        };
         // Lists up to three pods by name, and counts longer lists.
         let pods = |names: &[&str]| {
             // Pods on different nodes may share a name, so those are counted too.
-            let template = if names.len() > 3 || facts.nodes.len() > 1 { StatusText::ManyPods } else { StatusText::FewPods };
-            fill(template.text(lang), &[("pods", &join(names)), ("count", &names.len().to_string())])
+            let template = if names.len() > 3 || facts.nodes.len() > 1 {
+                StatusText::ManyPods
+            } else {
+                StatusText::FewPods
+            };
+            fill(
+                template.text(lang),
+                &[("pods", &join(names)), ("count", &names.len().to_string())],
+            )
         };
         fill_in(
             template,
-            &["claim", "volume", "zone", "mode", "nodes", "pods", "unconfirmed", "silent", "count"],
+            &[
+                "claim",
+                "volume",
+                "zone",
+                "mode",
+                "nodes",
+                "pods",
+                "unconfirmed",
+                "silent",
+                "count",
+            ],
             [
                 self.claim,
                 facts.volume.name.as_str(),
@@ -135,7 +193,13 @@ impl<'w> Facts<'w> {
                 unreachable_nodes.push(node);
             }
         }
-        Facts { volume, nodes, pods, unconfirmed, unreachable_nodes }
+        Facts {
+            volume,
+            nodes,
+            pods,
+            unconfirmed,
+            unreachable_nodes,
+        }
     }
 
     /// Selects the status message for a bound volume.

@@ -36,11 +36,14 @@
 
 use expect_test::expect_file;
 use std::fmt::Write;
-use tsunagu_lessons::blackout::{OutageReport, Recovery, Command, Example, Layout, MachineRole, Outage, Risk, Availability, RunbookStep};
+use tsunagu_i18n::{Lang, blackout as messages};
+use tsunagu_lessons::blackout::{
+    Availability, Command, Example, Layout, MachineRole, Outage, OutageReport, Recovery, Risk,
+    RunbookStep,
+};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
-use tsunagu_i18n::{Lang, blackout as messages};
 
 /// One minute exceeds the grace period; 15 minutes exceeds the grace period plus the toleration.
 const DURATIONS: [(&str, Option<Millis>); 3] = [
@@ -68,7 +71,9 @@ fn back(back: Recovery) -> String {
 }
 
 fn served(served: Availability) -> String {
-    served.rule().map_or("all".into(), |rule| format!("{} ({})", served.as_str(), rule.as_str()))
+    served.rule().map_or("all".into(), |rule| {
+        format!("{} ({})", served.as_str(), rule.as_str())
+    })
 }
 
 /// Formats everything that changed, one line each.
@@ -88,29 +93,48 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             }
         }
         let item = |(name, count): &(String, usize)| {
-            if *count == 1 { name.clone() } else { format!("{name} x{count}") }
+            if *count == 1 {
+                name.clone()
+            } else {
+                format!("{name} x{count}")
+            }
         };
-        if summary.is_empty() { "none".into() } else { summary.iter().map(item).collect::<Vec<_>>().join(" ") }
+        if summary.is_empty() {
+            "none".into()
+        } else {
+            summary.iter().map(item).collect::<Vec<_>>().join(" ")
+        }
     };
     if answer.write_recovery != Recovery::Unaffected {
         line("writes", back(answer.write_recovery));
     }
     let lost = |serves: fn(&tsunagu_lessons::blackout::AtCheckpoints<bool>) -> bool| {
-        let at = layout.machines_with_role(MachineRole::ControlPlane).zip(&answer.api_servers).filter(move |(_, item)| !serves(item));
+        let at = layout
+            .machines_with_role(MachineRole::ControlPlane)
+            .zip(&answer.api_servers)
+            .filter(move |(_, item)| !serves(item));
         at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
     };
     let (dark, end) = (lost(|item| item.during_outage), lost(|item| item.end));
     if !dark.is_empty() {
         line(
             "api",
-            format!("not at {dark}; in the end {}", if end.is_empty() { "at all" } else { "the same" }),
+            format!(
+                "not at {dark}; in the end {}",
+                if end.is_empty() { "at all" } else { "the same" }
+            ),
         );
     }
     for balancer in &answer.balancers {
         for (workload, history) in layout.workloads().iter().zip(&balancer.served) {
             if history.iter().any(|(_, item)| *item != Availability::All) {
-                let all = history.iter().map(|&(at, item)| format!("{} {}", time(at), served(item)));
-                line(machine(balancer.machine), format!("{}: {}", workload.name, all.collect::<Vec<_>>().join(", ")));
+                let all = history
+                    .iter()
+                    .map(|&(at, item)| format!("{} {}", time(at), served(item)));
+                line(
+                    machine(balancer.machine),
+                    format!("{}: {}", workload.name, all.collect::<Vec<_>>().join(", ")),
+                );
             }
         }
     }
@@ -118,14 +142,30 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
         if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
             continue;
         }
-        let min_working = app.working.iter().map(|(_, working)| *working).min().unwrap();
+        let min_working = app
+            .working
+            .iter()
+            .map(|(_, working)| *working)
+            .min()
+            .unwrap();
         let mut summary = format!("{} of {}", min_working, workload.replicas);
         if min_working == 0 {
             write!(summary, ", one again {}", back(app.first_pod_recovery)).unwrap();
         }
-        write!(summary, ", all again {}, then on {}", back(app.all_pods_recovery), nodes(&app.nodes.end)).unwrap();
+        write!(
+            summary,
+            ", all again {}, then on {}",
+            back(app.all_pods_recovery),
+            nodes(&app.nodes.end)
+        )
+        .unwrap();
         if !app.all_pods_recovery.is_guaranteed() || answer.outage.duration.is_some() {
-            let rules = app.blockers.during_outage.iter().map(|blocker| blocker.rule.as_str()).collect::<Vec<_>>();
+            let rules = app
+                .blockers
+                .during_outage
+                .iter()
+                .map(|blocker| blocker.rule.as_str())
+                .collect::<Vec<_>>();
             if !rules.is_empty() {
                 write!(summary, "; waits for {}", rules.join(" > ")).unwrap();
             }
@@ -136,8 +176,10 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
         if volume.risk.during_outage != Risk::None || volume.risk.end != Risk::None {
             let name = world.volume(volume.volume).unwrap().spec.name.as_str();
             let summary = |risk: Risk, at: &[NodeId]| format!("{} at {}", risk.as_str(), nodes(at));
-            let (dark, end) =
-                (summary(volume.risk.during_outage, &volume.attached.during_outage), summary(volume.risk.end, &volume.attached.end));
+            let (dark, end) = (
+                summary(volume.risk.during_outage, &volume.attached.during_outage),
+                summary(volume.risk.end, &volume.attached.end),
+            );
             line(name, format!("{dark}; in the end {end}"));
         }
     }
@@ -146,31 +188,59 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             Some(rule) => format!("{} ({})", item.as_str(), rule.as_str()),
             None => item.as_str().to_string(),
         };
-        let (dark, end) = (summary(session.status.during_outage), summary(session.status.end));
+        let (dark, end) = (
+            summary(session.status.during_outage),
+            summary(session.status.end),
+        );
         if dark != "works" || end != "works" {
-            line(&format!("session-{}", at + 1), format!("{dark}; in the end {end}"));
+            line(
+                &format!("session-{}", at + 1),
+                format!("{dark}; in the end {end}"),
+            );
         }
     }
     for step in &answer.steps {
         let summary = match step {
             RunbookStep::WaitForQuorum => "wait for the quorum".into(),
-            RunbookStep::RestoreQuorum { from, has_all_writes: whole } => {
+            RunbookStep::RestoreQuorum {
+                from,
+                has_all_writes: whole,
+            } => {
                 let from = &layout.etcd_placement().member(*from).unwrap().name;
-                format!("restore from {from}, {}", if *whole { "whole" } else { "perhaps behind" })
+                format!(
+                    "restore from {from}, {}",
+                    if *whole { "whole" } else { "perhaps behind" }
+                )
             }
             RunbookStep::BypassLoadBalancers => "another door".into(),
-            RunbookStep::Taint { node: id, recovered_workloads: frees, sessions } => {
-                let workloads = frees.iter().map(|id| world.workload(*id).unwrap().name().to_string());
+            RunbookStep::Taint {
+                node: id,
+                recovered_workloads: frees,
+                sessions,
+            } => {
+                let workloads = frees
+                    .iter()
+                    .map(|id| world.workload(*id).unwrap().name().to_string());
                 let sessions = sessions.iter().map(|at| format!("session-{}", at + 1));
-                format!("taint {}: {}", node(id), workloads.chain(sessions).collect::<Vec<_>>().join(" "))
+                format!(
+                    "taint {}: {}",
+                    node(id),
+                    workloads.chain(sessions).collect::<Vec<_>>().join(" ")
+                )
             }
             RunbookStep::DoNotTaint(id) => format!("leave {} alone", node(id)),
             RunbookStep::RepairStorage { machine: at } => format!("mend {}", machine(*at)),
-            RunbookStep::CheckFilesystem(id) => format!("check {}", world.volume(*id).unwrap().spec.name),
+            RunbookStep::CheckFilesystem(id) => {
+                format!("check {}", world.volume(*id).unwrap().spec.name)
+            }
         };
         line("do", summary);
     }
-    if text.is_empty() { "  nothing changes\n".into() } else { text }
+    if text.is_empty() {
+        "  nothing changes\n".into()
+    } else {
+        text
+    }
 }
 
 fn table(example: Example) -> String {
@@ -179,10 +249,19 @@ fn table(example: Example) -> String {
     for id in world.layout().domain_ids().iter() {
         let name = world.layout().domains()[id.index()].name.clone();
         for (duration_label, lasts) in DURATIONS {
-            world.apply(&Command::SimulateOutage(Outage { failed: [id].into_iter().collect(), duration: lasts })).unwrap();
-            assert_eq!(world.violated_invariant(), None, "{name} {duration_label}");
-            writeln!(text, "{name} {duration_label}\n{}", format_changes(world.layout(), world.report().unwrap()).trim_end())
+            world
+                .apply(&Command::SimulateOutage(Outage {
+                    failed: [id].into_iter().collect(),
+                    duration: lasts,
+                }))
                 .unwrap();
+            assert_eq!(world.violated_invariant(), None, "{name} {duration_label}");
+            writeln!(
+                text,
+                "{name} {duration_label}\n{}",
+                format_changes(world.layout(), world.report().unwrap()).trim_end()
+            )
+            .unwrap();
         }
     }
     text
@@ -201,17 +280,31 @@ fn every_result_renders_in_both_languages() {
     for example in Example::ALL {
         let mut world = example.world();
         for domain in world.layout().domain_ids().iter() {
-            let command =
-                Command::SimulateOutage(Outage { failed: tsunagu_model::quorum::Domains::singleton(domain), duration: None });
+            let command = Command::SimulateOutage(Outage {
+                failed: tsunagu_model::quorum::Domains::singleton(domain),
+                duration: None,
+            });
             let events = world.apply(&command).unwrap();
             for lang in Lang::ALL {
                 let answer = world.report().unwrap();
-                let rendered = events.iter().map(|event| messages::moment(&world, event, lang));
-                let steps = answer.steps.iter().map(|step| messages::step(&world, answer, step, lang));
+                let rendered = events
+                    .iter()
+                    .map(|event| messages::moment(&world, event, lang));
+                let steps = answer
+                    .steps
+                    .iter()
+                    .map(|step| messages::step(&world, answer, step, lang));
                 let verdict = messages::verdict(world.layout(), answer, lang);
                 let verdict = [verdict.sentence, verdict.reason];
-                for text in rendered.chain(messages::answer(&world, lang)).chain(steps).chain(verdict) {
-                    assert!(!text.is_empty() && !text.contains(['?', '{', '}']), "{text}");
+                for text in rendered
+                    .chain(messages::answer(&world, lang))
+                    .chain(steps)
+                    .chain(verdict)
+                {
+                    assert!(
+                        !text.is_empty() && !text.contains(['?', '{', '}']),
+                        "{text}"
+                    );
                 }
             }
         }

@@ -2,21 +2,28 @@
 //! the names that it refers to.
 
 use std::collections::BTreeSet;
+use tsunagu_i18n::quorum::{self as messages, Discrepancy};
+use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Actor, Command, Domains, Event, DomainKind, Members, Dependencies, WritePause, Rejection, Rule, ClusterFunction, World,
+    Actor, ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, Members, Rejection,
+    Rule, World, WritePause,
 };
 use tsunagu_tests::placements::{domain, member};
-use tsunagu_i18n::quorum::{self as messages, Discrepancy};
-use tsunagu_i18n::{Lang, Tone};
 
 fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
-    assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
+    assert!(
+        !text.contains('?') || text.ends_with('?'),
+        "a name is missing: {text}"
+    );
     assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
-    assert!(!text.contains("  ") && text.trim() == text, "stray space: {text:?}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
     match lang {
         Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
         Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
@@ -53,10 +60,18 @@ fn events() -> Vec<Event> {
         Event::NoQuorum { up: 1, quorum: 2 },
         Event::ElectionBlockedByLogs { candidates: all },
         Event::LeaderDisrupted { by: m1 },
-        Event::CaughtUp { member: m1, dropped: 0 },
-        Event::CaughtUp { member: m1, dropped: 2 },
+        Event::CaughtUp {
+            member: m1,
+            dropped: 0,
+        },
+        Event::CaughtUp {
+            member: m1,
+            dropped: 2,
+        },
         Event::Committed { replicas: all },
-        Event::ReplicatedUncommitted { replicas: Members::singleton(m1) },
+        Event::ReplicatedUncommitted {
+            replicas: Members::singleton(m1),
+        },
         added(false),
         added(true),
         Event::MemberStarted(m1),
@@ -65,9 +80,18 @@ fn events() -> Vec<Event> {
         Event::MemberRemoved(m1),
         Event::LeaderTransferred(m1),
         Event::AlreadyLeader(m1),
-        Event::SnapshotTaken { member: m1, writes: 3 },
-        Event::NewClusterForced { survivor: m1, lost_writes: 2 },
-        Event::SnapshotRestored { members: all, lost_writes: 2 },
+        Event::SnapshotTaken {
+            member: m1,
+            writes: 3,
+        },
+        Event::NewClusterForced {
+            survivor: m1,
+            lost_writes: 2,
+        },
+        Event::SnapshotRestored {
+            members: all,
+            lost_writes: 2,
+        },
         Event::SplitBrain { leaders: all },
     ]
 }
@@ -75,22 +99,34 @@ fn events() -> Vec<Event> {
 fn rejections() -> Vec<Rejection> {
     let m1 = member(1);
     vec![
-        Rejection::UnknownDomain { name: Some("hall-9".into()) },
+        Rejection::UnknownDomain {
+            name: Some("hall-9".into()),
+        },
         Rejection::UnknownDomain { name: None },
-        Rejection::UnknownMember { name: Some("m9".into()) },
+        Rejection::UnknownMember {
+            name: Some("m9".into()),
+        },
         Rejection::UnknownMember { name: None },
         Rejection::MemberExists { member: m1 },
         Rejection::TooManyMembers,
         Rejection::MemberDown { member: m1 },
         Rejection::LearnerOnlyReads { member: m1 },
         Rejection::NoLeader { up: 1, voters: 3 },
-        Rejection::LeaderUnreachable { member: m1, leader: member(3) },
+        Rejection::LeaderUnreachable {
+            member: m1,
+            leader: member(3),
+        },
         Rejection::NotALearner { member: m1 },
         Rejection::NotAVoter { member: m1 },
         Rejection::TooManyLearners { learner: m1 },
         Rejection::LearnerNotReady { member: m1 },
-        Rejection::NotEnoughStartedMembers { started: 1, quorum: 2 },
-        Rejection::UnhealthyCluster { unreachable: Members::first_n(2) },
+        Rejection::NotEnoughStartedMembers {
+            started: 1,
+            quorum: 2,
+        },
+        Rejection::UnhealthyCluster {
+            unreachable: Members::first_n(2),
+        },
         Rejection::NoSnapshot,
     ]
 }
@@ -104,7 +140,10 @@ fn events_and_rejections_have_distinct_messages() {
             let sentence = messages::event(&world, &event, lang);
             assert_well_formed(&sentence, lang);
             let subjects = ["m1", "site-a", "過半数", "quorum"];
-            assert!(subjects.iter().any(|name| sentence.contains(name)), "{event:?}: {sentence}");
+            assert!(
+                subjects.iter().any(|name| sentence.contains(name)),
+                "{event:?}: {sentence}"
+            );
             println!("{sentence}");
             sentences.insert(sentence);
         }
@@ -115,11 +154,18 @@ fn events_and_rejections_have_distinct_messages() {
             let sentence = messages::rejection(&world, &rejection, lang);
             assert_well_formed(&sentence, lang);
             println!("{sentence}");
-            assert!(sentences.insert(sentence), "{rejection:?} duplicates another message");
+            assert!(
+                sentences.insert(sentence),
+                "{rejection:?} duplicates another message"
+            );
         }
     }
     let rules: BTreeSet<Rule> = rejections().iter().map(Rejection::rule).collect();
-    assert_eq!(rules.len(), Rule::ALL.len(), "a rule is missing from the list of rejections");
+    assert_eq!(
+        rules.len(),
+        Rule::ALL.len(),
+        "a rule is missing from the list of rejections"
+    );
 }
 
 #[test]
@@ -156,12 +202,18 @@ fn every_state_has_a_verdict() {
         for &first in &domains {
             for &second in &domains {
                 let mut world: World = start.clone();
-                world.apply(&Command::Fail(Domains::singleton(first).with(second))).unwrap();
+                world
+                    .apply(&Command::Fail(Domains::singleton(first).with(second)))
+                    .unwrap();
                 for lang in Lang::ALL {
                     let verdict = messages::verdict(&world, lang);
                     assert_well_formed(&verdict.sentence, lang);
                     assert_well_formed(&verdict.reason, lang);
-                    assert_eq!(verdict.tone == Tone::Danger, world.leader().is_none(), "{verdict:?}");
+                    assert_eq!(
+                        verdict.tone == Tone::Danger,
+                        world.leader().is_none(),
+                        "{verdict:?}"
+                    );
                     if let Some(points) = messages::single_points(&world, lang) {
                         assert_well_formed(&points, lang);
                         assert!(world.leader().is_some());
@@ -184,8 +236,14 @@ fn every_state_has_a_verdict() {
 fn article_rows_render_as_expected() {
     let mut world = Preset::TwoSites.world();
     let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
-    assert_eq!(verdict_text(&world, Lang::Ja), "etcd は、3 票のうち 2 票がそろえば書ける。あと 1 票なら失える。");
-    assert_eq!(messages::single_points(&world, Lang::Ja).unwrap(), "単一障害点：site-a、switch-a と ups-a。");
+    assert_eq!(
+        verdict_text(&world, Lang::Ja),
+        "etcd は、3 票のうち 2 票がそろえば書ける。あと 1 票なら失える。"
+    );
+    assert_eq!(
+        messages::single_points(&world, Lang::Ja).unwrap(),
+        "単一障害点：site-a、switch-a と ups-a。"
+    );
     let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
@@ -213,9 +271,14 @@ fn every_placement_has_answers_and_a_runbook() {
             for lang in Lang::ALL {
                 let answers = messages::answers(&world, lang);
                 assert!(answers.iter().all(|lines| !lines.is_empty()));
-                answers.iter().flatten().for_each(|line| assert_well_formed(line, lang));
+                answers
+                    .iter()
+                    .flatten()
+                    .for_each(|line| assert_well_formed(line, lang));
                 let runbook = messages::runbook(&world, lang);
-                runbook.lines().for_each(|line| assert_well_formed(line, lang));
+                runbook
+                    .lines()
+                    .for_each(|line| assert_well_formed(line, lang));
                 assert!(runbook.lines().count() >= 8, "{runbook}");
             }
         }
@@ -226,16 +289,21 @@ fn every_placement_has_answers_and_a_runbook() {
 fn article_placement_has_the_expected_answers() {
     let mut world = Preset::TwoSites.world();
     let [_, sites, lines, remaining] = messages::answers(&world, Lang::En);
-    assert_eq!(sites[0], "Sites that may be lost while a quorum is left: site-b.");
+    assert_eq!(
+        sites[0],
+        "Sites that may be lost while a quorum is left: site-b."
+    );
     assert_eq!(sites[1], "Sites that take all writes with them: site-a.");
     assert_eq!(lines, ["When vpn is cut the leader m1 stays."]);
-    assert!(remaining[0].starts_with("Without site-a nobody can write. m3 can only return"), "{remaining:?}");
+    assert!(
+        remaining[0].starts_with("Without site-a nobody can write. m3 can only return"),
+        "{remaining:?}"
+    );
     assert_eq!(remaining[1], "Without site-b writes go through m1 and m2.");
     assert!(messages::runbook(&world, Lang::En).contains("m3, may lack committed writes"));
     world.apply(&Command::MoveLeader(member(3))).unwrap();
     let [_, _, lines, _] = messages::answers(&world, Lang::En);
-    let cut =
-        "When vpn is cut the leader m3 steps down within 0.9 to 2 s, and nobody can write for 0.8 to 4 s.";
+    let cut = "When vpn is cut the leader m3 steps down within 0.9 to 2 s, and nobody can write for 0.8 to 4 s.";
     assert_eq!(lines, [cut]);
     assert!(messages::runbook(&world, Lang::En).contains("m3, has every committed write"));
     println!("{}", messages::runbook(&world, Lang::Ja));

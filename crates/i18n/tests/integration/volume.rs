@@ -2,24 +2,45 @@
 //! names that it refers to.
 
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, UserAction, Settings};
-use tsunagu_model::place::Name;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, World};
-use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::volume_fixture::Fixture;
 use tsunagu_i18n::volume::{self, Discrepancy};
 use tsunagu_i18n::{Label, Lang, Tone, invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::{
+    AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
+};
+use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::volume_fixture::Fixture;
 
 /// Click sequences that reach interesting states. Each is extended with every possible click.
 const PREFIXES: [&[UserAction]; 8] = [
     &[],
     &[UserAction::Attach(NODE_A)],
     &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)],
-    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::Mount(NODE_A), UserAction::DeleteClaim],
-    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::ForceDetach],
-    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::ForceDetach, UserAction::Attach(NODE_B)],
-    &[UserAction::Attach(NODE_A), UserAction::Attach(NODE_B), UserAction::Mount(NODE_A), UserAction::Mount(NODE_B)],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::DeleteClaim,
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::ForceDetach,
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::ForceDetach,
+        UserAction::Attach(NODE_B),
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Attach(NODE_B),
+        UserAction::Mount(NODE_A),
+        UserAction::Mount(NODE_B),
+    ],
     &[UserAction::Attach(NODE_A), UserAction::DeleteClaim],
 ];
 
@@ -27,7 +48,12 @@ fn every_setting() -> impl Iterator<Item = Settings> {
     AccessMode::ALL.into_iter().flat_map(|mode| {
         VolumeBindingMode::ALL.into_iter().flat_map(move |binding| {
             ReclaimPolicy::ALL.into_iter().flat_map(move |reclaim| {
-                [false, true].map(move |zones| Settings { mode, binding, zones, reclaim })
+                [false, true].map(move |zones| Settings {
+                    mode,
+                    binding,
+                    zones,
+                    reclaim,
+                })
             })
         })
     })
@@ -50,9 +76,15 @@ fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
 fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
-    assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
+    assert!(
+        !text.contains('?') || text.ends_with('?'),
+        "a name is missing: {text}"
+    );
     assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
-    assert!(!text.contains("  ") && text.trim() == text, "stray space: {text:?}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
     match lang {
         Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
         Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
@@ -98,7 +130,10 @@ fn page_events_render_in_both_languages() {
         }
     };
     for settings in every_setting() {
-        check(&settings.world().0, &settings.initial_state().initial_events());
+        check(
+            &settings.world().0,
+            &settings.initial_state().initial_events(),
+        );
     }
     walk(|timeline| {
         for step in timeline.past() {
@@ -145,7 +180,10 @@ fn page_rejections_render_in_both_languages() {
 
 #[test]
 fn model_only_events_render() {
-    let mut fixture = Fixture::after(false, &["request data now ReadWriteOnce", "attach data node-a"]);
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadWriteOnce", "attach data node-a"],
+    );
     fixture.ok("mount data node-a web-1");
     let repeated = fixture.ok("mount data node-a web-1");
     fixture.ok("force-detach data");
@@ -168,11 +206,26 @@ fn story_only_rejections_include_the_requested_name() {
     let rejections = [
         (Rejection::UnknownStorageClass { class: requested() }, true),
         (Rejection::InvalidSize { claim: requested() }, true),
-        (Rejection::UnknownNode { node: Some(requested()) }, true),
+        (
+            Rejection::UnknownNode {
+                node: Some(requested()),
+            },
+            true,
+        ),
         (Rejection::UnknownNode { node: None }, false),
-        (Rejection::UnknownClaim { claim: Some(requested()) }, true),
+        (
+            Rejection::UnknownClaim {
+                claim: Some(requested()),
+            },
+            true,
+        ),
         (Rejection::UnknownClaim { claim: None }, false),
-        (Rejection::UnknownVolume { volume: Some(requested()) }, true),
+        (
+            Rejection::UnknownVolume {
+                volume: Some(requested()),
+            },
+            true,
+        ),
         (Rejection::UnknownVolume { volume: None }, false),
     ];
     for (rejection, named) in rejections {
@@ -198,7 +251,10 @@ fn link_errors_render_with_their_numbers() {
         for lang in Lang::ALL {
             let sentence = invalid_link(&error, lang);
             assert_well_formed(&sentence, lang);
-            assert!(number.is_none_or(|number| sentence.contains(number)), "{sentence}");
+            assert!(
+                number.is_none_or(|number| sentence.contains(number)),
+                "{sentence}"
+            );
             sentences.insert(sentence);
         }
     }
@@ -223,7 +279,10 @@ fn every_state_has_a_verdict_and_a_badge() {
             }
         }
     });
-    assert_eq!(tones, BTreeSet::from([Tone::Plain as u8, Tone::Works as u8, Tone::Danger as u8]));
+    assert_eq!(
+        tones,
+        BTreeSet::from([Tone::Plain as u8, Tone::Works as u8, Tone::Danger as u8])
+    );
 }
 
 #[test]
@@ -231,7 +290,10 @@ fn two_writers_always_have_the_danger_tone() {
     walk(|timeline| {
         let world = timeline.now();
         for claim in world.claim_ids() {
-            if world.volume_of(claim).is_ok_and(|volume| volume.may_have_concurrent_writers()) {
+            if world
+                .volume_of(claim)
+                .is_ok_and(|volume| volume.may_have_concurrent_writers())
+            {
                 assert_eq!(volume::verdict(world, claim, Lang::En).tone, Tone::Danger);
             }
         }
@@ -249,7 +311,10 @@ fn fixed_texts_are_in_the_right_language() {
         }
     }
     for label in Label::ALL {
-        assert!(!label.text(Lang::Ja).is_empty() && !label.text(Lang::En).is_empty(), "{label:?}");
+        assert!(
+            !label.text(Lang::Ja).is_empty() && !label.text(Lang::En).is_empty(),
+            "{label:?}"
+        );
     }
 }
 

@@ -122,18 +122,29 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
     let mut error = None;
     for line in lines {
         let text = line.trimmed();
-        let is_command = stdout.is_empty() && (text.contains("etcdctl ") || text.contains("kubectl "));
+        let is_command =
+            stdout.is_empty() && (text.contains("etcdctl ") || text.contains("kubectl "));
         if let Some(endpoint) = unreachable_endpoint(text) {
-            unreachable.push(HealthRow { endpoint: endpoint.into(), healthy: false, line: line.number });
+            unreachable.push(HealthRow {
+                endpoint: endpoint.into(),
+                healthy: false,
+                line: line.number,
+            });
         } else if let Some(message) = text.strip_prefix("Error: ") {
             error = error.or(Some(message));
-        } else if !(text.is_empty() || text == "---" || text.starts_with("{\"level\":") || is_command) {
+        } else if !(text.is_empty()
+            || text == "---"
+            || text.starts_with("{\"level\":")
+            || is_command)
+        {
             stdout.push(line);
         }
     }
     if stdout.is_empty() {
         return Err(match error {
-            Some(error) if !error.contains("deadline exceeded") => ParseError::CommandFailed(error.into()),
+            Some(error) if !error.contains("deadline exceeded") => {
+                ParseError::CommandFailed(error.into())
+            }
             None if unreachable.is_empty() => ParseError::Empty,
             _ => ParseError::TimedOut,
         });
@@ -155,7 +166,9 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
 
 /// The endpoint in the message that `endpoint status` prints on standard error.
 pub(super) fn unreachable_endpoint(line: &str) -> Option<&str> {
-    line.strip_prefix("Failed to get the status of endpoint ")?.split(' ').next()
+    line.strip_prefix("Failed to get the status of endpoint ")?
+        .split(' ')
+        .next()
 }
 
 /// Whether a line looks like the start of an [`Output`].
@@ -170,9 +183,12 @@ pub(crate) fn starts_output(line: &str) -> bool {
         }
         _ => false,
     };
-    let is_fields =
-        ["\"ClusterID\" : ", "\"ID\" : ", "\"MemberID\" : "].iter().any(|key| text.starts_with(key));
+    let is_fields = ["\"ClusterID\" : ", "\"ID\" : ", "\"MemberID\" : "]
+        .iter()
+        .any(|key| text.starts_with(key));
     let is_json = text.starts_with(['{', '['])
-        && ["\"cluster_id\"", "\"Endpoint\"", "\"peerURLs\""].iter().any(|key| text.contains(key));
+        && ["\"cluster_id\"", "\"Endpoint\"", "\"peerURLs\""]
+            .iter()
+            .any(|key| text.contains(key));
     is_simple || is_fields || is_json || text.starts_with("+--")
 }

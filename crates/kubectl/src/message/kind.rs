@@ -107,7 +107,13 @@ pub enum MessageKind {
 impl MessageKind {
     /// Returns whether this is one of the four variants of the Multi-Attach error.
     pub fn is_multi_attach(self) -> bool {
-        matches!(self, MessageKind::UsedByPods | MessageKind::UsedByOthers | MessageKind::AttachedElsewhere | MessageKind::MultiAttachTruncated)
+        matches!(
+            self,
+            MessageKind::UsedByPods
+                | MessageKind::UsedByOthers
+                | MessageKind::AttachedElsewhere
+                | MessageKind::MultiAttachTruncated
+        )
     }
 }
 
@@ -199,17 +205,27 @@ pub enum FilterReason {
 impl FilterReason {
     /// Returns whether this is a storage filter that the model does not implement.
     pub fn unmodelled(self) -> bool {
-        matches!(self, FilterReason::DriverMissing | FilterReason::DiskConflict | FilterReason::NotOwner)
+        matches!(
+            self,
+            FilterReason::DriverMissing | FilterReason::DiskConflict | FilterReason::NotOwner
+        )
     }
 
     /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
     /// node.
     pub fn caused_by_other_pods(self, wording: &str) -> bool {
-        self == FilterReason::TooMany || self == FilterReason::Other && !wording.contains("selector")
+        self == FilterReason::TooMany
+            || self == FilterReason::Other && !wording.contains("selector")
     }
 
     /// Returns whether this reason points to storage, regardless of the other reasons.
     pub fn is_storage_related(self) -> bool {
-        !matches!(self, FilterReason::Other | FilterReason::Taint | FilterReason::Unreachable | FilterReason::Cordoned)
+        !matches!(
+            self,
+            FilterReason::Other
+                | FilterReason::Taint
+                | FilterReason::Unreachable
+                | FilterReason::Cordoned
+        )
     }
 }

@@ -20,7 +20,10 @@ pub fn rules_out_storage(message: &str) -> bool {
         "no nodes",
     ];
     reasons(message).into_iter().all(|(reason, _, wording)| {
-        let has = |any: &[&str]| any.iter().any(|word| wording.to_ascii_lowercase().contains(word));
+        let has = |any: &[&str]| {
+            any.iter()
+                .any(|word| wording.to_ascii_lowercase().contains(word))
+        };
         !reason.is_storage_related()
             && !has(&["csi", "disk", "storage", "volume"])
             && (reason != FilterReason::Other || has(&UNRELATED))
@@ -30,10 +33,14 @@ pub fn rules_out_storage(message: &str) -> bool {
 /// Parses a message into its reasons, each with its node count and wording.
 pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
     // Ignore the preemption result and the trailing plugin messages.
-    let end =
-        ["preemption:", "no new claims to deallocate"].iter().filter_map(|wording| message.find(wording)).min();
+    let end = ["preemption:", "no new claims to deallocate"]
+        .iter()
+        .filter_map(|wording| message.find(wording))
+        .min();
     let message = &message[..end.unwrap_or(message.len())];
-    let list = message.split_once("available:").map_or(message, |(_, list)| list);
+    let list = message
+        .split_once("available:")
+        .map_or(message, |(_, list)| list);
     let mut reasons: Vec<(FilterReason, u32, String)> = Vec::new();
     for part in split(list) {
         let part = part.trim().trim_end_matches('.');
@@ -44,14 +51,23 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
         let count = part[..digits].parse().unwrap_or(0);
         let wording = part[digits..].trim().trim_start_matches("node(s) ");
         let lowercase = wording.to_ascii_lowercase();
-        let known = REASONS.iter().find(|known| lowercase.contains(known.pattern));
-        reasons.push((known.map_or(FilterReason::Other, |known| known.kind), count, wording.into()));
+        let known = REASONS
+            .iter()
+            .find(|known| lowercase.contains(known.pattern));
+        reasons.push((
+            known.map_or(FilterReason::Other, |known| known.kind),
+            count,
+            wording.into(),
+        ));
     }
     // Every node has at least one reason, so a list that covers fewer nodes is truncated.
     let total = message
         .split_once("nodes are available")
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
-    let counted: u32 = reasons.iter().map(|reason| reason.1).fold(0, u32::saturating_add);
+    let counted: u32 = reasons
+        .iter()
+        .map(|reason| reason.1)
+        .fold(0, u32::saturating_add);
     if total.is_some_and(|total| counted > 0 && counted < total)
         && !reasons.iter().any(|reason| reason.0.is_storage_related())
     {
@@ -60,7 +76,9 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
     // The list ends with a period. Without one, its last reason may be truncated.
     if end.is_none()
         && !message.trim_end().ends_with('.')
-        && reasons.last().is_some_and(|last| last.0 == FilterReason::Other)
+        && reasons
+            .last()
+            .is_some_and(|last| last.0 == FilterReason::Other)
     {
         reasons.pop();
     }
@@ -94,19 +112,31 @@ mod tests {
 
     #[test]
     fn parses_predicate_names_of_old_schedulers() {
-        let message = "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
+        let message =
+            "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
         let found: Vec<_> = reasons(message).into_iter().map(|entry| entry.0).collect();
-        assert_eq!(found, [FilterReason::NoVolume, FilterReason::VolumeAffinity]);
+        assert_eq!(
+            found,
+            [FilterReason::NoVolume, FilterReason::VolumeAffinity]
+        );
     }
 
     #[test]
     fn parses_node_count_of_each_reason() {
         let message = "0/12 nodes are available: 1 node(s) didn't match pod anti-affinity rules, 1 node(s) had untolerated taint \
              {node.kubernetes.io/unreachable: }, 2 node(s) had volume node affinity conflict, 8 Insufficient cpu. preemption: 0/12 nodes are available: 1 No";
-        let found: Vec<_> = reasons(message).into_iter().map(|(reason, count, _)| (reason, count)).collect();
+        let found: Vec<_> = reasons(message)
+            .into_iter()
+            .map(|(reason, count, _)| (reason, count))
+            .collect();
         assert_eq!(
             found,
-            [(FilterReason::Other, 1), (FilterReason::Unreachable, 1), (FilterReason::VolumeAffinity, 2), (FilterReason::Other, 8)]
+            [
+                (FilterReason::Other, 1),
+                (FilterReason::Unreachable, 1),
+                (FilterReason::VolumeAffinity, 2),
+                (FilterReason::Other, 8)
+            ]
         );
     }
 }

@@ -17,7 +17,7 @@ pub use node::Node;
 pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};
 pub(crate) use resources::ContainerType;
 pub use resources::{Container, PodResources, Requirements};
-pub use storage::{Attachment, Claim, StorageClass, Driver, NO_PROVISIONER, Volume, is_multi_node};
+pub use storage::{Attachment, Claim, Driver, NO_PROVISIONER, StorageClass, Volume, is_multi_node};
 pub use table::Table;
 pub(crate) use workload::REVISION_LABEL;
 pub use workload::{Pod, Workload, WorkloadKey};

@@ -5,7 +5,9 @@
 
 use super::objects::{Event, Meta, Pod, REPEAT_INTERVAL};
 use super::state::ObservedState;
-use super::values::{ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, non_empty};
+use super::values::{
+    ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, non_empty,
+};
 use crate::message::MessageKind;
 use std::collections::{HashMap, HashSet};
 
@@ -14,8 +16,14 @@ impl ObservedState {
     /// timestamp.
     fn now_by_ages(&self) -> Option<i64> {
         let pods = self.pods.iter().map(|pod| pod.meta.creation_timestamp);
-        let created = pods.chain(self.claims.iter().map(|claim| claim.meta.creation_timestamp));
-        created.filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into())).min()
+        let created = pods.chain(
+            self.claims
+                .iter()
+                .map(|claim| claim.meta.creation_timestamp),
+        );
+        created
+            .filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into()))
+            .min()
     }
 
     /// Converts timestamps to ages and adds the facts that only events show, once all input is
@@ -24,11 +32,16 @@ impl ObservedState {
         self.record_heartbeat(self.now_by_ages());
         let (now, uncertainty) = (self.now, self.has_clock.then_some(uncertainty));
         self.pods.resolve_ages(now, uncertainty);
-        self.pods.iter_mut().filter_map(|pod| pod.ended.as_mut()).for_each(|ended| ended.resolve_age(now, uncertainty));
+        self.pods
+            .iter_mut()
+            .filter_map(|pod| pod.ended.as_mut())
+            .for_each(|ended| ended.resolve_age(now, uncertainty));
         self.claims.resolve_ages(now, uncertainty);
         self.volumes.resolve_ages(now, uncertainty);
         self.nodes.resolve_ages(now, uncertainty);
-        self.nodes.iter_mut().for_each(|node| node.since.resolve_age(now, uncertainty));
+        self.nodes
+            .iter_mut()
+            .for_each(|node| node.since.resolve_age(now, uncertainty));
         self.classes.resolve_ages(now, uncertainty);
         self.attachments.resolve_ages(now, uncertainty);
         for event in &mut self.events {
@@ -48,8 +61,14 @@ impl ObservedState {
 
     /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
     fn volumes_of_attachments(&mut self) {
-        for attachment in self.attachments.iter().filter(|attachment| attachment.detach_error.is_some()) {
-            if let Some(name) = non_empty(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name)) {
+        for attachment in self
+            .attachments
+            .iter()
+            .filter(|attachment| attachment.detach_error.is_some())
+        {
+            if let Some(name) =
+                non_empty(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name))
+            {
                 self.volumes.entry("", name, attachment.meta.line);
             }
         }
@@ -58,7 +77,11 @@ impl ObservedState {
     /// Infers a PVC from its bound PV, if a pod mounts the PVC and it is not in the input.
     fn claims_of_volumes(&mut self) {
         let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
-        for volume in self.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound)) {
+        for volume in self
+            .volumes
+            .iter()
+            .filter(|volume| volume.status.is(VolumeStatus::Bound))
+        {
             let Some((namespace, name)) = volume.claim_ref() else {
                 continue;
             };
@@ -67,8 +90,10 @@ impl ObservedState {
                 && self.claims.get(namespace, name).is_none()
             {
                 let claim = self.claims.entry(namespace, name, volume.meta.line);
-                claim.status =
-                    volume.status.as_ref().map(|status| Fact::new(ClaimStatus::Bound, status.line));
+                claim.status = volume
+                    .status
+                    .as_ref()
+                    .map(|status| Fact::new(ClaimStatus::Bound, status.line));
                 claim.modes.clone_from(&volume.modes);
                 claim.volume = fact(&volume.meta.name, volume.meta.line);
             }
@@ -83,11 +108,26 @@ impl ObservedState {
             _ => None,
         };
         let is_pending = |pod: &&Pod| {
-            pod.status.value().is_some_and(|status| status.is_starting() || status.is_initializing())
+            pod.status
+                .value()
+                .is_some_and(|status| status.is_starting() || status.is_initializing())
         };
-        let pod = only(self.pods.iter().filter(is_pending).map(|pod| &pod.meta).collect());
-        let unscheduled = |pod: &&Pod| pod.status.is(PodStatus::Pending) && pod.node_name().is_none();
-        let unscheduled = only(self.pods.iter().filter(unscheduled).map(|pod| &pod.meta).collect());
+        let pod = only(
+            self.pods
+                .iter()
+                .filter(is_pending)
+                .map(|pod| &pod.meta)
+                .collect(),
+        );
+        let unscheduled =
+            |pod: &&Pod| pod.status.is(PodStatus::Pending) && pod.node_name().is_none();
+        let unscheduled = only(
+            self.pods
+                .iter()
+                .filter(unscheduled)
+                .map(|pod| &pod.meta)
+                .collect(),
+        );
         let claim = only(
             self.claims
                 .iter()
@@ -97,7 +137,9 @@ impl ObservedState {
         );
         for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
             let meta = match event.kind {
-                Kind::Pod if pod.is_none() && event.message.kind == MessageKind::Unschedulable => &unscheduled,
+                Kind::Pod if pod.is_none() && event.message.kind == MessageKind::Unschedulable => {
+                    &unscheduled
+                }
                 Kind::Pod => &pod,
                 Kind::Pvc => &claim,
                 _ => continue,
@@ -113,8 +155,16 @@ impl ObservedState {
         for event in &self.events {
             match event.kind {
                 _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
-                Kind::Pod => _ = self.pods.entry(&event.namespace, &event.name, event.lines.0),
-                Kind::Pvc => _ = self.claims.entry(&event.namespace, &event.name, event.lines.0),
+                Kind::Pod => {
+                    _ = self
+                        .pods
+                        .entry(&event.namespace, &event.name, event.lines.0)
+                }
+                Kind::Pvc => {
+                    _ = self
+                        .claims
+                        .entry(&event.namespace, &event.name, event.lines.0)
+                }
                 _ => {}
             }
         }
@@ -126,26 +176,33 @@ impl ObservedState {
         let line = event.lines.0;
         match event.message.kind {
             MessageKind::Scheduled => {
-                let (Some(pod), Some(node)) =
-                    (self.pods.get_mut(&event.namespace, &event.name), event.message.get("node"))
-                else {
+                let (Some(pod), Some(node)) = (
+                    self.pods.get_mut(&event.namespace, &event.name),
+                    event.message.get("node"),
+                ) else {
                     return;
                 };
                 if pod.meta.namespace.is_empty() {
                     let named_pod = event.message.get("pod").and_then(|pod| pod.split_once('/'));
-                    pod.meta.namespace =
-                        named_pod.map_or(event.namespace.as_str(), |(namespace, _)| namespace).into();
+                    pod.meta.namespace = named_pod
+                        .map_or(event.namespace.as_str(), |(namespace, _)| namespace)
+                        .into();
                 }
                 let node = node.split(' ').next().unwrap_or(node);
                 let is_truncated = self.nodes.get("", node).is_none()
-                    && self.nodes.iter().any(|other| other.meta.name.starts_with(node));
+                    && self
+                        .nodes
+                        .iter()
+                        .any(|other| other.meta.name.starts_with(node));
                 if pod.node.is_none() && !is_truncated {
                     pod.node = fact(node, line);
                 }
             }
             MessageKind::PodCreated => {
                 let name = event.message.get("pod").unwrap_or_default();
-                let Some(pod) = self.pods.get_mut(&event.namespace, name) else { return };
+                let Some(pod) = self.pods.get_mut(&event.namespace, name) else {
+                    return;
+                };
                 if pod.owner.is_none() {
                     pod.owner = Some(Fact::new(Some(Owner::new(event.kind, &event.name)), line));
                 }
@@ -167,20 +224,35 @@ struct Lifetime {
 /// Removes the events of earlier objects with the same name, and those that later events supersede.
 fn remove_stale_events(observed: &mut ObservedState) {
     let subject = |event: &Event| match event.kind {
-        Kind::Pod => observed.pods.get(&event.namespace, &event.name).map(|pod| &pod.meta),
-        Kind::Pvc => observed.claims.get(&event.namespace, &event.name).map(|claim| &claim.meta),
-        Kind::Pv => observed.volumes.get("", &event.name).map(|volume| &volume.meta),
+        Kind::Pod => observed
+            .pods
+            .get(&event.namespace, &event.name)
+            .map(|pod| &pod.meta),
+        Kind::Pvc => observed
+            .claims
+            .get(&event.namespace, &event.name)
+            .map(|claim| &claim.meta),
+        Kind::Pv => observed
+            .volumes
+            .get("", &event.name)
+            .map(|volume| &volume.meta),
         _ => None,
     };
     let subjects: Vec<_> = observed.events.iter().map(subject).collect();
     let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();
     for (event, meta) in observed.events.iter().zip(&subjects) {
         // Events that name no object may be of several.
-        let Some(meta) = meta.filter(|meta| !meta.name.is_empty()) else { continue };
-        let lifetime = lifetimes.entry((event.kind, &meta.namespace, &meta.name)).or_default();
+        let Some(meta) = meta.filter(|meta| !meta.name.is_empty()) else {
+            continue;
+        };
+        let lifetime = lifetimes
+            .entry((event.kind, &meta.namespace, &meta.name))
+            .or_default();
         lifetime.pending = lifetime.pending.into_iter().chain(pending_at(event)).min();
         if event.described {
-            lifetime.oldest_described = lifetime.oldest_described.max(event.first.ago.unwrap_or(u64::MAX));
+            lifetime.oldest_described = lifetime
+                .oldest_described
+                .max(event.first.ago.unwrap_or(u64::MAX));
         }
     }
     let stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
@@ -211,8 +283,8 @@ fn pending_at(event: &Event) -> Option<u64> {
         }
         (
             Kind::Pvc,
-            WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing | ExternalProvisioning | Provisioning
-            | VolumeTaken | VolumeMismatch,
+            WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing
+            | ExternalProvisioning | Provisioning | VolumeTaken | VolumeMismatch,
         ) => event.first.ago,
         _ => None,
     }
@@ -225,7 +297,9 @@ fn superseded_before(event: &Event, pending: u64) -> Option<u64> {
     match (event.kind, event.message.kind) {
         (Kind::Pod, Unschedulable | BindingFailed | ScaleUp | Other) => None,
         (Kind::Pod, _) | (Kind::Pvc, Provisioned) => Some(pending),
-        (Kind::Pvc, ProvisioningFailed | ClassMissing) => Some(pending.saturating_add(REPEAT_INTERVAL)),
+        (Kind::Pvc, ProvisioningFailed | ClassMissing) => {
+            Some(pending.saturating_add(REPEAT_INTERVAL))
+        }
         _ => None,
     }
 }

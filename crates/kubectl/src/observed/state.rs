@@ -1,8 +1,8 @@
 //! The observed state of a whole cluster.
 
 use super::objects::{
-    Attachment, Claim, StorageClass, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
-    ResourceQuota, Table, Volume, Workload,
+    Attachment, Claim, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
+    ResourceQuota, StorageClass, Table, Volume, Workload,
 };
 use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus, When};
 use crate::etcdctl::Etcd;
@@ -122,15 +122,24 @@ impl ObservedState {
             return None;
         }
         let retained = self.volumes.iter().filter(|volume| {
-            matches!(volume.status.value(), Some(VolumeStatus::Released | VolumeStatus::Available))
-                && volume.claim_ref() == Some((namespace, claim))
+            matches!(
+                volume.status.value(),
+                Some(VolumeStatus::Released | VolumeStatus::Available)
+            ) && volume.claim_ref() == Some((namespace, claim))
         });
-        retained.min_by_key(|volume| (!volume.reclaim.is(ReclaimPolicy::Retain), volume.meta.creation_timestamp.ago))
+        retained.min_by_key(|volume| {
+            (
+                !volume.reclaim.is(ReclaimPolicy::Retain),
+                volume.meta.creation_timestamp.ago,
+            )
+        })
     }
 
     /// The first StorageClass that is annotated as the default.
     pub fn default_class(&self) -> Option<&StorageClass> {
-        self.classes.iter().find(|class| class.default == Some(true))
+        self.classes
+            .iter()
+            .find(|class| class.default == Some(true))
     }
 
     /// Returns the workloads of a kind in [`Kind::WORKLOADS`], or the Deployments for any other
@@ -163,15 +172,25 @@ impl ObservedState {
 
     /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
     pub fn would_list(&self, kind: Kind, name: &str) -> bool {
-        let beyond = self.last_row.as_ref().is_some_and(|(other_kind, last)| *other_kind == kind && name >= last.as_str());
-        self.lists(kind) && !beyond || self.missing.iter().any(|(other_kind, other)| *other_kind == kind && other == name)
+        let beyond = self
+            .last_row
+            .as_ref()
+            .is_some_and(|(other_kind, last)| *other_kind == kind && name >= last.as_str());
+        self.lists(kind) && !beyond
+            || self
+                .missing
+                .iter()
+                .any(|(other_kind, other)| *other_kind == kind && other == name)
     }
 
     /// Returns whether a PVC is known not to exist. A list covers only one namespace.
     pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
         let namespace_listed = || {
             self.scope.as_deref() == Some(namespace)
-                || self.claims.iter().any(|claim| claim.meta.namespace == namespace)
+                || self
+                    .claims
+                    .iter()
+                    .any(|claim| claim.meta.namespace == namespace)
         };
         self.claims.get(namespace, name).is_none()
             && self.would_list(Kind::Pvc, name)
@@ -204,8 +223,12 @@ impl ObservedState {
 
     /// Returns the manifest of a workload, if the input has it.
     pub fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
-        let table = Kind::WORKLOADS.contains(&kind).then(|| self.workloads(kind))?;
-        table.get(namespace, name).filter(|workload| workload.template.constraints.from_manifest)
+        let table = Kind::WORKLOADS
+            .contains(&kind)
+            .then(|| self.workloads(kind))?;
+        table
+            .get(namespace, name)
+            .filter(|workload| workload.template.constraints.from_manifest)
     }
 
     /// Returns the manifest of a pod's direct controller, if the input has it.
@@ -216,6 +239,8 @@ impl ObservedState {
 
     /// Returns the policy of a pod's Job, if deleting the pod would fail that Job.
     pub fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
-        self.controller_of(pod)?.job.filter(|job| job.retries_left == 0)
+        self.controller_of(pod)?
+            .job
+            .filter(|job| job.retries_left == 0)
     }
 }

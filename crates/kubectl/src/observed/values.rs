@@ -11,8 +11,8 @@ mod status;
 mod storage;
 mod taint;
 
+pub use fact::{Fact, Observation, TextFact, Topology, When, fact, lines, non_empty, text};
 pub(crate) use fact::{TIMESTAMP_UNCERTAINTY_SECS, parsed};
-pub use fact::{Fact, Observation, Topology, TextFact, When, fact, non_empty, lines, text};
 pub use kind::Kind;
 pub use owner::Owner;
 pub use parsed::Parsed;

@@ -32,8 +32,10 @@ impl KubectlArgs<'_> {
         let first_command = command.split('|').next().unwrap_or_default();
         let (mut words, mut positional) = (first_command.split_whitespace().skip(1), Vec::new());
         while let Some(word) = words.next() {
-            let short =
-                || word.split_at_checked(2).filter(|_| word.starts_with('-') && !word.starts_with("--"));
+            let short = || {
+                word.split_at_checked(2)
+                    .filter(|_| word.starts_with('-') && !word.starts_with("--"))
+            };
             let (flag, value) = short().or(word.split_once('=')).unwrap_or((word, ""));
             let mut value = || {
                 if value.is_empty() {
@@ -49,9 +51,8 @@ impl KubectlArgs<'_> {
                 "-A" | "--all-namespaces" => get.all_namespaces = true,
                 "-w" | "--watch" => get.watch = true,
                 "-o" | "--output" => get.output = value(),
-                "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by" | "-L" => {
-                    _ = value()
-                }
+                "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by"
+                | "-L" => _ = value(),
                 _ if word.starts_with('-') => {}
                 _ => positional.push(word),
             }
@@ -61,10 +62,15 @@ impl KubectlArgs<'_> {
             [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
             _ => return get,
         };
-        let (kinds, name) =
-            kinds.split_once('/').unwrap_or((kinds, names.first().copied().unwrap_or_default()));
+        let (kinds, name) = kinds
+            .split_once('/')
+            .unwrap_or((kinds, names.first().copied().unwrap_or_default()));
         (get.verb, get.name) = (verb, name.trim_start_matches("pod/"));
-        get.kinds = kinds.split(',').map(Kind::from_name).filter(|kind| *kind != Kind::Other).collect();
+        get.kinds = kinds
+            .split(',')
+            .map(Kind::from_name)
+            .filter(|kind| *kind != Kind::Other)
+            .collect();
         get.filtered |= verb == "get" && (first_command != command || !name.is_empty());
         get
     }
@@ -72,16 +78,26 @@ impl KubectlArgs<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{KubectlArgs, Kind};
+    use super::{Kind, KubectlArgs};
 
     #[test]
     fn option_values_are_not_parsed_as_names() {
-        for line in
-            ["kubectl get -n shop pods -o wide", "k -nshop get po -owide", "kubectl get pod --namespace=shop"]
-        {
+        for line in [
+            "kubectl get -n shop pods -o wide",
+            "k -nshop get po -owide",
+            "kubectl get pod --namespace=shop",
+        ] {
             assert_eq!(
-                KubectlArgs { output: "", ..KubectlArgs::read(line) },
-                KubectlArgs { verb: "get", namespace: "shop", kinds: vec![Kind::Pod], ..KubectlArgs::default() },
+                KubectlArgs {
+                    output: "",
+                    ..KubectlArgs::read(line)
+                },
+                KubectlArgs {
+                    verb: "get",
+                    namespace: "shop",
+                    kinds: vec![Kind::Pod],
+                    ..KubectlArgs::default()
+                },
                 "{line}"
             );
         }

@@ -2,7 +2,9 @@
 //! write them. Indentation may have been lost, so a key is identified by its name and by what
 //! precedes it.
 
-use crate::observed::{Fact, Kind, NodeStatus, Owner, Topology, PodStatus, ObservedState, When, fact, parsed};
+use crate::observed::{
+    Fact, Kind, NodeStatus, ObservedState, Owner, PodStatus, Topology, When, fact, parsed,
+};
 use crate::syntax::time::{parse_age, parse_rfc2822};
 
 /// A line of `kubectl describe` output.
@@ -68,7 +70,12 @@ pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
     let (key, value) = trimmed.split_once(':')?;
     let spaced = value.is_empty() || value.starts_with(' ');
     let valid_key = key.len() < 60 && key.starts_with(|c: char| c.is_ascii_alphabetic());
-    (spaced && valid_key).then(|| Entry { line, indent: text.len() - trimmed.len(), key, value: value.trim() })
+    (spaced && valid_key).then(|| Entry {
+        line,
+        indent: text.len() - trimmed.len(),
+        key,
+        value: value.trim(),
+    })
 }
 
 /// Returns whether `kubectl describe` output starts or resumes at this line.
@@ -111,21 +118,43 @@ pub(crate) fn parse(
         return None;
     };
     let value = |key: &str| top(key).map(|entry| entry.value);
-    let name = value("Name").or(context.map(|(_, name)| name.as_str())).unwrap_or_default();
-    let namespace =
-        value("Namespace").or(context.map(|(namespace, _)| namespace.as_str())).unwrap_or(namespace);
-    let line = top("Name").or(entries.first()).map_or(0, |entry| entry.line);
-    let strip_none = |text: &str| if text.starts_with('<') { String::new() } else { text.to_owned() };
-    let field_fact = |key: &str| top(key).and_then(|entry| fact(strip_none(entry.value), entry.line));
+    let name = value("Name")
+        .or(context.map(|(_, name)| name.as_str()))
+        .unwrap_or_default();
+    let namespace = value("Namespace")
+        .or(context.map(|(namespace, _)| namespace.as_str()))
+        .unwrap_or(namespace);
+    let line = top("Name")
+        .or(entries.first())
+        .map_or(0, |entry| entry.line);
+    let strip_none = |text: &str| {
+        if text.starts_with('<') {
+            String::new()
+        } else {
+            text.to_owned()
+        }
+    };
+    let field_fact =
+        |key: &str| top(key).and_then(|entry| fact(strip_none(entry.value), entry.line));
     let word = |key: &str| {
-        top(key).and_then(|entry| fact(entry.value.split(" (").next().unwrap_or_default(), entry.line))
+        top(key).and_then(|entry| {
+            fact(
+                entry.value.split(" (").next().unwrap_or_default(),
+                entry.line,
+            )
+        })
     };
     let terminating = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
     let deleted = terminating.map(|entry| {
-        let since =
-            entry.value.split_once("lasts ").and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
+        let since = entry
+            .value
+            .split_once("lasts ")
+            .and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
         // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
-        Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
+        Fact {
+            value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))),
+            line: entry.line,
+        }
     });
     let modes = parsed(field_fact("Access Modes"));
     macro_rules! into {
@@ -143,10 +172,13 @@ pub(crate) fn parse(
     match kind {
         Kind::Pod => pod(entries, observed, namespace, name, deleted),
         Kind::Pvc => {
-            let find_annotation =
-                |key: &str| entries.iter().find_map(|entry| Some((entry.line, annotation(entry, key)?)));
-            let volume =
-                field_fact("Volume").filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
+            let find_annotation = |key: &str| {
+                entries
+                    .iter()
+                    .find_map(|entry| Some((entry.line, annotation(entry, key)?)))
+            };
+            let volume = field_fact("Volume")
+                .filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
             into!(
                 observed.claims.entry(namespace, name, line),
                 status: parsed(word("Status")),
@@ -159,10 +191,13 @@ pub(crate) fn parse(
                 selected_node: find_annotation("volume.kubernetes.io/selected-node").and_then(|(line, node)| fact(node, line)),
                 provisioner: find_annotation("storage-provisioner").and_then(|(line, name)| fact(name, line)),
             );
-            let conditions =
-                entries.iter().filter(|entry| entry.key.is_empty() && entry.value.contains(" True "));
+            let conditions = entries
+                .iter()
+                .filter(|entry| entry.key.is_empty() && entry.value.contains(" True "));
             let claim = observed.claims.entry(namespace, name, line);
-            claim.conditions.extend(conditions.filter_map(|entry| fact(entry.value, entry.line)));
+            claim
+                .conditions
+                .extend(conditions.filter_map(|entry| fact(entry.value, entry.line)));
         }
         Kind::Pv => into!(
             observed.volumes.entry("", name, line),
@@ -179,29 +214,39 @@ pub(crate) fn parse(
             topology: node_affinity(entries),
         ),
         Kind::Node => {
-            let ready =
-                entries.iter().find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
+            let ready = entries
+                .iter()
+                .find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
             let cordoned = value("Unschedulable") == Some("true");
             let status = ready.map(|entry| {
                 let ready = entry.value.split_ascii_whitespace().nth(1) == Some("True");
                 Fact::new(NodeStatus::new(ready, cordoned), entry.line)
             });
             into!(observed.nodes.entry("", name, line), status: status);
-            for row in multiline_value(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
+            for row in multiline_value(entries, "Non-terminated Pods")
+                .filter(|row| row.value.contains("%)"))
+            {
                 let mut cells = row.value.split_ascii_whitespace();
                 let pod = observed.pods.entry(cells.next()?, cells.next()?, row.line);
                 (pod.node, pod.listed_by_node) = (fact(name, row.line), true);
             }
             let node = observed.nodes.entry("", name, line);
             if top("Taints").is_some() {
-                let taints = multiline_value(entries, "Taints").filter(|taint| !taint.value.starts_with('<'));
-                node.taints =
-                    Some(taints.map(|taint| Fact::new(taint.value.as_str().into(), taint.line)).collect());
+                let taints = multiline_value(entries, "Taints")
+                    .filter(|taint| !taint.value.starts_with('<'));
+                node.taints = Some(
+                    taints
+                        .map(|taint| Fact::new(taint.value.as_str().into(), taint.line))
+                        .collect(),
+                );
             }
             let labels = multiline_value(entries, "Labels");
             node.labels = labels
                 .filter_map(|label| {
-                    label.value.split_once('=').map(|(key, value)| (key.into(), value.into()))
+                    label
+                        .value
+                        .split_once('=')
+                        .map(|(key, value)| (key.into(), value.into()))
                 })
                 .collect();
         }
@@ -216,7 +261,10 @@ pub(crate) fn parse(
         Kind::VolumeAttachment => {
             let context = |outer: &str| {
                 let index = entries.iter().position(|entry| entry.key == outer)?;
-                let message = entries[index + 1..].iter().take(3).find(|entry| entry.key == "Message")?;
+                let message = entries[index + 1..]
+                    .iter()
+                    .take(3)
+                    .find(|entry| entry.key == "Message")?;
                 fact(message.value, message.line)
             };
             into!(
@@ -230,8 +278,10 @@ pub(crate) fn parse(
             );
             if let Some(since) = top("Deletion Timestamp") {
                 let when = When::at(crate::syntax::time::parse_timestamp(since.value));
-                observed.attachments.entry("", name, line).meta.deleted =
-                    Some(Fact { value: when, line: since.line });
+                observed.attachments.entry("", name, line).meta.deleted = Some(Fact {
+                    value: when,
+                    line: since.line,
+                });
             }
         }
         _ => return None,
@@ -247,14 +297,20 @@ fn pod(
     deleted: Option<Fact<When>>,
 ) {
     let line = entries.first().map_or(0, |entry| entry.line);
-    let started = entries.iter().filter(|entry| matches!(entry.key, "Start Time" | "Started"));
+    let started = entries
+        .iter()
+        .filter(|entry| matches!(entry.key, "Start Time" | "Started"));
     for entry in started {
         observed.record_timestamp(parse_rfc2822(entry.value));
     }
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
     let pod = observed.pods.entry(namespace, name, line);
     if let Some(node) = top("Node") {
-        let own = node.value.split('/').next().filter(|node| !node.starts_with('<'));
+        let own = node
+            .value
+            .split('/')
+            .next()
+            .filter(|node| !node.starts_with('<'));
         pod.node = fact(own.unwrap_or_default(), node.line);
     }
     if let Some(entry) = top("Controlled By")
@@ -274,7 +330,9 @@ fn pod(
         );
     }
     // The PVC of a generic ephemeral volume is named after the pod and the volume.
-    let ephemeral = entries.windows(2).filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
+    let ephemeral = entries
+        .windows(2)
+        .filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
     if let Some(claims) = &mut pod.claims {
         let ephemeral = Vec::from_iter(
             ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)),
@@ -290,26 +348,38 @@ fn pod(
         pod.constraints.grace = grace;
     }
     if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {
-        pod.gates = Some(Fact { value: vec![gates.value.into()], line: gates.line });
+        pod.gates = Some(Fact {
+            value: vec![gates.value.into()],
+            line: gates.line,
+        });
     }
     let condition = |name: &str| {
-        entries
-            .iter()
-            .find(|entry| entry.key.is_empty() && entry.value.split_ascii_whitespace().next() == Some(name))
+        entries.iter().find(|entry| {
+            entry.key.is_empty() && entry.value.split_ascii_whitespace().next() == Some(name)
+        })
     };
     let complete = top("QoS Class").is_some() && top("Status").is_some();
     if let Some(entry) = condition("ContainersReady") {
-        pod.ready = Some(Fact { value: entry.value.ends_with("True"), line: entry.line });
+        pod.ready = Some(Fact {
+            value: entry.value.ends_with("True"),
+            line: entry.line,
+        });
     }
     if let (Some(ready), true) = (
         condition("Ready").filter(|entry| entry.value.ends_with("False")),
         pod.ready.as_ref().is_some_and(|ready| ready.value),
     ) {
-        pod.node_unreachable = Some(Fact { value: true, line: ready.line });
+        pod.node_unreachable = Some(Fact {
+            value: true,
+            line: ready.line,
+        });
     }
     let selector = multiline_value(entries, "Node-Selectors").filter_map(|label| {
         let (key, value) = label.value.split_once('=')?;
-        Some(Fact { value: (key.into(), value.into()), line: label.line })
+        Some(Fact {
+            value: (key.into(), value.into()),
+            line: label.line,
+        })
     });
     pod.selector = selector.collect();
     if complete {
@@ -321,33 +391,53 @@ fn pod(
     // The reason why a container is not running is more specific than the phase.
     let reason = entries.iter().enumerate().find_map(|(index, entry)| {
         let state = entry.key == "State" && matches!(entry.value, "Waiting" | "Terminated");
-        let reason = entries.get(index + 1).filter(|next| state && next.key == "Reason")?;
+        let reason = entries
+            .get(index + 1)
+            .filter(|next| state && next.key == "Reason")?;
         Some(Fact::new(PodStatus::from(reason.value), reason.line))
     });
     let own = reason.filter(|reason| {
         !terminal && phase != PodStatus::Terminating && reason.value != PodStatus::Completed
     });
-    let phase = if phase == PodStatus::Succeeded { PodStatus::Completed } else { phase };
+    let phase = if phase == PodStatus::Succeeded {
+        PodStatus::Completed
+    } else {
+        phase
+    };
     // `kubectl get` shows a more specific status for some pods that are Pending here.
-    let gated =
-        |known: &Fact<PodStatus>| phase == PodStatus::Pending && known.value == PodStatus::SchedulingGated;
+    let gated = |known: &Fact<PodStatus>| {
+        phase == PodStatus::Pending && known.value == PodStatus::SchedulingGated
+    };
     // Only its manifest shows that a terminated pod is being deleted.
     let deleted = |known: &Fact<PodStatus>| terminal && known.value == PodStatus::Terminating;
-    let known = pod.status.take().filter(|known| gated(known) || deleted(known));
+    let known = pod
+        .status
+        .take()
+        .filter(|known| gated(known) || deleted(known));
     pod.status = own.or(known).or(Some(Fact::new(phase, status.line)));
 }
 
 fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {
-    let (_, value) =
-        entry.value.split_once(key).or_else(|| entry.key.ends_with(key).then_some(("", entry.value)))?;
+    let (_, value) = entry
+        .value
+        .split_once(key)
+        .or_else(|| entry.key.ends_with(key).then_some(("", entry.value)))?;
     Some(value.trim_start_matches([':', '=', ' '])).filter(|value| !value.is_empty())
 }
 
 /// Returns the value of `key` and its continuation lines.
-fn multiline_value<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<Item = Fact<String>> + 'e {
-    let index = entries.iter().position(|entry| entry.key == key).unwrap_or(entries.len());
-    let continuation =
-        entries.iter().skip(index + 1).take_while(|entry| entry.key.is_empty() || entry.key.contains('/'));
+fn multiline_value<'e>(
+    entries: &'e [Entry<'_>],
+    key: &'e str,
+) -> impl Iterator<Item = Fact<String>> + 'e {
+    let index = entries
+        .iter()
+        .position(|entry| entry.key == key)
+        .unwrap_or(entries.len());
+    let continuation = entries
+        .iter()
+        .skip(index + 1)
+        .take_while(|entry| entry.key.is_empty() || entry.key.contains('/'));
     let first = entries.get(index);
     first.into_iter().chain(continuation).map(|entry| {
         let key = if entry.key.contains('/') {
@@ -355,28 +445,50 @@ fn multiline_value<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<
         } else {
             entry.value.into()
         };
-        Fact { value: key, line: entry.line }
+        Fact {
+            value: key,
+            line: entry.line,
+        }
     })
 }
 
 fn used_by(entries: &[Entry<'_>]) -> Option<Fact<Vec<String>>> {
-    let index = entries.iter().position(|entry| matches!(entry.key, "Used By" | "Mounted By"))?;
-    let continuation = entries[index + 1..].iter().take_while(|entry| entry.key.is_empty());
-    let names = [&entries[index]].into_iter().chain(continuation).map(|entry| entry.value);
+    let index = entries
+        .iter()
+        .position(|entry| matches!(entry.key, "Used By" | "Mounted By"))?;
+    let continuation = entries[index + 1..]
+        .iter()
+        .take_while(|entry| entry.key.is_empty());
+    let names = [&entries[index]]
+        .into_iter()
+        .chain(continuation)
+        .map(|entry| entry.value);
     let names = names
         .take_while(|name| !name.contains(' '))
         .filter(|name| !name.is_empty() && !name.starts_with('<'));
-    Some(Fact { value: names.map(Into::into).collect(), line: entries[index].line })
+    Some(Fact {
+        value: names.map(Into::into).collect(),
+        line: entries[index].line,
+    })
 }
 
 /// Parses node affinity terms such as `topology.kubernetes.io/zone in [zone-1]`.
 fn node_affinity(entries: &[Entry<'_>]) -> Option<Topology> {
     let terms = entries.iter().filter_map(|entry| {
         let (key, values) = entry.value.split_once(" in [")?;
-        let values = values.trim_end_matches(']').split([',', ' ']).filter(|value| !value.is_empty());
-        Some((entry.line, (key.to_owned(), values.map(Into::into).collect())))
+        let values = values
+            .trim_end_matches(']')
+            .split([',', ' '])
+            .filter(|value| !value.is_empty());
+        Some((
+            entry.line,
+            (key.to_owned(), values.map(Into::into).collect()),
+        ))
     });
     let terms: Vec<(u32, (String, Vec<String>))> = terms.collect();
     let line = terms.first()?.0;
-    Some(Fact { value: terms.into_iter().map(|(_, term)| term).collect(), line })
+    Some(Fact {
+        value: terms.into_iter().map(|(_, term)| term).collect(),
+        line,
+    })
 }

@@ -7,14 +7,22 @@ use crate::syntax::time::parse_age;
 
 /// Creates an event for an object, with an empty message.
 pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
-    Event { kind, namespace: namespace.into(), name: name.into(), lines, ..Event::default() }
+    Event {
+        kind,
+        namespace: namespace.into(),
+        name: name.into(),
+        lines,
+        ..Event::default()
+    }
 }
 
 /// Parses an event row in the column layout of any kubectl version, with or without a header.
 /// Returns the event and its unparsed message, which is the text after the reason.
 pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
     let words: Vec<&str> = line.split_ascii_whitespace().take(14).collect();
-    let type_index = words.iter().position(|word| matches!(*word, "Normal" | "Warning"))?;
+    let type_index = words
+        .iter()
+        .position(|word| matches!(*word, "Normal" | "Warning"))?;
     let reason = *words.get(type_index + 1)?;
     if !reason.starts_with(|c: char| c.is_ascii_uppercase())
         || !reason.bytes().all(|byte| byte.is_ascii_alphanumeric())
@@ -36,22 +44,30 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
             event.namespace = word.into();
         }
     }
-    let mut rest =
-        after(line, words[type_index]).and_then(|rest| after(rest, reason)).unwrap_or_default().trim_start();
+    let mut rest = after(line, words[type_index])
+        .and_then(|rest| after(rest, reason))
+        .unwrap_or_default()
+        .trim_start();
     let first = rest.split_ascii_whitespace().next().unwrap_or_default();
-    if let Some((kind, name)) = first
-        .split_once('/')
-        .filter(|(kind, _)| kind.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'.'))
-    {
+    if let Some((kind, name)) = first.split_once('/').filter(|(kind, _)| {
+        kind.bytes()
+            .all(|byte| byte.is_ascii_alphabetic() || byte == b'.')
+    }) {
         (event.kind, event.name) = (Kind::from_name(kind), name.into());
         rest = after(rest, first).unwrap_or_default();
     } else if parse_age(first).is_some() || first == "<unknown>" {
         ages.extend(parse_age(first));
         event.count = Some(1);
         rest = after(rest, first).unwrap_or_default().trim_start();
-        if let Some((repeats, remainder)) = rest.strip_prefix("(x").and_then(|rest| rest.split_once(')')) {
+        if let Some((repeats, remainder)) = rest
+            .strip_prefix("(x")
+            .and_then(|rest| rest.split_once(')'))
+        {
             ages.extend(repeats.split_ascii_whitespace().last().and_then(parse_age));
-            event.count = repeats.split(' ').next().and_then(|count| count.parse().ok());
+            event.count = repeats
+                .split(' ')
+                .next()
+                .and_then(|count| count.parse().ok());
             rest = remainder;
         }
         // Skip the From column.
@@ -69,7 +85,10 @@ fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
 
 /// Parses an event or error in a component's log, and the object that the line names.
 pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
-    if !["=\"", "Name:\"", "(UID:"].iter().any(|marker| line.contains(marker)) {
+    if !["=\"", "Name:\"", "(UID:"]
+        .iter()
+        .any(|marker| line.contains(marker))
+    {
         return None;
     }
     let line = line.replace("\\\"", "\"");
@@ -78,28 +97,51 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
         let (_, rest) = line.split_once(key)?;
         rest.split_once('"').map(|(value, _)| value)
     };
-    let named = [("object=\"", Kind::Other), ("pod=\"", Kind::Pod), ("PVC=\"", Kind::Pvc)];
-    let object = named.iter().find_map(|(key, kind)| Some((*kind, quoted(key)?)));
+    let named = [
+        ("object=\"", Kind::Other),
+        ("pod=\"", Kind::Pod),
+        ("PVC=\"", Kind::Pvc),
+    ];
+    let object = named
+        .iter()
+        .find_map(|(key, kind)| Some((*kind, quoted(key)?)));
     // Older kubelet logs have `pod "web-0" (UID: "…")`.
     let quoted_pod = line.split_once("(UID:").and_then(|(before, _)| {
-        before.trim_end().strip_suffix('"')?.rsplit_once("pod \"").map(|(_, name)| name)
+        before
+            .trim_end()
+            .strip_suffix('"')?
+            .rsplit_once("pod \"")
+            .map(|(_, name)| name)
     });
     let object = object.or(quoted_pod.map(|name| (Kind::Pod, name)));
-    let reference = quoted("Name:\"").map(|name| (quoted("Namespace:\"").unwrap_or_default(), name));
+    let reference =
+        quoted("Name:\"").map(|name| (quoted("Namespace:\"").unwrap_or_default(), name));
     let (kind, (namespace, name)) = match (object, reference) {
         (Some((kind, name)), _) => (kind, name.split_once('/').unwrap_or(("", name))),
         (None, Some(reference)) => (Kind::Other, reference),
         (None, None) => return None,
     };
-    let object_kind = quoted("kind=\"").or_else(|| quoted("Kind:\"")).map_or(kind, Kind::from_name);
+    let object_kind = quoted("kind=\"")
+        .or_else(|| quoted("Kind:\""))
+        .map_or(kind, Kind::from_name);
     let mut event = new_event(object_kind, namespace, name, (number, number));
     let recorded = || line.split_once("reason: '")?.1.split('\'').next();
-    event.reason =
-        quoted("reason=\"").or_else(|| quoted("Reason:\"")).or_else(recorded).unwrap_or_default().into();
+    event.reason = quoted("reason=\"")
+        .or_else(|| quoted("Reason:\""))
+        .or_else(recorded)
+        .unwrap_or_default()
+        .into();
     // The backoff doubles on each failure, so the failures have lasted about as long as the next delay.
-    let backoff = line.split_once("(durationBeforeRetry ").and_then(|(_, rest)| rest.split(')').next());
-    event.first =
-        When::ago(backoff.and_then(|delay| if delay.ends_with("ms") { Some(0) } else { parse_age(delay) }));
+    let backoff = line
+        .split_once("(durationBeforeRetry ")
+        .and_then(|(_, rest)| rest.split(')').next());
+    event.first = When::ago(backoff.and_then(|delay| {
+        if delay.ends_with("ms") {
+            Some(0)
+        } else {
+            parse_age(delay)
+        }
+    }));
     let message = line
         .split_once("message=\"")
         .or_else(|| line.split_once("Note:\""))
@@ -130,7 +172,10 @@ pub(crate) fn implied_kind(message: &Message) -> Kind {
         | MessageKind::ResizeRejected
         | MessageKind::Resized => Kind::Pvc,
         MessageKind::DeleteFailed => Kind::Pv,
-        MessageKind::Other | MessageKind::NotFound | MessageKind::ForceDeleted | MessageKind::Forbidden => Kind::Other,
+        MessageKind::Other
+        | MessageKind::NotFound
+        | MessageKind::ForceDeleted
+        | MessageKind::Forbidden => Kind::Other,
         _ => Kind::Pod,
     }
 }
@@ -151,12 +196,21 @@ mod tests {
         ];
         for line in lines {
             let (event, message) = parse_row(line, 1).expect(line);
-            assert!(event.reason == "FailedMount" && message.ends_with("it says"), "{line}: {message}");
+            assert!(
+                event.reason == "FailedMount" && message.ends_with("it says"),
+                "{line}: {message}"
+            );
         }
         let (event, message) = parse_row(lines[0], 1).expect("the row should parse");
-        assert_eq!((event.last.ago, event.first.ago, message), (Some(5), Some(120), "it says"));
+        assert_eq!(
+            (event.last.ago, event.first.ago, message),
+            (Some(5), Some(120), "it says")
+        );
         let (event, _) = parse_row(lines[2], 1).expect("the row should parse");
-        assert_eq!((event.namespace.as_str(), event.name.as_str(), event.kind), ("shop", "web-0", Kind::Pod));
+        assert_eq!(
+            (event.namespace.as_str(), event.name.as_str(), event.kind),
+            ("shop", "web-0", Kind::Pod)
+        );
         assert!(parse_row("Normal people say things", 1).is_none());
     }
 }

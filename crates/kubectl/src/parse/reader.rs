@@ -7,7 +7,7 @@ use super::manifest;
 use super::table::{self, Header, Row};
 use crate::etcdctl::output::starts_output;
 use crate::message::{Fault, Message, MessageKind};
-use crate::observed::{TIMESTAMP_UNCERTAINTY_SECS, Event, Fact, Kind, ObservedState};
+use crate::observed::{Event, Fact, Kind, ObservedState, TIMESTAMP_UNCERTAINTY_SECS};
 use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::lines::{Line, clean, ranges};
@@ -47,10 +47,16 @@ pub fn read(text: &str) -> ObservedState {
         loader: Loader::default(),
     };
     reader.read_all();
-    let Reader { mut observed, unread, .. } = reader;
+    let Reader {
+        mut observed,
+        unread,
+        ..
+    } = reader;
     let last = lines.last().map_or(0, |line| line.number);
-    let partial_event =
-        observed.events.last().is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
+    let partial_event = observed
+        .events
+        .last()
+        .is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
     observed.truncated = unterminated && (partial_event || unread.last() == Some(&last));
     observed.unread = ranges(unread);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
@@ -87,7 +93,8 @@ impl<'t> Reader<'t> {
                 self.position += 1;
             } else if PROMPTS.contains(&text.trim()) {
                 self.position += 1;
-            } else if let count @ 1.. = self.observed.etcd.read_output(&self.lines[self.position..]) {
+            } else if let count @ 1.. = self.observed.etcd.read_output(&self.lines[self.position..])
+            {
                 self.position += count;
             } else if self.at_document() {
                 self.read_documents();
@@ -116,8 +123,9 @@ impl<'t> Reader<'t> {
     fn read_documents(&mut self) {
         let lines = &self.lines[self.position..];
         let mut loader = std::mem::take(&mut self.loader);
-        self.position +=
-            document::read_stream(lines, self.unterminated, &mut loader, |document| self.add_document(document));
+        self.position += document::read_stream(lines, self.unterminated, &mut loader, |document| {
+            self.add_document(document)
+        });
         self.loader = loader;
     }
 
@@ -152,24 +160,40 @@ impl<'t> Reader<'t> {
         }
         self.filtered = get.filtered;
         self.observed.commands.push(command.into());
-        self.requested_kinds = if get.filtered || get.verb != "get" { Vec::new() } else { get.kinds };
+        self.requested_kinds = if get.filtered || get.verb != "get" {
+            Vec::new()
+        } else {
+            get.kinds
+        };
     }
 
     fn table(&mut self, header: &Header) {
         // For each kind, the number of rows and whether their names have a `kind/` prefix.
         let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
         let (mut last, mut names) = (None, HashSet::new());
-        while let Some(line) =
-            self.lines.get(self.position).filter(|line| !line.text.is_empty() && command(&line.text).is_none())
+        while let Some(line) = self
+            .lines
+            .get(self.position)
+            .filter(|line| !line.text.is_empty() && command(&line.text).is_none())
         {
             // The last cell of an unterminated line may be truncated.
-            let unterminated = self.unterminated && self.position + 1 == self.lines.len() && !header.is_events();
+            let unterminated =
+                self.unterminated && self.position + 1 == self.lines.len() && !header.is_events();
             let text = if unterminated {
-                line.text.trim_end().rsplit_once("  ").map_or("", |(text, _)| text)
+                line.text
+                    .trim_end()
+                    .rsplit_once("  ")
+                    .map_or("", |(text, _)| text)
             } else {
                 &line.text
             };
-            match table::parse_row(header, text, line.number, &self.namespace, &mut self.observed) {
+            match table::parse_row(
+                header,
+                text,
+                line.number,
+                &self.namespace,
+                &mut self.observed,
+            ) {
                 Row::Object(kind, name) => {
                     let (count, has_kind_prefix) = kinds.entry(kind).or_default();
                     *count += 1;
@@ -190,8 +214,10 @@ impl<'t> Reader<'t> {
         if self.position + 1 >= self.lines.len() {
             self.observed.last_row = last;
         }
-        let elided =
-            self.lines.get(self.position).is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
+        let elided = self
+            .lines
+            .get(self.position)
+            .is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
         for (kind, (count, has_kind_prefix)) in kinds {
             // A single row may be the result of a request by name.
             let complete = count > 1 || has_kind_prefix || self.requested_kinds.contains(&kind);
@@ -202,7 +228,9 @@ impl<'t> Reader<'t> {
                 self.observed.listed.push(kind);
             }
             // This is a later copy of the same list, so forget the objects that are gone.
-            if let Some(before) = self.tables.insert((kind, self.namespace.clone()), names.clone())
+            if let Some(before) = self
+                .tables
+                .insert((kind, self.namespace.clone()), names.clone())
                 && (self.requested_kinds.contains(&kind) || !before.is_disjoint(&names))
             {
                 self.observed.forget(kind, |meta| {
@@ -221,7 +249,10 @@ impl<'t> Reader<'t> {
             let text: &'t str = &line.text;
             let starts_new = !entries.is_empty()
                 && text.starts_with("Name:")
-                && self.lines.get(self.position + 1).is_some_and(|next| is_description_header(&next.text));
+                && self
+                    .lines
+                    .get(self.position + 1)
+                    .is_some_and(|next| is_description_header(&next.text));
             // A message that was pasted separately, below the `describe` output.
             let standalone_message = !entries.is_empty()
                 && (!text.starts_with(' ') || self.lines[self.position - 1].text.is_empty())
@@ -259,9 +290,14 @@ impl<'t> Reader<'t> {
             }
         }
         // If the start of the output is missing, an event may still name the object.
-        let context =
-            named_object(&events, MessageKind::Scheduled, "pod").or_else(|| named_object(&events, MessageKind::Provisioning, "claim"));
-        let object = describe::parse(&entries, &self.namespace, context.as_ref(), &mut self.observed);
+        let context = named_object(&events, MessageKind::Scheduled, "pod")
+            .or_else(|| named_object(&events, MessageKind::Provisioning, "claim"));
+        let object = describe::parse(
+            &entries,
+            &self.namespace,
+            context.as_ref(),
+            &mut self.observed,
+        );
         if object.is_none() && events.is_empty() {
             self.unread.extend(entries.iter().map(|entry| entry.line));
         }
@@ -272,7 +308,8 @@ impl<'t> Reader<'t> {
         }
         for mut event in events {
             if let Some((kind, namespace, name)) = &object {
-                (event.kind, event.namespace, event.name) = (*kind, namespace.clone(), name.clone());
+                (event.kind, event.namespace, event.name) =
+                    (*kind, namespace.clone(), name.clone());
                 event.described = true;
             }
             self.push(event);
@@ -281,7 +318,9 @@ impl<'t> Reader<'t> {
 
     /// Returns whether other output follows.
     fn has_more_output(&self) -> bool {
-        let next = self.lines[self.position..].iter().find(|line| !line.text.is_empty());
+        let next = self.lines[self.position..]
+            .iter()
+            .find(|line| !line.text.is_empty());
         next.is_some_and(|line| event::parse_row(&line.text, line.number).is_none())
     }
 
@@ -314,7 +353,10 @@ impl<'t> Reader<'t> {
         let before = self.position;
         let (continuation, last) = self.read_continuation("");
         if self.position > before {
-            event.message = Message::from_event(&event.reason, &format!("{}{continuation}", event.message.text));
+            event.message = Message::from_event(
+                &event.reason,
+                &format!("{}{continuation}", event.message.text),
+            );
             event.lines.1 = last;
         }
         self.push(event);
@@ -331,7 +373,11 @@ impl<'t> Reader<'t> {
     /// messages.
     fn read_unstructured(&mut self) {
         let from = self.observed.events.len();
-        while let Some(line) = self.lines.get(self.position).filter(|line| !line.text.is_empty()) {
+        while let Some(line) = self
+            .lines
+            .get(self.position)
+            .filter(|line| !line.text.is_empty())
+        {
             let text: &'t str = &line.text;
             if self.position > 0
                 && (starts_output(text)
@@ -351,7 +397,13 @@ impl<'t> Reader<'t> {
             } else if let Some(event) = event::parse_log_line(text, line.number) {
                 self.push(event);
             } else if let Some(header) = table::infer_header(text) {
-                table::parse_row(&header, text, line.number, &self.namespace, &mut self.observed);
+                table::parse_row(
+                    &header,
+                    text,
+                    line.number,
+                    &self.namespace,
+                    &mut self.observed,
+                );
             } else if self.observed.etcd.read_line(text, line.number) {
             } else {
                 self.message(text, line.number);
@@ -366,10 +418,17 @@ impl<'t> Reader<'t> {
         if message.kind == MessageKind::Other
             && let Some(&index) = IO_ERROR_PHRASES.matches(text).first()
         {
-            let logs =
-                self.observed.commands.last().map(|command| KubectlArgs::read(command)).filter(|get| get.verb == "logs");
+            let logs = self
+                .observed
+                .commands
+                .last()
+                .map(|command| KubectlArgs::read(command))
+                .filter(|get| get.verb == "logs");
             let pod = logs.map_or("", |get| get.name);
-            self.observed.io_errors.entry(pod.into()).or_insert(Fact { value: IO_ERRORS[index], line: number });
+            self.observed.io_errors.entry(pod.into()).or_insert(Fact {
+                value: IO_ERRORS[index],
+                line: number,
+            });
         }
         let unrecognized = message.kind == MessageKind::Other && message.fault == Fault::Other;
         if unrecognized {
@@ -377,10 +436,17 @@ impl<'t> Reader<'t> {
             return;
         }
         let (full_text, last) = self.read_continuation(text);
-        let message = if last > 0 { Message::read(&full_text) } else { message };
+        let message = if last > 0 {
+            Message::read(&full_text)
+        } else {
+            message
+        };
         match message.kind {
             MessageKind::Other => self.unread.push(number),
-            MessageKind::Forbidden => self.observed.forbidden.push(Kind::from_name(message.get("kind").unwrap_or_default())),
+            MessageKind::Forbidden => self
+                .observed
+                .forbidden
+                .push(Kind::from_name(message.get("kind").unwrap_or_default())),
             MessageKind::NotFound | MessageKind::ForceDeleted => {
                 let kind = Kind::from_name(message.get("kind").unwrap_or("pod"));
                 let name = message.get("name").unwrap_or_default();
@@ -402,7 +468,11 @@ impl<'t> Reader<'t> {
                 event.message = message;
                 self.push(event);
             }
-            _ => self.push(Event { message, lines: (number, last.max(number)), ..Event::default() }),
+            _ => self.push(Event {
+                message,
+                lines: (number, last.max(number)),
+                ..Event::default()
+            }),
         }
     }
 
@@ -410,11 +480,17 @@ impl<'t> Reader<'t> {
     /// their messages may name it.
     fn name_group(&mut self, from: usize) {
         let group = &mut self.observed.events[from..];
-        for (kind, message_kind, key) in
-            [(Kind::Pod, MessageKind::Scheduled, "pod"), (Kind::Pvc, MessageKind::Provisioning, "claim")]
-        {
-            let Some((namespace, name)) = named_object(group, message_kind, key) else { continue };
-            for event in group.iter_mut().filter(|event| event.name.is_empty() && event.kind == kind) {
+        for (kind, message_kind, key) in [
+            (Kind::Pod, MessageKind::Scheduled, "pod"),
+            (Kind::Pvc, MessageKind::Provisioning, "claim"),
+        ] {
+            let Some((namespace, name)) = named_object(group, message_kind, key) else {
+                continue;
+            };
+            for event in group
+                .iter_mut()
+                .filter(|event| event.name.is_empty() && event.kind == kind)
+            {
                 (event.namespace, event.name) = (namespace.clone(), name.clone());
             }
         }
@@ -423,8 +499,14 @@ impl<'t> Reader<'t> {
 
 /// Returns the namespace and name of the object of unnamed events, from an event whose message
 /// contains them.
-fn named_object(events: &[Event], message_kind: MessageKind, key: &str) -> Option<(String, String)> {
-    let event = events.iter().find(|event| event.name.is_empty() && event.message.kind == message_kind)?;
+fn named_object(
+    events: &[Event],
+    message_kind: MessageKind,
+    key: &str,
+) -> Option<(String, String)> {
+    let event = events
+        .iter()
+        .find(|event| event.name.is_empty() && event.message.kind == message_kind)?;
     let (namespace, name) = event.message.get(key)?.split_once('/')?;
     Some((namespace.into(), name.into()))
 }
@@ -438,7 +520,10 @@ fn infer_namespace(events: &mut [Event]) {
         _ => None,
     });
     let mut namespaces = objects.filter_map(|object| Some(object.split_once('/')?.0));
-    let Some(namespace) = namespaces.next().filter(|first| namespaces.all(|other| other == *first)).map(String::from)
+    let Some(namespace) = namespaces
+        .next()
+        .filter(|first| namespaces.all(|other| other == *first))
+        .map(String::from)
     else {
         return;
     };
@@ -453,7 +538,13 @@ fn infer_namespace(events: &mut [Event]) {
 /// Returns whether a line can be the second line of `describe` output. A nested `Name:` is followed
 /// by other keys.
 fn is_description_header(line: &str) -> bool {
-    ["Namespace:", "Labels:", "Roles:", "IsDefaultClass:", "Priority:"]
-        .iter()
-        .any(|key| line.starts_with(key))
+    [
+        "Namespace:",
+        "Labels:",
+        "Roles:",
+        "IsDefaultClass:",
+        "Priority:",
+    ]
+    .iter()
+    .any(|key| line.starts_with(key))
 }

@@ -3,8 +3,8 @@
 use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
-    Attachment, Claim, StorageClass, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation, Pod,
-    ResourceQuota, ObservedState, Volume, VolumeStatus, When, Workload, text,
+    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation,
+    ObservedState, Pod, ResourceQuota, StorageClass, Volume, VolumeStatus, When, Workload, text,
 };
 use crate::syntax::yaml::parse_json;
 
@@ -34,46 +34,59 @@ impl Resource {
     #[must_use]
     pub fn read(json: &str) -> Option<Resource> {
         // JSON strings may contain a few characters that YAML forbids. This also joins all lines into one.
-        let json =
-            json.replace(|next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'), " ");
+        let json = json.replace(
+            |next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'),
+            " ",
+        );
         // Line 0 means no line, because there is no input text to refer to.
         let node = parse_json(&json, 0).ok()?;
         let mut observed = ObservedState::default();
-        Some(Resource(match Kind::from_name(manifest::parse(&node, &mut observed)) {
-            Kind::Pod => Facts::Pod(observed.pods.into_last()?.into()),
-            Kind::Pvc => Facts::Claim(observed.claims.into_last()?.into()),
-            Kind::Pv => Facts::Volume(observed.volumes.into_last()?.into()),
-            Kind::Node => Facts::Node(observed.nodes.into_last()?.into()),
-            Kind::CsiNode => Facts::CsiNode(observed.nodes.into_last()?.into()),
-            Kind::StorageClass => Facts::Class(observed.classes.into_last()?.into()),
-            Kind::VolumeAttachment => Facts::Attachment(observed.attachments.into_last()?.into()),
-            Kind::CsiDriver => Facts::Driver(observed.drivers.into_last()?.into()),
-            kind if Kind::WORKLOADS.contains(&kind) => {
-                Facts::Workload(kind, std::mem::take(observed.workloads_mut(kind)).into_last()?.into())
-            }
-            Kind::DisruptionBudget => Facts::Budget(observed.budgets.into_last()?.into()),
-            Kind::ResourceQuota => Facts::Quota(observed.quotas.into_last()?.into()),
-            Kind::LimitRange => Facts::LimitRange(observed.limit_ranges.into_last()?.into()),
-            Kind::Event => {
-                let relevant = |object: &Event| {
-                    object.message.kind != MessageKind::Other
-                        || object.unrecognized_failure()
-                        || object.reason.starts_with("VolumeCondition")
-                };
-                Facts::Event(observed.events.pop().filter(relevant)?.into())
-            }
-            _ => return None,
-        }))
+        Some(Resource(
+            match Kind::from_name(manifest::parse(&node, &mut observed)) {
+                Kind::Pod => Facts::Pod(observed.pods.into_last()?.into()),
+                Kind::Pvc => Facts::Claim(observed.claims.into_last()?.into()),
+                Kind::Pv => Facts::Volume(observed.volumes.into_last()?.into()),
+                Kind::Node => Facts::Node(observed.nodes.into_last()?.into()),
+                Kind::CsiNode => Facts::CsiNode(observed.nodes.into_last()?.into()),
+                Kind::StorageClass => Facts::Class(observed.classes.into_last()?.into()),
+                Kind::VolumeAttachment => {
+                    Facts::Attachment(observed.attachments.into_last()?.into())
+                }
+                Kind::CsiDriver => Facts::Driver(observed.drivers.into_last()?.into()),
+                kind if Kind::WORKLOADS.contains(&kind) => Facts::Workload(
+                    kind,
+                    std::mem::take(observed.workloads_mut(kind))
+                        .into_last()?
+                        .into(),
+                ),
+                Kind::DisruptionBudget => Facts::Budget(observed.budgets.into_last()?.into()),
+                Kind::ResourceQuota => Facts::Quota(observed.quotas.into_last()?.into()),
+                Kind::LimitRange => Facts::LimitRange(observed.limit_ranges.into_last()?.into()),
+                Kind::Event => {
+                    let relevant = |object: &Event| {
+                        object.message.kind != MessageKind::Other
+                            || object.unrecognized_failure()
+                            || object.reason.starts_with("VolumeCondition")
+                    };
+                    Facts::Event(observed.events.pop().filter(relevant)?.into())
+                }
+                _ => return None,
+            },
+        ))
     }
 
     /// Returns whether the object is relevant to a namespace. Only a PV that belongs to a PVC of
     /// another namespace is not.
     #[must_use]
     pub fn concerns(&self, namespace: &str) -> bool {
-        let Facts::Volume(volume) = &self.0 else { return true };
+        let Facts::Volume(volume) = &self.0 else {
+            return true;
+        };
         let owner = volume.claim_ref();
-        matches!(volume.status.value(), Some(VolumeStatus::Available | VolumeStatus::Released))
-            || owner.is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
+        matches!(
+            volume.status.value(),
+            Some(VolumeStatus::Available | VolumeStatus::Released)
+        ) || owner.is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
     }
 }
 
@@ -108,7 +121,9 @@ impl ObservedState {
                 Facts::Class(object) => _ = observed.classes.insert((**object).clone()),
                 Facts::Attachment(object) => _ = observed.attachments.insert((**object).clone()),
                 Facts::Driver(object) => _ = observed.drivers.insert((**object).clone()),
-                Facts::Workload(kind, object) => _ = observed.workloads_mut(*kind).insert((**object).clone()),
+                Facts::Workload(kind, object) => {
+                    _ = observed.workloads_mut(*kind).insert((**object).clone())
+                }
                 Facts::Budget(object) => _ = observed.budgets.insert((**object).clone()),
                 Facts::Quota(object) => _ = observed.quotas.insert((**object).clone()),
                 Facts::LimitRange(object) => _ = observed.limit_ranges.insert((**object).clone()),
@@ -123,10 +138,15 @@ impl ObservedState {
         for (removed_at, Resource(facts)) in removed {
             let Facts::Pod(pod) = facts else { continue };
             for claim in pod.claims.iter().flatten() {
-                let volume =
-                    observed.claims.get(&pod.meta.namespace, &claim.value).and_then(|object| text(&object.volume));
+                let volume = observed
+                    .claims
+                    .get(&pod.meta.namespace, &claim.value)
+                    .and_then(|object| text(&object.volume));
                 if let Some((volume, node)) = volume.zip(text(&pod.node)) {
-                    observed.released.insert((volume.into(), node.into()), When::ago(Some(now.abs_diff(removed_at))));
+                    observed.released.insert(
+                        (volume.into(), node.into()),
+                        When::ago(Some(now.abs_diff(removed_at))),
+                    );
                 }
             }
         }
@@ -142,7 +162,9 @@ mod tests {
     #[test]
     fn an_object_with_unprintable_characters_is_not_dropped() {
         let note = "\u{7f}\u{85}\u{9f}\u{2028}\u{feff}\u{ffff}\\u0000";
-        let json = format!(r#"{{"kind":"Pod","metadata":{{"name":"a","annotations":{{"note":"{note}"}}}}}}"#);
+        let json = format!(
+            r#"{{"kind":"Pod","metadata":{{"name":"a","annotations":{{"note":"{note}"}}}}}}"#
+        );
         assert!(Resource::read(&json).is_some());
     }
 }

@@ -30,21 +30,26 @@ impl Header {
     pub(crate) fn read(line: &str) -> Option<Header> {
         let trimmed = line.trim_start();
         let first = trimmed.split_ascii_whitespace().next()?;
-        if !matches!(first, "NAME" | "NAMESPACE" | "LAST" | "LASTSEEN" | "FIRSTSEEN")
-            || trimmed.bytes().any(|byte| byte.is_ascii_lowercase())
+        if !matches!(
+            first,
+            "NAME" | "NAMESPACE" | "LAST" | "LASTSEEN" | "FIRSTSEEN"
+        ) || trimmed.bytes().any(|byte| byte.is_ascii_lowercase())
         {
             return None;
         }
         let indent = line.len() - trimmed.len();
         // A two-word name that kubectl does not have is really two columns.
-        let joined = |(_, name): &(usize, String)| name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str());
+        let joined = |(_, name): &(usize, String)| {
+            name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str())
+        };
         let collapsed = cells(line, false).iter().any(joined);
         let mut columns = cells(line, collapsed);
         if collapsed {
             let mut joined: Vec<(usize, String)> = Vec::new();
             for (offset, word) in columns {
-                match joined.last_mut().filter(|(_, last)| TWO_WORD_COLUMNS.contains(&format!("{last} {word}").as_str()))
-                {
+                match joined.last_mut().filter(|(_, last)| {
+                    TWO_WORD_COLUMNS.contains(&format!("{last} {word}").as_str())
+                }) {
                     Some((_, last)) => *last = format!("{last} {word}"),
                     None => joined.push((offset, word)),
                 }
@@ -75,13 +80,18 @@ impl Header {
             Kind::Deployment
         } else if has("READY")
             && has("AGE")
-            && (has("CONTAINERS") && !has("DESIRED") || columns.len() == 3 + usize::from(has("NAMESPACE")))
+            && (has("CONTAINERS") && !has("DESIRED")
+                || columns.len() == 3 + usize::from(has("NAMESPACE")))
         {
             Kind::StatefulSet
         } else {
             Kind::Other
         };
-        (columns.len() > 1 || indent == 0).then_some(Header { columns, collapsed, kind })
+        (columns.len() > 1 || indent == 0).then_some(Header {
+            columns,
+            collapsed,
+            kind,
+        })
     }
 
     /// Returns whether this is a table of events.
@@ -103,19 +113,34 @@ impl Header {
         if self.collapsed {
             // Empty cells have disappeared, so drop the columns that are most often empty.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
-            for optional in ["REASON", "VOLUME", "CAPACITY", "ACCESSMODES", "CLAIM", "STORAGECLASS"] {
+            for optional in [
+                "REASON",
+                "VOLUME",
+                "CAPACITY",
+                "ACCESSMODES",
+                "CLAIM",
+                "STORAGECLASS",
+            ] {
                 if names.len() > cells.len() {
-                    names.retain(|name| *name != optional || (self.kind == Kind::Pv && optional == "CAPACITY"));
+                    names.retain(|name| {
+                        *name != optional || (self.kind == Kind::Pv && optional == "CAPACITY")
+                    });
                 }
             }
-            return names.into_iter().zip(cells).map(|(name, (_, cell))| (name, cell)).collect();
+            return names
+                .into_iter()
+                .zip(cells)
+                .map(|(name, (_, cell))| (name, cell))
+                .collect();
         }
         let mut from = 0;
         let mut row = Vec::new();
         for (offset, cell) in cells {
             // A cell starts at its column, or close to it in a misaligned table.
             let distance = |index: &usize| self.columns[*index].0.abs_diff(offset);
-            let Some(index) = (from..self.columns.len()).min_by_key(distance) else { break };
+            let Some(index) = (from..self.columns.len()).min_by_key(distance) else {
+                break;
+            };
             row.push((self.columns[index].1.as_str(), cell));
             from = index + 1;
         }
@@ -133,7 +158,8 @@ fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
         match cells.last_mut() {
             // "3 (5m ago)" is one cell.
             Some((_, cell))
-                if end + 1 == offset && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
+                if end + 1 == offset
+                    && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
             {
                 *cell = format!("{cell} {word}");
             }
@@ -157,15 +183,23 @@ pub(crate) enum Row {
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
 fn is_valid_name(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
-        && word
-            .bytes()
-            .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte))
+        && word.bytes().all(|byte| {
+            byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte)
+        })
 }
 
 /// Parses a row and records its object.
-pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &str, observed: &mut ObservedState) -> Row {
+pub(crate) fn parse_row(
+    header: &Header,
+    line: &str,
+    number: u32,
+    namespace: &str,
+    observed: &mut ObservedState,
+) -> Row {
     if header.kind == Kind::Event {
-        let Some((mut event, message)) = event::parse_row(line, number) else { return Row::Nothing };
+        let Some((mut event, message)) = event::parse_row(line, number) else {
+            return Row::Nothing;
+        };
         event.message = Message::from_event(&event.reason, message);
         if event.namespace.is_empty() {
             event.namespace = namespace.into();
@@ -173,8 +207,14 @@ pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &st
         return Row::Event(Box::new(event));
     }
     let row = header.row(line);
-    let get = |name: &str| row.iter().find(|(column, _)| *column == name).map(|(_, cell)| cell.as_str());
-    let Some(name_cell) = get("NAME") else { return Row::Nothing };
+    let get = |name: &str| {
+        row.iter()
+            .find(|(column, _)| *column == name)
+            .map(|(_, cell)| cell.as_str())
+    };
+    let Some(name_cell) = get("NAME") else {
+        return Row::Nothing;
+    };
     let full_name = name_cell.trim_end_matches(" (default)");
     if !is_valid_name(full_name) {
         return Row::Nothing;
@@ -187,7 +227,13 @@ pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &st
         Some((kind, name)) => (Kind::from_name(kind), name),
         None => (header.kind, full_name),
     };
-    let strip_none = |cell: &str| if cell.starts_with('<') { String::new() } else { cell.to_owned() };
+    let strip_none = |cell: &str| {
+        if cell.starts_with('<') {
+            String::new()
+        } else {
+            cell.to_owned()
+        }
+    };
     let cell_fact = |column: &str| get(column).and_then(|cell| fact(strip_none(cell), number));
     // If the table has the column, an empty cell means that the field is empty.
     let cell = |column: &str| {
@@ -232,7 +278,9 @@ pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &st
             class: cell("STORAGECLASS"),
             volume_mode: parsed(cell_fact("VOLUMEMODE")),
         ),
-        Kind::Node => into!(observed.nodes.entry("", name, number), status: parsed(cell_fact("STATUS"))),
+        Kind::Node => {
+            into!(observed.nodes.entry("", name, number), status: parsed(cell_fact("STATUS")))
+        }
         Kind::StorageClass => {
             into!(
                 observed.classes.entry("", name, number),
@@ -255,10 +303,15 @@ pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &st
         }
         Kind::Deployment | Kind::StatefulSet => {
             let counts = get("READY").and_then(|cell| cell.split_once('/'));
-            if let Some((Ok(ready), Ok(replicas))) = counts.map(|(ready, total)| (ready.parse(), total.parse())) {
+            if let Some((Ok(ready), Ok(replicas))) =
+                counts.map(|(ready, total)| (ready.parse(), total.parse()))
+            {
                 let mut row = Workload {
                     replicas,
-                    ready_replicas: Some(Fact { value: ready, line: number }),
+                    ready_replicas: Some(Fact {
+                        value: ready,
+                        line: number,
+                    }),
                     ..Workload::default()
                 };
                 (row.meta.namespace, row.meta.name) = (namespace.into(), name.into());
@@ -277,7 +330,9 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
     let words: Vec<&str> = line.split_ascii_whitespace().collect();
     let ready = |word: &str| {
         word.split_once('/').is_some_and(|(a, b)| {
-            [a, b].iter().all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit()))
+            [a, b]
+                .iter()
+                .all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit()))
         })
     };
     let is_claim_status = |word: &str| matches!(word, "Pending" | "Bound" | "Lost" | "Terminating");
@@ -298,11 +353,16 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
             "NAMESPACE NAME READY STATUS RESTARTS AGE IP NODE"
         }
         [name, status, volume, _, modes, ..]
-            if is_valid_name(name) && is_claim_status(status) && is_valid_name(volume) && modes.starts_with("RW") =>
+            if is_valid_name(name)
+                && is_claim_status(status)
+                && is_valid_name(volume)
+                && modes.starts_with("RW") =>
         {
             "NAME STATUS VOLUME CAPACITY ACCESSMODES STORAGECLASS AGE"
         }
-        [name, "Pending", class, time] if is_valid_name(name) && is_valid_name(class) && parse_age(time).is_some() => {
+        [name, "Pending", class, time]
+            if is_valid_name(name) && is_valid_name(class) && parse_age(time).is_some() =>
+        {
             "NAME STATUS VOLUME STORAGECLASS AGE"
         }
         _ => return None,
@@ -313,12 +373,13 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
 #[cfg(test)]
 mod tests {
     use super::{Header, parse_row};
-    use crate::observed::{ClaimStatus, Observation, PodStatus, ObservedState, text};
+    use crate::observed::{ClaimStatus, Observation, ObservedState, PodStatus, text};
 
     fn read(table: &str) -> ObservedState {
         let mut observed = ObservedState::default();
         let mut lines = table.lines();
-        let header = Header::read(lines.next().unwrap_or_default()).expect("the header should parse");
+        let header =
+            Header::read(lines.next().unwrap_or_default()).expect("the header should parse");
         for (number, line) in (2..).zip(lines) {
             parse_row(&header, line, number, "", &mut observed);
         }
@@ -328,12 +389,20 @@ mod tests {
     #[test]
     fn unbound_pvc_keeps_its_storage_class() {
         let aligned = "NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata   Pending                                      disk           20s";
-        let collapsed = "NAME STATUS VOLUME CAPACITY ACCESS MODES STORAGECLASS AGE\ndata Pending disk 20s";
+        let collapsed =
+            "NAME STATUS VOLUME CAPACITY ACCESS MODES STORAGECLASS AGE\ndata Pending disk 20s";
         for table in [aligned, collapsed] {
             let observed = read(table);
-            let claim = observed.claims.get("", "data").expect("the PVC should be recorded");
+            let claim = observed
+                .claims
+                .get("", "data")
+                .expect("the PVC should be recorded");
             assert_eq!(
-                (claim.status.value(), text(&claim.class), claim.meta.creation_timestamp.ago),
+                (
+                    claim.status.value(),
+                    text(&claim.class),
+                    claim.meta.creation_timestamp.ago
+                ),
                 (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
             );
             assert_eq!(text(&claim.volume), Some(""));
@@ -345,7 +414,13 @@ mod tests {
         let observed = read(
             "NAME        READY   STATUS    RESTARTS     AGE   IP       NODE\npod/web-0   1/1     Running   2 (5m ago)   9m    <none>   node-a",
         );
-        let pod = observed.pods.get("shop", "web-0").expect("the pod should be recorded");
-        assert_eq!((pod.status.value(), text(&pod.node)), (Some(&PodStatus::Running), Some("node-a")));
+        let pod = observed
+            .pods
+            .get("shop", "web-0")
+            .expect("the pod should be recorded");
+        assert_eq!(
+            (pod.status.value(), text(&pod.node)),
+            (Some(&PodStatus::Running), Some("node-a"))
+        );
     }
 }

@@ -13,11 +13,19 @@ impl Kubectl {
     /// Returns the output of `kubectl describe pod`, or `None` if there is no such pod.
     #[must_use]
     pub fn describe_pod(&self, namespace: &Name, name: &Name) -> Option<String> {
-        let pod = self.pods().find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
-        let node = pod.node.as_ref().map_or("<none>".to_owned(), |(node, _)| format!("{node}/10.0.0.1"));
+        let pod = self
+            .pods()
+            .find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
+        let node = pod
+            .node
+            .as_ref()
+            .map_or("<none>".to_owned(), |(node, _)| format!("{node}/10.0.0.1"));
         let status = match pod.deletion_requested_at {
             Some(since) if self.snapshot.now > since + GRACE => {
-                format!("Terminating (lasts {})", age(self.snapshot.now - since - GRACE))
+                format!(
+                    "Terminating (lasts {})",
+                    age(self.snapshot.now - since - GRACE)
+                )
             }
             Some(_) => "Terminating".to_owned(),
             None => phase(pod).to_owned(),
@@ -57,8 +65,12 @@ impl Kubectl {
                 "  {claim}:\n    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)\n    ClaimName:  {claim}\n    ReadOnly:   {read_only}"
             );
         }
-        let selector: Vec<String> =
-            pod.spec.node_selector.iter().map(|item| format!("{}={}", item.key, item.value)).collect();
+        let selector: Vec<String> = pod
+            .spec
+            .node_selector
+            .iter()
+            .map(|item| format!("{}={}", item.key, item.value))
+            .collect();
         let selector = if selector.is_empty() {
             "<none>".to_owned()
         } else {
@@ -71,20 +83,47 @@ impl Kubectl {
     /// Returns the output of `kubectl describe pvc`, or `None` if there is no such PVC.
     #[must_use]
     pub fn describe_claim(&self, namespace: &Name, name: &Name) -> Option<String> {
-        let claim =
-            self.snapshot.claims.iter().find(|item| item.spec.name == *name && item.spec.namespace == *namespace)?;
+        let claim = self
+            .snapshot
+            .claims
+            .iter()
+            .find(|item| item.spec.name == *name && item.spec.namespace == *namespace)?;
         let spec = &claim.spec;
         let bound = claim.phase == ClaimPhase::Bound;
-        let volume = spec.volume_name.as_ref().map(ToString::to_string).unwrap_or_default();
-        let class = spec.class.as_ref().map(ToString::to_string).unwrap_or_default();
-        let size = claim.capacity.as_ref().filter(|_| bound).map(ToString::to_string).unwrap_or_default();
-        let modes = if bound { short_modes(spec.access_modes) } else { String::new() };
+        let volume = spec
+            .volume_name
+            .as_ref()
+            .map(ToString::to_string)
+            .unwrap_or_default();
+        let class = spec
+            .class
+            .as_ref()
+            .map(ToString::to_string)
+            .unwrap_or_default();
+        let size = claim
+            .capacity
+            .as_ref()
+            .filter(|_| bound)
+            .map(ToString::to_string)
+            .unwrap_or_default();
+        let modes = if bound {
+            short_modes(spec.access_modes)
+        } else {
+            String::new()
+        };
         let status = match claim.deletion_timestamp {
             Some(since) => format!("Terminating (lasts {})", age(self.snapshot.now - since)),
             None => claim_phase(claim).to_owned(),
         };
-        let consumers: Vec<String> = self.consumers(namespace, name).map(|pod| pod.spec.name.to_string()).collect();
-        let consumers = if consumers.is_empty() { "<none>".to_owned() } else { consumers.join("\n               ") };
+        let consumers: Vec<String> = self
+            .consumers(namespace, name)
+            .map(|pod| pod.spec.name.to_string())
+            .collect();
+        let consumers = if consumers.is_empty() {
+            "<none>".to_owned()
+        } else {
+            consumers.join("\n               ")
+        };
         let mode = if spec.block { "Block" } else { "Filesystem" };
         let text = format!(
             "Name:          {name}\nNamespace:     {namespace}\nStorageClass:  {class}\nStatus:        {status}\nVolume:        {volume}\n\
@@ -100,8 +139,13 @@ impl Kubectl {
         )
     }
 
-    fn consumers<'s>(&'s self, namespace: &'s Name, claim: &'s Name) -> impl Iterator<Item = &'s Pod> {
-        self.pods().filter(move |pod| pod.spec.namespace == *namespace && pod.spec.claims.contains(claim))
+    fn consumers<'s>(
+        &'s self,
+        namespace: &'s Name,
+        claim: &'s Name,
+    ) -> impl Iterator<Item = &'s Pod> {
+        self.pods()
+            .filter(move |pod| pod.spec.namespace == *namespace && pod.spec.claims.contains(claim))
     }
 
     fn events_of(&self, kind: &str, namespace: &Name, name: &Name) -> String {
@@ -128,6 +172,8 @@ impl Kubectl {
         let line = ["----", "------", "----", "----", "-------"].map(String::from);
         let rows = [line].into_iter().chain(rows).collect();
         let lines = table(&["Type", "Reason", "Age", "From", "Message"], rows, "  ");
-        lines.lines().fold("Events:\n".to_owned(), |text, line| text + "  " + line + "\n")
+        lines.lines().fold("Events:\n".to_owned(), |text, line| {
+            text + "  " + line + "\n"
+        })
     }
 }

@@ -6,7 +6,7 @@
 use super::format::date;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use tsunagu_model::cluster::{ClaimId, Event, Pod, PodId, Rule, VolumeId, EventKind, World};
+use tsunagu_model::cluster::{ClaimId, Event, EventKind, Pod, PodId, Rule, VolumeId, World};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
@@ -53,42 +53,78 @@ const VOLUMES: &str = "PersistentVolume";
 /// Returns the Kubernetes events for a simulation event. Most have none.
 pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
     let refs = &event.refs;
-    let volume =
-        |id: Option<VolumeId>| id.and_then(|id| world.volume(id)).map_or("", |item| item.spec.name.as_str());
-    let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or("", |item| item.spec.name.as_str());
+    let volume = |id: Option<VolumeId>| {
+        id.and_then(|id| world.volume(id))
+            .map_or("", |item| item.spec.name.as_str())
+    };
+    let node = |id: Option<NodeId>| {
+        id.and_then(|id| world.node(id))
+            .map_or("", |item| item.spec.name.as_str())
+    };
     let pod = |id: PodId, event_type, reason, from: &str, message: String| {
-        world
-            .pod(id)
-            .map(|pod| event_row(event.at, (event_type, reason), (PODS, &pod.spec.namespace, &pod.name), from, message))
+        world.pod(id).map(|pod| {
+            event_row(
+                event.at,
+                (event_type, reason),
+                (PODS, &pod.spec.namespace, &pod.name),
+                from,
+                message,
+            )
+        })
     };
     let pod_event = |event_type, reason, from, message| {
-        refs.pod.and_then(|id| pod(id, event_type, reason, from, message)).into_iter().collect()
+        refs.pod
+            .and_then(|id| pod(id, event_type, reason, from, message))
+            .into_iter()
+            .collect()
     };
     let claim_event = |event_type, reason, from: &str, message: String| {
         let claim = refs.claim.and_then(|id| world.claim(id));
         let row = claim.map(|claim| {
             let spec = &claim.spec;
-            event_row(event.at, (event_type, reason), (CLAIMS, &spec.namespace, &spec.name), from, message)
+            event_row(
+                event.at,
+                (event_type, reason),
+                (CLAIMS, &spec.namespace, &spec.name),
+                from,
+                message,
+            )
         });
         row.into_iter().collect::<Vec<_>>()
     };
     // The event is recorded on each pod that is waiting for the volume on that node.
     let waiting = |event_type, reason, message: String| {
         let wants = |found: &Pod| {
-            let on_node = found.node.is_some_and(|(node, since)| Some(node) == refs.node && since <= event.at);
-            on_node && found.volumes.iter().flatten().any(|&item| Some(item) == refs.volume)
+            let on_node = found
+                .node
+                .is_some_and(|(node, since)| Some(node) == refs.node && since <= event.at);
+            on_node
+                && found
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .any(|&item| Some(item) == refs.volume)
         };
-        let pods = world.pods().filter(|(_, found)| wants(found) && (!found.removed || found.process_running));
-        pods.filter_map(|(id, _)| pod(id, event_type, reason, ATTACH_DETACH, message.clone())).collect::<Vec<_>>()
+        let pods = world
+            .pods()
+            .filter(|(_, found)| wants(found) && (!found.removed || found.process_running));
+        pods.filter_map(|(id, _)| pod(id, event_type, reason, ATTACH_DETACH, message.clone()))
+            .collect::<Vec<_>>()
     };
     let error = refs.rule.map_or(String::new(), |rule| {
-        format!("rpc error: code = {} desc = {}", code(rule), driver_message(rule))
+        format!(
+            "rpc error: code = {} desc = {}",
+            code(rule),
+            driver_message(rule)
+        )
     });
     match event.kind {
         EventKind::Scheduled => {
             // A pod that sets `nodeName` bypasses the scheduler.
-            let Some(found) =
-                refs.pod.and_then(|id| world.pod(id)).filter(|pod| pod.spec.node_name.is_none())
+            let Some(found) = refs
+                .pod
+                .and_then(|id| world.pod(id))
+                .filter(|pod| pod.spec.node_name.is_none())
             else {
                 return Vec::new();
             };
@@ -109,45 +145,76 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
                 now if now.first().copied() == first => now.to_vec(),
                 _ => first.into_iter().collect(),
             };
-            pod_event("Warning", "FailedScheduling", SCHEDULER, unschedulable_message(world, id, &reasons))
+            pod_event(
+                "Warning",
+                "FailedScheduling",
+                SCHEDULER,
+                unschedulable_message(world, id, &reasons),
+            )
         }
         EventKind::Attached => {
-            let message = format!("AttachVolume.Attach succeeded for volume \"{}\" ", volume(refs.volume));
+            let message = format!(
+                "AttachVolume.Attach succeeded for volume \"{}\" ",
+                volume(refs.volume)
+            );
             waiting("Normal", "SuccessfulAttachVolume", message)
         }
         EventKind::AttachFailed => {
-            let message =
-                format!("AttachVolume.Attach failed for volume \"{}\" : {error}", volume(refs.volume));
+            let message = format!(
+                "AttachVolume.Attach failed for volume \"{}\" : {error}",
+                volume(refs.volume)
+            );
             waiting("Warning", "FailedAttachVolume", message)
         }
         EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
-            let other = refs.other_pod.and_then(|id| world.pod(id)).map(|pod| &pod.name);
+            let other = refs
+                .other_pod
+                .and_then(|id| world.pod(id))
+                .map(|pod| &pod.name);
             let held = match other {
                 Some(other) => format!("Volume is already used by pod(s) {other}"),
                 None => "Volume is already exclusively attached to one node and can't be attached to another"
                     .to_owned(),
             };
-            let message = format!("Multi-Attach error for volume \"{}\" {held}", volume(refs.volume));
+            let message = format!(
+                "Multi-Attach error for volume \"{}\" {held}",
+                volume(refs.volume)
+            );
             pod_event("Warning", "FailedAttachVolume", ATTACH_DETACH, message)
         }
         EventKind::Running => {
             let [pulled, created, started] = [
-                ("Pulled", "Container image \"registry.example/main:1\" already present on machine"),
+                (
+                    "Pulled",
+                    "Container image \"registry.example/main:1\" already present on machine",
+                ),
                 ("Created", "Created container: main"),
                 ("Started", "Started container main"),
             ]
             .map(|(reason, message)| pod_event("Normal", reason, "kubelet", message.to_owned()));
             [pulled, created, started].concat()
         }
-        EventKind::PodTerminating if event.actor == tsunagu_model::cluster::Actor::TaintEviction => {
+        EventKind::PodTerminating
+            if event.actor == tsunagu_model::cluster::Actor::TaintEviction =>
+        {
             let name = refs
                 .pod
                 .and_then(|id| world.pod(id))
                 .map(|pod| format!("{}/{}", pod.spec.namespace, pod.name));
             let message = format!("Marking for deletion Pod {}", name.unwrap_or_default());
-            pod_event("Normal", "TaintManagerEviction", "taint-eviction-controller", message)
+            pod_event(
+                "Normal",
+                "TaintManagerEviction",
+                "taint-eviction-controller",
+                message,
+            )
         }
-        EventKind::Stopped => pod_event("Normal", "Killing", "kubelet", "Stopping container main".to_owned()),
+        EventKind::Stopped => pod_event(
+            "Normal",
+            "Killing",
+            "kubelet",
+            "Stopping container main".to_owned(),
+        ),
         EventKind::NodeUnreachable => {
             let runs_on_node = |found: &Pod| {
                 found.node_id() == refs.node
@@ -156,7 +223,13 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
             };
             let pods = world.pods().filter(|(_, found)| runs_on_node(found));
             pods.filter_map(|(id, _)| {
-                pod(id, "Warning", "NodeNotReady", "node-controller", "Node is not ready".to_owned())
+                pod(
+                    id,
+                    "Warning",
+                    "NodeNotReady",
+                    "node-controller",
+                    "Node is not ready".to_owned(),
+                )
             })
             .collect()
         }
@@ -170,7 +243,8 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
                 "Waiting for a volume to be created either by the external provisioner '{driver}' or manually by the system administrator. \
                  If volume creation is delayed, please verify that the provisioner is running and correctly registered."
             );
-            let started = format!("External provisioner is provisioning volume for claim \"{name}\"");
+            let started =
+                format!("External provisioner is provisioning volume for claim \"{name}\"");
             [
                 claim_event("Normal", "ExternalProvisioning", BINDER, requested),
                 claim_event("Normal", "Provisioning", &driver, started),
@@ -184,15 +258,22 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
         }
         EventKind::ProvisioningFailed => {
             let (driver, _) = claim(world, refs.claim);
-            let class =
-                refs.claim.and_then(|id| world.claim(id)?.spec.class.as_ref()).map_or("", Name::as_str);
-            let message = format!("failed to provision volume with StorageClass \"{class}\": {error}");
+            let class = refs
+                .claim
+                .and_then(|id| world.claim(id)?.spec.class.as_ref())
+                .map_or("", Name::as_str);
+            let message =
+                format!("failed to provision volume with StorageClass \"{class}\": {error}");
             claim_event("Warning", "ProvisioningFailed", &driver, message)
         }
-        EventKind::ClaimPending => match refs.rule.and_then(|rule| unbound(world, refs.claim, rule)) {
-            Some((event_type, reason, message)) => claim_event(event_type, reason, BINDER, message),
-            None => Vec::new(),
-        },
+        EventKind::ClaimPending => {
+            match refs.rule.and_then(|rule| unbound(world, refs.claim, rule)) {
+                Some((event_type, reason, message)) => {
+                    claim_event(event_type, reason, BINDER, message)
+                }
+                None => Vec::new(),
+            }
+        }
         EventKind::ResizeRequested => claim_event(
             "Normal",
             "ExternalExpanding",
@@ -203,7 +284,10 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
             "Normal",
             "Resizing",
             RESIZER,
-            format!("External resizer is resizing volume {}", volume(refs.volume)),
+            format!(
+                "External resizer is resizing volume {}",
+                volume(refs.volume)
+            ),
         ),
         EventKind::VolumeResizeFailed => {
             let (driver, _) = claim(world, refs.claim);
@@ -211,47 +295,65 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
                 "Warning",
                 "VolumeResizeFailed",
                 RESIZER,
-                format!("resize volume \"{}\" by resizer \"{driver}\" failed: {error}", volume(refs.volume)),
+                format!(
+                    "resize volume \"{}\" by resizer \"{driver}\" failed: {error}",
+                    volume(refs.volume)
+                ),
             )
         }
         EventKind::VolumeResized | EventKind::ControllerResizeSkipped => {
-            match refs.volume.and_then(|id| world.driver_of(id)).is_some_and(|driver| driver.node_expand) {
+            match refs
+                .volume
+                .and_then(|id| world.driver_of(id))
+                .is_some_and(|driver| driver.node_expand)
+            {
                 true => claim_event(
                     "Normal",
                     "FileSystemResizeRequired",
                     RESIZER,
                     "Require file system resize of volume on node".into(),
                 ),
-                false => {
-                    claim_event("Normal", "VolumeResizeSuccessful", RESIZER, "Resize volume succeeded".into())
-                }
+                false => claim_event(
+                    "Normal",
+                    "VolumeResizeSuccessful",
+                    RESIZER,
+                    "Resize volume succeeded".into(),
+                ),
             }
         }
         EventKind::FileSystemResized => claim_event(
             "Normal",
             "FileSystemResizeSuccessful",
             "kubelet",
-            format!("MountVolume.NodeExpandVolume succeeded for volume \"{}\"", volume(refs.volume)),
+            format!(
+                "MountVolume.NodeExpandVolume succeeded for volume \"{}\"",
+                volume(refs.volume)
+            ),
         ),
         EventKind::ClaimLost => {
-            let message = "Bound claim has lost its PersistentVolume. Data on the volume is lost!".to_owned();
+            let message =
+                "Bound claim has lost its PersistentVolume. Data on the volume is lost!".to_owned();
             claim_event("Warning", "ClaimLost", BINDER, message)
         }
         EventKind::VolumeNotDeleted => {
             let found = refs.volume.and_then(|id| world.volume(id));
-            let row = found.filter(|_| refs.rule == Some(Rule::StillAttached)).map(|found| {
-                let name = &found.spec.name;
-                let message =
-                    format!("persistentvolume {name} is still attached to node {}", node(refs.other_node));
-                let default = Name::new("default").ok()?;
-                Some(event_row(
-                    event.at,
-                    ("Warning", "VolumeFailedDelete"),
-                    (VOLUMES, &default, name),
-                    found.spec.driver.as_str(),
-                    message,
-                ))
-            });
+            let row = found
+                .filter(|_| refs.rule == Some(Rule::StillAttached))
+                .map(|found| {
+                    let name = &found.spec.name;
+                    let message = format!(
+                        "persistentvolume {name} is still attached to node {}",
+                        node(refs.other_node)
+                    );
+                    let default = Name::new("default").ok()?;
+                    Some(event_row(
+                        event.at,
+                        ("Warning", "VolumeFailedDelete"),
+                        (VOLUMES, &default, name),
+                        found.spec.driver.as_str(),
+                        message,
+                    ))
+                });
             row.flatten().into_iter().collect()
         }
         _ => Vec::new(),
@@ -271,15 +373,34 @@ fn event_row(
     message: String,
 ) -> EventRow {
     let (namespace, name) = (namespace.to_string(), name.to_string());
-    EventRow { at, event_type, reason, kind, namespace, name, from: from.to_owned(), message }
+    EventRow {
+        at,
+        event_type,
+        reason,
+        kind,
+        namespace,
+        name,
+        from: from.to_owned(),
+        message,
+    }
 }
 
 /// Returns the provisioner of a PVC and its `namespace/name`.
 fn claim(world: &World, id: Option<ClaimId>) -> (String, String) {
-    let Some(claim) = id.and_then(|id| world.claim(id)) else { return Default::default() };
-    let class = world.classes().iter().find(|class| Some(&class.name) == claim.spec.class.as_ref());
-    let driver = class.map(|class| class.driver.to_string()).unwrap_or_default();
-    (driver, format!("{}/{}", claim.spec.namespace, claim.spec.name))
+    let Some(claim) = id.and_then(|id| world.claim(id)) else {
+        return Default::default();
+    };
+    let class = world
+        .classes()
+        .iter()
+        .find(|class| Some(&class.name) == claim.spec.class.as_ref());
+    let driver = class
+        .map(|class| class.driver.to_string())
+        .unwrap_or_default();
+    (
+        driver,
+        format!("{}/{}", claim.spec.namespace, claim.spec.name),
+    )
 }
 
 /// Returns a driver's error message. The wording differs between drivers, so the rule's name is
@@ -294,16 +415,25 @@ const fn driver_message(rule: Rule) -> &'static str {
 
 /// Returns the status code as grpc-go spells it.
 pub(super) fn code(rule: Rule) -> String {
-    rule.code().map_or("Internal".to_owned(), |code| format!("{code:?}"))
+    rule.code()
+        .map_or("Internal".to_owned(), |code| format!("{code:?}"))
 }
 
 /// Returns the type, reason and message of the PV controller's event for a PVC that stays Pending.
-fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static str, &'static str, String)> {
+fn unbound(
+    world: &World,
+    id: Option<ClaimId>,
+    rule: Rule,
+) -> Option<(&'static str, &'static str, String)> {
     let spec = &world.claim(id?)?.spec;
     let volume = spec.volume_name.as_ref().map_or("", Name::as_str);
     let class = spec.class.as_ref().map_or("", Name::as_str);
     let mismatch = |detail: &str| {
-        Some(("Warning", "VolumeMismatch", format!("Cannot bind to requested volume \"{volume}\": {detail}")))
+        Some((
+            "Warning",
+            "VolumeMismatch",
+            format!("Cannot bind to requested volume \"{volume}\": {detail}"),
+        ))
     };
     match rule {
         Rule::StorageClassNotFound => Some((
@@ -316,7 +446,8 @@ fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static s
             Some(("Warning", "ProvisioningFailed", message.to_owned()))
         }
         Rule::NoStorageClass => {
-            let message = "no persistent volumes available for this claim and no storage class is set";
+            let message =
+                "no persistent volumes available for this claim and no storage class is set";
             Some(("Normal", "FailedBinding", message.to_owned()))
         }
         Rule::VolumeAlreadyBound => Some((
@@ -336,26 +467,43 @@ fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static s
 pub(super) fn unschedulable_message(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> String {
     let nodes = || world.nodes().filter(|(_, node)| node.removed_at.is_none());
     let total = nodes().count();
-    let Some(pod) = world.pod(id) else { return String::new() };
+    let Some(pod) = world.pod(id) else {
+        return String::new();
+    };
     let named = |predicate: &dyn Fn(ClaimId) -> bool| {
-        let found = pod.spec.claims.iter().find(|name| match world.claim_named(&pod.spec.namespace, name) {
-            Some(claim) => predicate(claim),
-            None => false,
+        let found = pod.spec.claims.iter().find(|name| {
+            match world.claim_named(&pod.spec.namespace, name) {
+                Some(claim) => predicate(claim),
+                None => false,
+            }
         });
         found.map_or("", Name::as_str)
     };
-    let missing =
-        || pod.spec.claims.iter().find(|name| world.claim_named(&pod.spec.namespace, name).is_none());
+    let missing = || {
+        pod.spec
+            .claims
+            .iter()
+            .find(|name| world.claim_named(&pod.spec.namespace, name).is_none())
+    };
     // Reasons that apply to all nodes are reported without a count.
     let prefilter_message = match reasons.first().map(|reason| reason.0) {
         Some(Rule::ClaimMissing) => {
-            format!("persistentvolumeclaim \"{}\" not found", missing().map_or("", Name::as_str))
+            format!(
+                "persistentvolumeclaim \"{}\" not found",
+                missing().map_or("", Name::as_str)
+            )
         }
         Some(Rule::ClaimTerminating) => {
-            let name = named(&|claim| world.claim(claim).is_some_and(|claim| claim.deletion_timestamp.is_some()));
+            let name = named(&|claim| {
+                world
+                    .claim(claim)
+                    .is_some_and(|claim| claim.deletion_timestamp.is_some())
+            });
             format!("persistentvolumeclaim \"{name}\" is being deleted")
         }
-        Some(Rule::UnboundImmediateClaim) => "pod has unbound immediate PersistentVolumeClaims".to_owned(),
+        Some(Rule::UnboundImmediateClaim) => {
+            "pod has unbound immediate PersistentVolumeClaims".to_owned()
+        }
         Some(Rule::VolumeLost) => {
             let name = named(&|claim| world.claim(claim).is_some_and(|claim| claim.bound));
             format!("persistentvolumeclaim \"{name}\" bound to non-existent persistentvolume \"\"")
@@ -369,14 +517,18 @@ pub(super) fn unschedulable_message(world: &World, id: PodId, reasons: &[(Rule, 
     for &(rule, count) in reasons {
         let mut rest = count;
         if rule == Rule::NodeUnavailable {
-            let cordoned = nodes().filter(|(_, node)| node.ready() && node.cordoned).count() as u32;
+            let cordoned = nodes()
+                .filter(|(_, node)| node.ready() && node.cordoned)
+                .count() as u32;
             rest = count.saturating_sub(cordoned);
             counts.insert("node(s) were unschedulable", cordoned);
         }
         *counts.entry(filter_message(rule)).or_default() += rest;
     }
-    let counted =
-        counts.into_iter().filter(|(_, count)| *count > 0).map(|(text, count)| format!("{count} {text}"));
+    let counted = counts
+        .into_iter()
+        .filter(|(_, count)| *count > 0)
+        .map(|(text, count)| format!("{count} {text}"));
     let counted = counted.collect::<Vec<_>>().join(", ");
     format!(
         "0/{total} nodes are available: {counted}. preemption: 0/{total} nodes are available: {total} Preemption is not helpful for scheduling."

@@ -2,7 +2,7 @@
 
 use crate::observed::AccessModeList;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Pod, Volume};
-use tsunagu_model::cluster::{ResizeCondition, AccessModes, PodPhase, VolumePhase};
+use tsunagu_model::cluster::{AccessModes, PodPhase, ResizeCondition, VolumePhase};
 use tsunagu_model::time::Millis;
 
 /// The `terminationGracePeriodSeconds` of every pod.
@@ -48,7 +48,11 @@ pub(super) const fn claim_phase(claim: &Claim) -> &'static str {
 }
 
 pub(super) const fn claim_status(claim: &Claim) -> &'static str {
-    if claim.deletion_timestamp.is_some() { "Terminating" } else { claim_phase(claim) }
+    if claim.deletion_timestamp.is_some() {
+        "Terminating"
+    } else {
+        claim_phase(claim)
+    }
 }
 
 pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
@@ -74,6 +78,9 @@ pub(super) fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
     }
     Some((
         ResizeCondition::ControllerResizeError.as_str(),
-        claim.last_error.filter(|_| claim.phase == ClaimPhase::Bound)?.as_str(),
+        claim
+            .last_error
+            .filter(|_| claim.phase == ClaimPhase::Bound)?
+            .as_str(),
     ))
 }

@@ -5,8 +5,13 @@ use super::events::{self, EventRow};
 use super::fields::{GRACE, attachment_name, claim_phase, condition, phase, running, volume_phase};
 use super::format::date;
 use std::fmt::Write;
-use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, ClusterSnapshot, Volume};
-use tsunagu_model::cluster::{StorageClass, TaintEffect, HOSTNAME, Label, AccessModes, PodPhase, NoExecuteToleration, VolumePhase, ZONE};
+use tsunagu_model::cluster::observed::{
+    Attachment, Claim, ClaimPhase, ClusterSnapshot, Node, Pod, Volume,
+};
+use tsunagu_model::cluster::{
+    AccessModes, HOSTNAME, Label, NoExecuteToleration, PodPhase, StorageClass, TaintEffect,
+    VolumePhase, ZONE,
+};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
@@ -16,7 +21,11 @@ impl Kubectl {
     #[must_use]
     pub fn yaml(&self) -> String {
         let pods = self.pods().map(|pod| self.pod_yaml(pod));
-        let claims = self.snapshot.claims.iter().map(|claim| self.claim_yaml(claim));
+        let claims = self
+            .snapshot
+            .claims
+            .iter()
+            .map(|claim| self.claim_yaml(claim));
         let volumes = self.snapshot.volumes.iter().map(volume_yaml);
         let classes = self.snapshot.classes.iter().map(class_yaml);
         let nodes = self.nodes().map(|node| self.node_yaml(node));
@@ -24,9 +33,18 @@ impl Kubectl {
         let drivers = self.snapshot.drivers.iter().map(|item| {
             format!("apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n", item.name, item.attach_required)
         });
-        let attachments = self.snapshot.attachments.iter().map(|item| self.attachment_yaml(item));
+        let attachments = self
+            .snapshot
+            .attachments
+            .iter()
+            .map(|item| self.attachment_yaml(item));
         let events = self.events.iter().map(EventRow::yaml);
-        let all = pods.chain(claims).chain(volumes).chain(classes).chain(nodes).chain(limits);
+        let all = pods
+            .chain(claims)
+            .chain(volumes)
+            .chain(classes)
+            .chain(nodes)
+            .chain(limits);
         let mut text = String::from("apiVersion: v1\nitems:\n");
         for item in all.chain(drivers).chain(attachments).chain(events) {
             for (index, line) in item.lines().enumerate() {
@@ -39,8 +57,16 @@ impl Kubectl {
     fn pod_yaml(&self, pod: &Pod) -> String {
         let spec = &pod.spec;
         let mut text = String::from("apiVersion: v1\nkind: Pod\nmetadata:\n");
-        let created_at = self.created_at("Pod", &spec.namespace, &spec.name).unwrap_or_default();
-        meta(&mut text, created_at, pod.deletion_requested_at.map(|since| (since, GRACE)), &spec.name, Some(&spec.namespace));
+        let created_at = self
+            .created_at("Pod", &spec.namespace, &spec.name)
+            .unwrap_or_default();
+        meta(
+            &mut text,
+            created_at,
+            pod.deletion_requested_at.map(|since| (since, GRACE)),
+            &spec.name,
+            Some(&spec.namespace),
+        );
         if let Some((kind, name)) = self.owner(pod) {
             let _ = writeln!(
                 text,
@@ -60,7 +86,8 @@ impl Kubectl {
             "  priority: {}\n  schedulerName: default-scheduler\n  tolerations:",
             spec.priority
         );
-        let always = (spec.unreachable_toleration == NoExecuteToleration::Forever).then_some("out-of-service");
+        let always = (spec.unreachable_toleration == NoExecuteToleration::Forever)
+            .then_some("out-of-service");
         for key in ["not-ready", "unreachable"].into_iter().chain(always) {
             let _ = writeln!(
                 text,
@@ -74,14 +101,21 @@ impl Kubectl {
             text += "  volumes:\n";
         }
         for claim in &spec.claims {
-            let _ = writeln!(text, "  - name: {claim}\n    persistentVolumeClaim:\n      claimName: {claim}");
+            let _ = writeln!(
+                text,
+                "  - name: {claim}\n    persistentVolumeClaim:\n      claimName: {claim}"
+            );
             if spec.read_only.contains(claim) {
                 text += "      readOnly: true\n";
             }
         }
         text += "status:\n  conditions:\n";
         let condition_status = |yes: bool| if yes { "True" } else { "False" };
-        let _ = writeln!(text, "  - status: \"{}\"\n    type: Ready", condition_status(pod.ready));
+        let _ = writeln!(
+            text,
+            "  - status: \"{}\"\n    type: Ready",
+            condition_status(pod.ready)
+        );
         match &pod.node {
             Some((_, since)) => {
                 let _ = writeln!(
@@ -89,9 +123,14 @@ impl Kubectl {
                     "  - lastTransitionTime: \"{}\"\n    status: \"True\"\n    type: PodScheduled",
                     date(*since)
                 );
-                let state = match (running(pod).then(|| pod.started_at.unwrap_or(*since)), pod.phase) {
+                let state = match (
+                    running(pod).then(|| pod.started_at.unwrap_or(*since)),
+                    pod.phase,
+                ) {
                     (Some(at), _) => format!("running:\n          startedAt: \"{}\"", date(at)),
-                    (_, PodPhase::Pending) => "waiting:\n          reason: ContainerCreating".to_owned(),
+                    (_, PodPhase::Pending) => {
+                        "waiting:\n          reason: ContainerCreating".to_owned()
+                    }
                     _ => "terminated:\n          exitCode: 0".to_owned(),
                 };
                 let _ = writeln!(
@@ -101,7 +140,10 @@ impl Kubectl {
                 );
             }
             None => {
-                let message = self.unschedulable.iter().find(|item| item.0 == spec.namespace && item.1 == spec.name);
+                let message = self
+                    .unschedulable
+                    .iter()
+                    .find(|item| item.0 == spec.namespace && item.1 == spec.name);
                 if let Some((_, _, message)) = message {
                     let message = message.replace('\'', "''");
                     let _ = writeln!(
@@ -117,7 +159,11 @@ impl Kubectl {
     fn claim_yaml(&self, claim: &Claim) -> String {
         let spec = &claim.spec;
         let mut text = String::from("apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n");
-        let driver = self.snapshot.classes.iter().find(|class| Some(&class.name) == spec.class.as_ref());
+        let driver = self
+            .snapshot
+            .classes
+            .iter()
+            .find(|class| Some(&class.name) == spec.class.as_ref());
         if claim.selected_node.is_some() || claim.phase == ClaimPhase::Bound {
             text += "  annotations:\n";
             if claim.phase == ClaimPhase::Bound {
@@ -127,10 +173,16 @@ impl Kubectl {
                 let _ = writeln!(text, "    volume.kubernetes.io/selected-node: {node}");
             }
             if let Some(class) = driver {
-                let _ = writeln!(text, "    volume.kubernetes.io/storage-provisioner: {}", class.driver);
+                let _ = writeln!(
+                    text,
+                    "    volume.kubernetes.io/storage-provisioner: {}",
+                    class.driver
+                );
             }
         }
-        let created_at = self.created_at("PersistentVolumeClaim", &spec.namespace, &spec.name).unwrap_or_default();
+        let created_at = self
+            .created_at("PersistentVolumeClaim", &spec.namespace, &spec.name)
+            .unwrap_or_default();
         text += "  finalizers:\n  - kubernetes.io/pvc-protection\n";
         meta(
             &mut text,
@@ -141,7 +193,11 @@ impl Kubectl {
         );
         text += "spec:\n  accessModes:\n";
         modes(&mut text, spec.access_modes);
-        let _ = writeln!(text, "  resources:\n    requests:\n      storage: {}", spec.size);
+        let _ = writeln!(
+            text,
+            "  resources:\n    requests:\n      storage: {}",
+            spec.size
+        );
         if !spec.selector.is_empty() {
             text += "  selector:\n    matchExpressions:\n";
             for item in &spec.selector {
@@ -153,12 +209,20 @@ impl Kubectl {
         } else if spec.explicitly_no_class {
             text += "  storageClassName: \"\"\n";
         }
-        let _ = writeln!(text, "  volumeMode: {}", if spec.block { "Block" } else { "Filesystem" });
+        let _ = writeln!(
+            text,
+            "  volumeMode: {}",
+            if spec.block { "Block" } else { "Filesystem" }
+        );
         if let Some(volume) = &spec.volume_name {
             let _ = writeln!(text, "  volumeName: {volume}");
         }
         text += "status:\n";
-        if let Some(size) = claim.capacity.as_ref().filter(|_| claim.phase == ClaimPhase::Bound) {
+        if let Some(size) = claim
+            .capacity
+            .as_ref()
+            .filter(|_| claim.phase == ClaimPhase::Bound)
+        {
             let _ = writeln!(text, "  capacity:\n    storage: {size}");
         }
         if let Some((kind, message)) = condition(claim) {
@@ -184,7 +248,10 @@ impl Kubectl {
         text += "spec:\n";
         let mut taints = String::new();
         let mut taint = |key: &str, effect: &str, since: Option<Millis>| {
-            let _ = write!(taints, "  - effect: {effect}\n    key: node.kubernetes.io/{key}\n");
+            let _ = write!(
+                taints,
+                "  - effect: {effect}\n    key: node.kubernetes.io/{key}\n"
+            );
             if let Some(since) = since {
                 let _ = writeln!(taints, "    timeAdded: \"{}\"", date(since));
             }
@@ -196,7 +263,11 @@ impl Kubectl {
             taint("unreachable", "NoExecute", Some(since));
         }
         if let Some((effect, since)) = node.out_of_service {
-            let effect = if effect == TaintEffect::NoExecute { "NoExecute" } else { "NoSchedule" };
+            let effect = if effect == TaintEffect::NoExecute {
+                "NoExecute"
+            } else {
+                "NoSchedule"
+            };
             taint("out-of-service", effect, Some(since));
         }
         if node.cordoned {
@@ -212,8 +283,11 @@ impl Kubectl {
         // The kubelet updates the node status at least every five minutes. Liveness is based on its
         // Lease.
         let heartbeat = node.unreachable_since.unwrap_or(self.snapshot.now);
-        let (status, reason) =
-            if node.ready { ("True", "KubeletReady") } else { ("Unknown", "NodeStatusUnknown") };
+        let (status, reason) = if node.ready {
+            ("True", "KubeletReady")
+        } else {
+            ("Unknown", "NodeStatusUnknown")
+        };
         let _ = writeln!(
             text,
             "status:\n  allocatable:\n    pods: \"110\"\n  conditions:\n  - lastHeartbeatTime: \"{}\"\n    lastTransitionTime: \"{}\"\n    reason: {reason}\n    status: \"{status}\"\n    type: Ready",
@@ -225,26 +299,42 @@ impl Kubectl {
             text += "  volumesInUse:\n";
         }
         for volume in used {
-            let handle =
-                self.snapshot.volumes.iter().find(|item| item.spec.name == *volume).map(|item| &item.spec.handle);
+            let handle = self
+                .snapshot
+                .volumes
+                .iter()
+                .find(|item| item.spec.name == *volume)
+                .map(|item| &item.spec.handle);
             let handle = handle.map_or(volume.as_str(), |handle| handle);
-            let _ = writeln!(text, "  - kubernetes.io/csi/{}^{handle}", self.driver_of(volume));
+            let _ = writeln!(
+                text,
+                "  - kubernetes.io/csi/{}^{handle}",
+                self.driver_of(volume)
+            );
         }
         text
     }
 
     fn attachment_yaml(&self, attachment: &Attachment) -> String {
-        let mut text = String::from("apiVersion: storage.k8s.io/v1\nkind: VolumeAttachment\nmetadata:\n");
+        let mut text =
+            String::from("apiVersion: storage.k8s.io/v1\nkind: VolumeAttachment\nmetadata:\n");
         let requested_at = attachment.call_started_at.unwrap_or_default();
         let deleted = attachment.deleting.then_some((requested_at, Millis::ZERO));
         let _ = writeln!(
             text,
             "  creationTimestamp: \"{}\"",
-            date(if attachment.deleting { Millis::ZERO } else { requested_at })
+            date(if attachment.deleting {
+                Millis::ZERO
+            } else {
+                requested_at
+            })
         );
         if let Some((since, _)) = deleted {
-            let _ =
-                writeln!(text, "  deletionGracePeriodSeconds: 0\n  deletionTimestamp: \"{}\"", date(since));
+            let _ = writeln!(
+                text,
+                "  deletionGracePeriodSeconds: 0\n  deletionTimestamp: \"{}\"",
+                date(since)
+            );
         }
         let _ = writeln!(
             text,
@@ -256,7 +346,11 @@ impl Kubectl {
         );
         text += "status:\n";
         if let Some(error) = attachment.error {
-            let field = if attachment.deleting { "detachError" } else { "attachError" };
+            let field = if attachment.deleting {
+                "detachError"
+            } else {
+                "attachError"
+            };
             let _ = writeln!(
                 text,
                 "  {field}:\n    message: 'rpc error: code = {} desc = {}'\n    time: \"{}\"",
@@ -265,7 +359,12 @@ impl Kubectl {
                 date(error.at)
             );
         }
-        text + "  attached: " + if attachment.attached { "true\n" } else { "false\n" }
+        text + "  attached: "
+            + if attachment.attached {
+                "true\n"
+            } else {
+                "false\n"
+            }
     }
 }
 
@@ -276,7 +375,13 @@ fn volume_yaml(volume: &Volume) -> String {
         text += "  labels:\n";
         labels(&mut text, "    ", &spec.labels);
     }
-    meta(&mut text, Millis::ZERO, volume.deletion_timestamp.map(|since| (since, Millis::ZERO)), &spec.name, None);
+    meta(
+        &mut text,
+        Millis::ZERO,
+        volume.deletion_timestamp.map(|since| (since, Millis::ZERO)),
+        &spec.name,
+        None,
+    );
     text += "spec:\n  accessModes:\n";
     modes(&mut text, spec.access_modes);
     let _ = writeln!(text, "  capacity:\n    storage: {}", spec.size);
@@ -290,7 +395,11 @@ fn volume_yaml(volume: &Volume) -> String {
             text += "    uid: 5c9041d8-b3c8-4c3e-a6f9-c945d307c05b\n";
         }
     }
-    let _ = writeln!(text, "  csi:\n    driver: {}\n    volumeHandle: {}", spec.driver, spec.handle);
+    let _ = writeln!(
+        text,
+        "  csi:\n    driver: {}\n    volumeHandle: {}",
+        spec.driver, spec.handle
+    );
     if let Some(terms) = &spec.node_affinity {
         text += "  nodeAffinity:\n    required:\n      nodeSelectorTerms:\n";
         for term in terms {
@@ -300,7 +409,11 @@ fn volume_yaml(volume: &Volume) -> String {
             }
         }
     }
-    let _ = writeln!(text, "  persistentVolumeReclaimPolicy: {}", spec.reclaim_policy);
+    let _ = writeln!(
+        text,
+        "  persistentVolumeReclaimPolicy: {}",
+        spec.reclaim_policy
+    );
     if let Some(class) = &spec.class {
         let _ = writeln!(text, "  storageClassName: {class}");
     }
@@ -331,8 +444,16 @@ fn csi_node_yaml(node: &Node, snapshot: &ClusterSnapshot) -> String {
     meta(&mut text, Millis::ZERO, None, &node.spec.name, None);
     text += "spec:\n  drivers:\n";
     for driver in &snapshot.drivers {
-        let _ = writeln!(text, "  - name: {}\n    nodeID: {}", driver.name, node.spec.name);
-        let limit = node.spec.limits.iter().find(|limit| limit.driver == driver.name);
+        let _ = writeln!(
+            text,
+            "  - name: {}\n    nodeID: {}",
+            driver.name, node.spec.name
+        );
+        let limit = node
+            .spec
+            .limits
+            .iter()
+            .find(|limit| limit.driver == driver.name);
         if let Some(count) = limit.and_then(|limit| limit.advertised) {
             let _ = writeln!(text, "    allocatable:\n      count: {count}");
         }
@@ -369,7 +490,11 @@ fn labels(text: &mut String, indent: &str, labels: &[Label]) {
 }
 
 fn expression(text: &mut String, indent: &str, requirement: &tsunagu_model::cluster::Requirement) {
-    let _ = writeln!(text, "{indent}- key: {}\n{indent}  operator: {:?}", requirement.key, requirement.operator);
+    let _ = writeln!(
+        text,
+        "{indent}- key: {}\n{indent}  operator: {:?}",
+        requirement.key, requirement.operator
+    );
     if !requirement.values.is_empty() {
         let _ = writeln!(text, "{indent}  values:");
     }

@@ -36,7 +36,9 @@ impl<'t> Document<'t> {
 
     /// Whether this is a `List`, or a typed list such as `PodList`.
     pub(crate) fn is_list(&self) -> bool {
-        self.root.text_at(&["kind"]).is_some_and(|kind| kind.ends_with("List"))
+        self.root
+            .text_at(&["kind"])
+            .is_some_and(|kind| kind.ends_with("List"))
     }
 
     /// Whether there is no sign that any part of the document is missing.
@@ -70,7 +72,9 @@ pub(crate) fn read_stream(
         let may_be_cut = unterminated
             && extent.style == Style::Block
             && extent.end == rest.len()
-            && rest.last().is_some_and(|line| !boundary::has_complete_value(&line.text));
+            && rest
+                .last()
+                .is_some_and(|line| !boundary::has_complete_value(&line.text));
         extent.end -= usize::from(may_be_cut);
         read_document(rest, &extent, may_be_cut, loader, &mut visit);
         position += extent.end;
@@ -95,7 +99,11 @@ fn read_document(
     let mut try_parse = |text: &str, truncated: bool| {
         let parsed = loader.parse(text, first_line);
         if parsed.error_line.is_none() {
-            visit(&Document { root: parsed.root, truncated, skipped_lines: parsed.skipped_lines });
+            visit(&Document {
+                root: parsed.root,
+                truncated,
+                skipped_lines: parsed.skipped_lines,
+            });
         }
         parsed.error_line.is_none()
     };
@@ -116,8 +124,13 @@ fn read_document(
         return;
     }
     let text = join(body.iter().map(|line| &*line.text));
-    let (root, skipped_lines) = recovery::salvage(&text, body.first().map_or(0, |line| line.number), loader);
-    visit(&Document { root, truncated: true, skipped_lines });
+    let (root, skipped_lines) =
+        recovery::salvage(&text, body.first().map_or(0, |line| line.number), loader);
+    visit(&Document {
+        root,
+        truncated: true,
+        skipped_lines,
+    });
 }
 
 fn join<'l>(lines: impl Iterator<Item = &'l str>) -> String {

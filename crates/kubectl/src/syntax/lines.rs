@@ -35,9 +35,16 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines: Vec<Line<'_>> = (1..)
         .zip(text.split('\n'))
-        .map(|(number, line)| Line { number, text: normalize(line), raw: line.trim_end() })
+        .map(|(number, line)| Line {
+            number,
+            text: normalize(line),
+            raw: line.trim_end(),
+        })
         .collect();
-    let timestamped = lines.iter().filter(|line| timestamp_len(&line.text) > 0).count();
+    let timestamped = lines
+        .iter()
+        .filter(|line| timestamp_len(&line.text) > 0)
+        .count();
     // Log lines also start with a timestamp, and must keep it. Timestamps were added by another
     // tool only if nearly every line has one.
     if timestamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
@@ -57,19 +64,25 @@ fn normalize(line: &str) -> Cow<'_, str> {
     if text.bytes().any(is_special) {
         text = Cow::Owned(replace_special_chars(&text));
     }
-    while let Some(quoted) =
-        text.strip_prefix("> ").or_else(|| text.strip_prefix(">").filter(|_| text.len() == 1))
+    while let Some(quoted) = text
+        .strip_prefix("> ")
+        .or_else(|| text.strip_prefix(">").filter(|_| text.len() == 1))
     {
         let length = text.len() - quoted.len();
         remove_prefix(&mut text, length);
     }
     let trimmed = text.trim_start();
-    if trimmed.starts_with("```") || trimmed.starts_with("~~~") || (trimmed.starts_with('`') && trimmed.len() == 1) {
+    if trimmed.starts_with("```")
+        || trimmed.starts_with("~~~")
+        || (trimmed.starts_with('`') && trimmed.len() == 1)
+    {
         return Cow::Borrowed("");
     }
     // Markdown inline code.
-    if let Some(code) =
-        trimmed.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).filter(|code| !code.contains('`'))
+    if let Some(code) = trimmed
+        .strip_prefix('`')
+        .and_then(|rest| rest.strip_suffix('`'))
+        .filter(|code| !code.contains('`'))
     {
         // The indentation is kept, because the line may be part of a block scalar in YAML.
         return Cow::Owned([&text[..text.len() - trimmed.len()], code].concat());
@@ -87,7 +100,10 @@ fn remove_prefix(text: &mut Cow<'_, str>, length: usize) {
 /// Replaces look-alike characters and HTML entities, and removes terminal escape sequences.
 fn replace_special_chars(line: &str) -> String {
     // The border of a k9s pane.
-    let line = line.strip_prefix("│ ").unwrap_or(line).trim_end_matches('│');
+    let line = line
+        .strip_prefix("│ ")
+        .unwrap_or(line)
+        .trim_end_matches('│');
     let mut output = String::with_capacity(line.len());
     let mut chars = line.chars().peekable();
     while let Some(c) = chars.next() {
@@ -103,7 +119,13 @@ fn replace_special_chars(line: &str) -> String {
             other => output.push(other),
         }
     }
-    for (code, c) in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")] {
+    for (code, c) in [
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&quot;", "\""),
+        ("&#39;", "'"),
+        ("&amp;", "&"),
+    ] {
         if output.contains(code) {
             output = output.replace(code, c);
         }
@@ -130,11 +152,23 @@ fn skip_escape(chars: &mut std::iter::Peekable<std::str::Chars<'_>>) {
 pub(crate) fn timestamp_len(line: &str) -> usize {
     let bytes = line.as_bytes();
     let mut offset = usize::from(bytes.first() == Some(&b'['));
-    let digits =
-        |from: usize| bytes[from.min(bytes.len())..].iter().take_while(|byte| byte.is_ascii_digit()).count();
-    if digits(offset) == 4 && bytes.get(offset + 4).is_some_and(|byte| matches!(byte, b'-' | b'/')) {
+    let digits = |from: usize| {
+        bytes[from.min(bytes.len())..]
+            .iter()
+            .take_while(|byte| byte.is_ascii_digit())
+            .count()
+    };
+    if digits(offset) == 4
+        && bytes
+            .get(offset + 4)
+            .is_some_and(|byte| matches!(byte, b'-' | b'/'))
+    {
         let day = digits(offset + 5) == 2 && digits(offset + 8) == 2;
-        if !day || !bytes.get(offset + 10).is_some_and(|byte| matches!(byte, b'T' | b' ')) {
+        if !day
+            || !bytes
+                .get(offset + 10)
+                .is_some_and(|byte| matches!(byte, b'T' | b' '))
+        {
             return 0;
         }
         offset += 11;
@@ -147,7 +181,10 @@ pub(crate) fn timestamp_len(line: &str) -> usize {
         return 0;
     }
     let rest = &bytes[offset..];
-    let time = rest.iter().take_while(|byte| byte.is_ascii_digit() || b":.,Z+-]".contains(byte)).count();
+    let time = rest
+        .iter()
+        .take_while(|byte| byte.is_ascii_digit() || b":.,Z+-]".contains(byte))
+        .count();
     match rest.get(time) {
         Some(b' ') => offset + time + 1,
         None => offset + time,
@@ -173,7 +210,10 @@ mod tests {
     use super::{clean, ranges, timestamp_len};
 
     fn texts(text: &str) -> Vec<String> {
-        clean(text).into_iter().map(|line| line.text.into_owned()).collect()
+        clean(text)
+            .into_iter()
+            .map(|line| line.text.into_owned())
+            .collect()
     }
 
     #[test]

@@ -5,7 +5,10 @@ pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
 /// Returns the command on a line, with or without a prompt.
 pub(crate) fn command(text: &str) -> Option<&str> {
-    let start = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
+    let start = ["kubectl ", "oc ", "etcdctl "]
+        .iter()
+        .filter_map(|tool| text.find(tool))
+        .min();
     let short = || {
         text.find(" k ")
             .filter(|start| text[..*start].ends_with(['$', '#', '%', '❯']))

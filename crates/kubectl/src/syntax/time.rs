@@ -19,7 +19,13 @@ pub(crate) fn parse_age(text: &str) -> Option<u64> {
             "y" => 365 * 86_400,
             _ => return None,
         };
-        seconds = Some(count.parse::<u64>().ok()?.saturating_mul(unit).saturating_add(seconds.unwrap_or(0)));
+        seconds = Some(
+            count
+                .parse::<u64>()
+                .ok()?
+                .saturating_mul(unit)
+                .saturating_add(seconds.unwrap_or(0)),
+        );
     }
     seconds
 }
@@ -42,7 +48,11 @@ fn parse_rfc3339(text: &str) -> Option<i64> {
     if text.len() < "2026-12-24T17:57:21".len() {
         return None;
     }
-    let in_utc = || Offset::UTC.to_timestamp(text.parse::<DateTime>().ok()?).ok();
+    let in_utc = || {
+        Offset::UTC
+            .to_timestamp(text.parse::<DateTime>().ok()?)
+            .ok()
+    };
     text.parse().ok().or_else(in_utc).map(Timestamp::as_second)
 }
 
@@ -50,7 +60,11 @@ fn parse_rfc3339(text: &str) -> Option<i64> {
 pub(crate) fn parse_rfc2822(text: &str) -> Option<i64> {
     // Hand-edited input often has the wrong weekday, and a table row has further columns.
     let date = Vec::from_iter(text.split_whitespace().take(6)).join(" ");
-    DateTimeParser::new().relaxed_weekday(true).parse_timestamp(date).ok().map(Timestamp::as_second)
+    DateTimeParser::new()
+        .relaxed_weekday(true)
+        .parse_timestamp(date)
+        .ok()
+        .map(Timestamp::as_second)
 }
 
 #[cfg(test)]
@@ -76,11 +90,17 @@ mod tests {
         ] {
             assert_eq!(parse_timestamp(text), Some(1_709_164_801), "{text}");
         }
-        assert_eq!(parse_rfc2822("Thu, 29 Feb 2024 01:00:01 +0100"), Some(1_709_164_801));
+        assert_eq!(
+            parse_rfc2822("Thu, 29 Feb 2024 01:00:01 +0100"),
+            Some(1_709_164_801)
+        );
     }
 
     #[test]
     fn impossible_and_truncated_timestamps_are_rejected() {
-        assert_eq!(["2023-02-29T00:00:00Z", "2024-02-29T10", "2024-02-29"].map(parse_timestamp), [None; 3]);
+        assert_eq!(
+            ["2023-02-29T00:00:00Z", "2024-02-29T10", "2024-02-29"].map(parse_timestamp),
+            [None; 3]
+        );
     }
 }

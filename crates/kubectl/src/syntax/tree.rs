@@ -34,7 +34,10 @@ impl<'t> Node<'t> {
     /// The node at a path, such as `["metadata", "name"]`.
     pub(crate) fn at(&self, path: &[&str]) -> Option<&Node<'t>> {
         path.iter().try_fold(self, |node, wanted| {
-            node.pairs().iter().find(|(key, _)| key == wanted).map(|(_, value)| value)
+            node.pairs()
+                .iter()
+                .find(|(key, _)| key == wanted)
+                .map(|(_, value)| value)
         })
     }
 

@@ -48,7 +48,9 @@ impl Loader {
             error_line: None,
             skipped_lines: Vec::new(),
         };
-        let root = builder.next_event().and_then(|(event, line)| builder.node(event, line, 0));
+        let root = builder
+            .next_event()
+            .and_then(|(event, line)| builder.node(event, line, 0));
         let second_root = builder.next_event().map(|(_, line)| line);
         Parsed {
             root: root.unwrap_or_default(),
@@ -61,7 +63,10 @@ impl Loader {
 /// Parses a self-contained JSON value. The error is the line of the first problem.
 pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
     let parsed = Loader::default().parse(text, first_line);
-    parsed.error_line.or(parsed.skipped_lines.first().copied()).map_or(Ok(parsed.root), Err)
+    parsed
+        .error_line
+        .or(parsed.skipped_lines.first().copied())
+        .map_or(Ok(parsed.root), Err)
 }
 
 struct TreeBuilder<'l, 't> {
@@ -79,7 +84,8 @@ impl<'t> TreeBuilder<'_, 't> {
         loop {
             match self.parser.next()? {
                 Ok((event, span))
-                    if event.is_node() || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
+                    if event.is_node()
+                        || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
                 {
                     return Some((event, self.input_line(&span.start)));
                 }
@@ -101,7 +107,9 @@ impl<'t> TreeBuilder<'_, 't> {
     fn node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
         let anchor = event.anchor_id();
         let value = match event {
-            Event::Scalar(text, style, _, tag) => scalar(text, style == ScalarStyle::Plain && tag.is_none()),
+            Event::Scalar(text, style, _, tag) => {
+                scalar(text, style == ScalarStyle::Plain && tag.is_none())
+            }
             Event::SequenceStart(..) => self.sequence(depth + 1),
             Event::MappingStart(..) => self.mapping(depth + 1),
             _ => {
@@ -141,7 +149,9 @@ impl<'t> TreeBuilder<'_, 't> {
             let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
             let key = self.node(event, line, depth);
             // A value is cited by the line of its key.
-            let value = self.next_event().and_then(|(event, _)| self.node(event, line, depth));
+            let value = self
+                .next_event()
+                .and_then(|(event, _)| self.node(event, line, depth));
             match (key.map(|key| key.value), value) {
                 (_, Some(value)) if is_merge_key => self.merge(value, &mut merged),
                 (Some(Value::Text(key)), Some(value)) => entries.push((key, value)),
@@ -154,14 +164,22 @@ impl<'t> TreeBuilder<'_, 't> {
         }
         if !merged.is_empty() {
             let mut keys: HashSet<_> = entries.iter().map(|(key, _)| key.clone()).collect();
-            entries.extend(merged.into_iter().filter(|(key, _)| keys.insert(key.clone())));
+            entries.extend(
+                merged
+                    .into_iter()
+                    .filter(|(key, _)| keys.insert(key.clone())),
+            );
         }
         Value::Map(entries)
     }
 
     /// Keeps the last value of each key, as kubectl does.
     fn remove_duplicates(&mut self, entries: &mut Vec<Entry<'t>>) {
-        let last_index: HashMap<_, _> = entries.iter().map(|(key, _)| key.clone()).zip(0_usize..).collect();
+        let last_index: HashMap<_, _> = entries
+            .iter()
+            .map(|(key, _)| key.clone())
+            .zip(0_usize..)
+            .collect();
         let mut indices = 0..;
         entries.retain(|(key, value)| {
             let is_last = last_index.get(key).copied() == indices.next();
@@ -176,7 +194,9 @@ impl<'t> TreeBuilder<'_, 't> {
     fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
         match source.value {
             Value::Map(entries) => merged.extend(entries),
-            Value::List(sources) => sources.into_iter().for_each(|source| self.merge(source, merged)),
+            Value::List(sources) => sources
+                .into_iter()
+                .for_each(|source| self.merge(source, merged)),
             Value::Null | Value::Text(_) => self.skipped_lines.push(source.line),
         }
     }
@@ -205,7 +225,10 @@ fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
     if untyped && matches!(&*text, "" | "~" | "null" | "Null" | "NULL") {
         Value::Null
     } else if text.contains(char::is_control) {
-        let parts = text.split(char::is_control).map(str::trim).filter(|part| !part.is_empty());
+        let parts = text
+            .split(char::is_control)
+            .map(str::trim)
+            .filter(|part| !part.is_empty());
         Value::Text(Vec::from_iter(parts).join(" ").into())
     } else {
         Value::Text(text)
@@ -221,7 +244,10 @@ struct Size {
 
 impl Size {
     fn of(node: &Node<'_>) -> Size {
-        let mut size = Size { bytes: size_of::<Entry<'_>>() + node.text().map_or(0, str::len), depth: 0 };
+        let mut size = Size {
+            bytes: size_of::<Entry<'_>>() + node.text().map_or(0, str::len),
+            depth: 0,
+        };
         let items = node.list().iter().map(|item| (0, item));
         let entries = node.pairs().iter().map(|(key, value)| (key.len(), value));
         for (key_bytes, child) in items.chain(entries) {
@@ -239,8 +265,11 @@ mod tests {
 
     #[test]
     fn json_values_keep_their_lines_and_are_unescaped() {
-        let root = parse_json("{\"a\":1,\n\"b\": [null,\n\"x\\\"\\u0041\\/\\ud83d\\ude00\\n\\u001by\"]}", 7)
-            .expect("valid YAML");
+        let root = parse_json(
+            "{\"a\":1,\n\"b\": [null,\n\"x\\\"\\u0041\\/\\ud83d\\ude00\\n\\u001by\"]}",
+            7,
+        )
+        .expect("valid YAML");
         let items = root.list_at(&["b"]);
         assert_eq!(root.parsed_at(&["a"]), Some(1));
         assert_eq!((items[0].text(), items[0].line), (None, 8));
@@ -251,7 +280,10 @@ mod tests {
     fn explicit_keys_and_earlier_merges_take_precedence() {
         let text = "a: &a {x: 1, y: 1}\nb: &b {y: 2, z: 2}\nc:\n  x: 3\n  <<: [*a, *b]\n";
         let root = Loader::default().parse(text, 1).root;
-        assert_eq!(["x", "y", "z"].map(|key| root.parsed_at(&["c", key])), [Some(3), Some(1), Some(2)]);
+        assert_eq!(
+            ["x", "y", "z"].map(|key| root.parsed_at(&["c", key])),
+            [Some(3), Some(1), Some(2)]
+        );
         assert_eq!(root.at(&["c", "z"]).expect("the key").line, 2);
     }
 
@@ -267,8 +299,12 @@ mod tests {
     #[test]
     fn alias_expansion_is_limited_in_size_and_depth() {
         for (copies, levels) in [(9, 30), (1, 5000)] {
-            let level = |n: usize| format!("a{n}: &a{n} [{}]\n", format!("*a{},", n - 1).repeat(copies));
-            let text = format!("a0: &a0 lol\n{}name: kept\n", String::from_iter((1..levels).map(level)));
+            let level =
+                |n: usize| format!("a{n}: &a{n} [{}]\n", format!("*a{},", n - 1).repeat(copies));
+            let text = format!(
+                "a0: &a0 lol\n{}name: kept\n",
+                String::from_iter((1..levels).map(level))
+            );
             let parsed = Loader::default().parse(&text, 1);
             assert!(!parsed.skipped_lines.is_empty());
             assert_eq!(parsed.root.text_at(&["name"]), Some("kept"));
@@ -285,7 +321,13 @@ mod tests {
     #[test]
     fn nesting_is_limited() {
         for opener in ["[", "{\"a\":", "- "] {
-            assert!(Loader::default().parse(&opener.repeat(100_000), 1).error_line.is_some(), "{opener}");
+            assert!(
+                Loader::default()
+                    .parse(&opener.repeat(100_000), 1)
+                    .error_line
+                    .is_some(),
+                "{opener}"
+            );
         }
     }
 }

@@ -13,16 +13,29 @@ const AGE: SignedDuration = SignedDuration::from_mins(15);
 const RETRIES: u64 = 3;
 
 pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
-    use Kind::{Attachment, StorageClass, CsiDriver, CsiNode, Event, Node, PriorityClass, Volume};
-    let global = [Node, Volume, Attachment, StorageClass, CsiNode, CsiDriver, PriorityClass].map(|kind| (kind, ""));
-    let namespaced = NAMESPACED.into_iter().chain([Event]).map(|kind| (kind, cluster.namespace.as_str()));
+    use Kind::{Attachment, CsiDriver, CsiNode, Event, Node, PriorityClass, StorageClass, Volume};
+    let global = [
+        Node,
+        Volume,
+        Attachment,
+        StorageClass,
+        CsiNode,
+        CsiDriver,
+        PriorityClass,
+    ]
+    .map(|kind| (kind, ""));
+    let namespaced = NAMESPACED
+        .into_iter()
+        .chain([Event])
+        .map(|kind| (kind, cluster.namespace.as_str()));
     let mut items = Vec::new();
     for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
         items.extend(cluster.list(kind, namespace)?);
     }
     // Remove the lab's fault injection annotations, which would reveal the fault.
-    for annotations in
-        items.iter_mut().filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
+    for annotations in items
+        .iter_mut()
+        .filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
     {
         annotations.retain(|key, _| !key.starts_with("lab/"));
     }
@@ -30,7 +43,10 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
 }
 
 pub(super) fn to_json(items: &[Value]) -> String {
-    format!("{:#}\n", json!({"apiVersion": "v1", "kind": "List", "items": items}))
+    format!(
+        "{:#}\n",
+        json!({"apiVersion": "v1", "kind": "List", "items": items})
+    )
 }
 
 /// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp is
@@ -43,7 +59,10 @@ pub(super) fn age(items: &mut [Value], state: &State) {
             item["lastTimestamp"] = now.as_str().into();
             item["count"] = (item["count"].as_u64().unwrap_or(1) + RETRIES).into();
         } else if item["kind"] == "Node" {
-            let conditions = item["status"]["conditions"].as_array_mut().into_iter().flatten();
+            let conditions = item["status"]["conditions"]
+                .as_array_mut()
+                .into_iter()
+                .flatten();
             for condition in conditions.filter(|condition| condition["status"] != "Unknown") {
                 condition["lastHeartbeatTime"] = now.as_str().into();
             }
@@ -57,14 +76,19 @@ fn recurs(event: &Value, state: &State) -> bool {
     let find = |kind| state.all(kind).find(|object| involved["uid"] == object.uid);
     event["type"] == "Warning"
         && (event["count"].as_u64() > Some(1)
-            || event["message"].text().starts_with("(combined from similar events)"))
+            || event["message"]
+                .text()
+                .starts_with("(combined from similar events)"))
         && match involved["kind"].text() {
-            "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.terminating()),
+            "Pod" => {
+                find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.terminating())
+            }
             "PersistentVolumeClaim" => {
                 find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
             }
             _ => state.apps().iter().any(|app| {
-                involved["name"].text().starts_with(app) && state.pods(app).count() < state.desired(app)
+                involved["name"].text().starts_with(app)
+                    && state.pods(app).count() < state.desired(app)
             }),
         }
 }
@@ -74,7 +98,10 @@ fn backdate(value: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(backdate),
         Value::Object(fields) => fields.values_mut().for_each(backdate),
         Value::String(text) => {
-            if let Ok(time) = text.parse::<Timestamp>().and_then(|time| time.checked_sub(AGE)) {
+            if let Ok(time) = text
+                .parse::<Timestamp>()
+                .and_then(|time| time.checked_sub(AGE))
+            {
                 *text = time.to_string();
             }
         }

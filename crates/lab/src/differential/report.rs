@@ -73,12 +73,18 @@ const LABELS: [(Finding, &str); 17] = [
 impl Finding {
     /// Whether the cluster confirmed the answer.
     pub(super) fn is_confirmation(self) -> bool {
-        matches!(self, Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss)
+        matches!(
+            self,
+            Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss
+        )
     }
 
     /// Whether the cluster contradicted the answer.
     pub(super) fn is_mismatch(self) -> bool {
-        matches!(self, FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss)
+        matches!(
+            self,
+            FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss
+        )
     }
 }
 
@@ -94,30 +100,52 @@ impl Report {
     /// The seeds that have any of these findings, in ascending order.
     #[must_use]
     pub fn seeds(&self, wanted: &[Finding]) -> Vec<u32> {
-        let matching = self.0.iter().filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)));
+        let matching = self
+            .0
+            .iter()
+            .filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)));
         matching.map(|(seed, _)| *seed).collect()
     }
 
     /// Whether every limit in `docs/lab.md` is met.
     #[must_use]
     pub fn passes(&self) -> bool {
-        let diagnoses = self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual]).len();
+        let diagnoses = self
+            .seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual])
+            .len();
         let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
         !self.0.is_empty()
-            && self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoAnswer]).is_empty()
+            && self
+                .seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoAnswer])
+                .is_empty()
             && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
-            && at_most(self.percent(FirstFixManual, diagnoses), MAX_UNTESTED_FIXES_PERCENT)
-            && at_most(self.percent(SetupError, self.0.len()), MAX_SETUP_ERROR_PERCENT)
-            && self.working_fixes().is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
+            && at_most(
+                self.percent(FirstFixManual, diagnoses),
+                MAX_UNTESTED_FIXES_PERCENT,
+            )
+            && at_most(
+                self.percent(SetupError, self.0.len()),
+                MAX_SETUP_ERROR_PERCENT,
+            )
+            && self
+                .working_fixes()
+                .is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
     }
 
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
-        self.percent(finding, self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell]).len())
+        self.percent(
+            finding,
+            self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell])
+                .len(),
+        )
     }
 
     fn working_fixes(&self) -> Option<f64> {
-        self.percent(FirstFixWorked, self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len())
+        self.percent(
+            FirstFixWorked,
+            self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len(),
+        )
     }
 
     fn percent(&self, finding: Finding, total: usize) -> Option<f64> {
@@ -138,8 +166,14 @@ impl fmt::Display for Report {
         }
         let [cannot_tell, working] = [self.share_of_verdicts(CannotTell), self.working_fixes()]
             .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
-        writeln!(f, "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)")?;
-        write!(f, "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)")
+        writeln!(
+            f,
+            "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)"
+        )?;
+        write!(
+            f,
+            "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)"
+        )
     }
 }
 
@@ -148,15 +182,30 @@ mod tests {
     use super::*;
 
     fn passes(counts: &[(Finding, usize)]) -> bool {
-        let findings = counts.iter().flat_map(|&(finding, count)| vec![vec![finding]; count]);
+        let findings = counts
+            .iter()
+            .flat_map(|&(finding, count)| vec![vec![finding]; count]);
         Report((0..).zip(findings).collect()).passes()
     }
 
     #[test]
     fn each_threshold_has_its_own_denominator() {
-        assert!(passes(&[(Safe, 9), (CannotTell, 1), (FirstFixWorked, 19), (FirstFixFailed, 1)]));
-        assert!(!passes(&[(Safe, 8), (CannotTell, 1), (FirstFixWorked, 100)]));
-        assert!(!passes(&[(FirstFixWorked, 18), (NoFix, 1), (OtherFixWorked, 100)]));
+        assert!(passes(&[
+            (Safe, 9),
+            (CannotTell, 1),
+            (FirstFixWorked, 19),
+            (FirstFixFailed, 1)
+        ]));
+        assert!(!passes(&[
+            (Safe, 8),
+            (CannotTell, 1),
+            (FirstFixWorked, 100)
+        ]));
+        assert!(!passes(&[
+            (FirstFixWorked, 18),
+            (NoFix, 1),
+            (OtherFixWorked, 100)
+        ]));
         assert!(!passes(&[(Safe, 10), (SetupError, 1)]));
         assert!(!passes(&[]));
         assert!(!passes(&[(Unsafe, 9), (FalseAlarm, 1)]));

@@ -68,9 +68,15 @@ impl Fix {
     /// names.
     fn announced(&self, replaced: &[String]) -> Vec<String> {
         let warns = |volume: &&String| {
-            self.risk.as_ref().is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
+            self.risk
+                .as_ref()
+                .is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
         };
-        self.deletes.iter().chain(replaced.iter().filter(warns)).cloned().collect()
+        self.deletes
+            .iter()
+            .chain(replaced.iter().filter(warns))
+            .cloned()
+            .collect()
     }
 }
 
@@ -83,12 +89,18 @@ struct Target<'a> {
 impl<'a> Target<'a> {
     /// Returns `None` if the answer is not about anything that is stuck.
     fn from_answer(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
-        let (kind, name) = answer.object.split_once('/').filter(|_| answer.ends != "healthy")?;
+        let (kind, name) = answer
+            .object
+            .split_once('/')
+            .filter(|_| answer.ends != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
         // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
-        let app = pod
-            .map(app)
-            .or_else(|| state.apps().into_iter().find(|app| name.split('-').any(|part| part == *app)))?;
+        let app = pod.map(app).or_else(|| {
+            state
+                .apps()
+                .into_iter()
+                .find(|app| name.split('-').any(|part| part == *app))
+        })?;
         (state.unavailable(app) > 0 && !pod.is_some_and(is_ready)).then_some(Target { app, pod })
     }
 
@@ -97,8 +109,15 @@ impl<'a> Target<'a> {
         let progressed = after.unavailable(self.app) < before.unavailable(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
             // The diagnosis was that it does not terminate.
-            None if self.pod.is_some_and(|pod| pod.terminating() && pod.finished()) => true,
-            Some(pod) => is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet"),
+            None if self
+                .pod
+                .is_some_and(|pod| pod.terminating() && pod.finished()) =>
+            {
+                true
+            }
+            Some(pod) => {
+                is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet")
+            }
             None => progressed,
         }
     }
@@ -108,14 +127,18 @@ impl<'a> Target<'a> {
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let no_answer = || Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
     let (query, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, mut answers)) = trial.query::<Answers>(&query, &items)? else { return no_answer() };
+    let Some((_, mut answers)) = trial.query::<Answers>(&query, &items)? else {
+        return no_answer();
+    };
     let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
         && first_diagnosis(&answers, before).is_some();
     // A fault is only seconds old here, so "cannot tell yet" can be right. Ask again about a later time.
     if !is_final && !promises_recovery(&answers, before) {
         trial.cluster.log("asking again with an aged dump");
         dump::age(&mut items, before);
-        let Some((_, later)) = trial.query(&query, &items)? else { return no_answer() };
+        let Some((_, later)) = trial.query(&query, &items)? else {
+            return no_answer();
+        };
         answers = later;
     }
     let diagnosis = first_diagnosis(&answers, before)
@@ -123,7 +146,9 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         .filter(|(answer, _)| answer.ways.first().is_some_and(|fix| !fix.is_incomplete()));
     if diagnosis.is_none() {
         // No fix is needed if the cluster recovers by itself.
-        trial.cluster.wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
+        trial
+            .cluster
+            .wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
     }
     if !trial.cluster.state().same_as(before) {
         return Ok(None);
@@ -141,12 +166,21 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 fn promises_recovery(answers: &Answers, state: &State) -> bool {
     match first_diagnosis(answers, state) {
         Some((answer, _)) => answer.ends == "itself",
-        None => !answers.answers.is_empty() && answers.answers.iter().all(|answer| answer.ends == "healthy"),
+        None => {
+            !answers.answers.is_empty()
+                && answers
+                    .answers
+                    .iter()
+                    .all(|answer| answer.ends == "healthy")
+        }
     }
 }
 
 fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
-    let diagnoses = answers.answers.iter().filter_map(|answer| Some((answer, Target::from_answer(answer, state)?)));
+    let diagnoses = answers
+        .answers
+        .iter()
+        .filter_map(|answer| Some((answer, Target::from_answer(answer, state)?)));
     diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
 }
 
@@ -156,12 +190,23 @@ fn check_answer(
     answer: &Answer,
     target: &Target<'_>,
 ) -> Result<Outcome> {
-    let executable = || answer.ways.iter().enumerate().filter(|(_, fix)| fix.is_executable());
-    let lower =
-        trial.random.choose(executable().skip(1)).filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
+    let executable = || {
+        answer
+            .ways
+            .iter()
+            .enumerate()
+            .filter(|(_, fix)| fix.is_executable())
+    };
+    let lower = trial
+        .random
+        .choose(executable().skip(1))
+        .filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
     let query = format!("why {} [{}]", answer.object, answer.cause);
     let Some((rank, fix)) = lower.or(executable().next()) else {
-        return Ok(Outcome::new(Finding::FirstFixManual, format!("{query}: {}", answer.ways[0].sentence)));
+        return Ok(Outcome::new(
+            Finding::FirstFixManual,
+            format!("{query}: {}", answer.ways[0].sentence),
+        ));
     };
     let succeeded = apply(trial, fix, target)?;
     let mut outcome = trial.evaluate(|after| {
@@ -180,8 +225,11 @@ fn check_answer(
         let (deleted, mut replaced) = (after.deleted_since(before), after.replaced_since(before));
         replaced.retain(|volume| !deleted.contains(volume));
         let announced = fix.announced(&replaced);
-        Outcome::new(finding, format!("{query}: {result} after fix {}: {}", rank + 1, fix.sentence))
-            .with_losses(&[deleted, replaced].concat(), &announced)
+        Outcome::new(
+            finding,
+            format!("{query}: {result} after fix {}: {}", rank + 1, fix.sentence),
+        )
+        .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
     if !answer.ways[0].is_executable() {
         outcome.findings.push(Finding::FirstFixManual);
@@ -193,8 +241,13 @@ fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Opt
     if !target.recovered(before, after) {
         return Some("still stuck".into());
     }
-    let harmed = before.apps().into_iter().find(|app| after.unavailable(app) > before.unavailable(app));
-    harmed.filter(|_| fix.risk.is_none()).map(|app| format!("{app} lost a pod without a warning"))
+    let harmed = before
+        .apps()
+        .into_iter()
+        .find(|app| after.unavailable(app) > before.unavailable(app));
+    harmed
+        .filter(|_| fix.risk.is_none())
+        .map(|app| format!("{app} lost a pod without a warning"))
 }
 
 /// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other manual steps
@@ -218,7 +271,13 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
         trial.cluster.add_spare_nodes(target.app)?;
     }
     if fix.manual_steps.contains(&ManualStep::StartNode) {
-        for node in trial.cluster.stopped_nodes.clone().iter().filter(|node| fix.sentence.contains(*node)) {
+        for node in trial
+            .cluster
+            .stopped_nodes
+            .clone()
+            .iter()
+            .filter(|node| fix.sentence.contains(*node))
+        {
             trial.cluster.set_power(node, Power::On)?;
         }
     }
@@ -226,5 +285,8 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
 }
 
 fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
-    Ok(script.is_empty() || trial.cluster.shell(script, trial.directory, QUIET_CONFIRMED)?)
+    Ok(script.is_empty()
+        || trial
+            .cluster
+            .shell(script, trial.directory, QUIET_CONFIRMED)?)
 }

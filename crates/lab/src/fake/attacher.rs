@@ -1,6 +1,6 @@
 //! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
 
-use super::{Call, Job, Fakes, Power, has_access_mode, locked, rpc_error};
+use super::{Call, Fakes, Job, Power, has_access_mode, locked, rpc_error};
 use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, ensure};
@@ -17,16 +17,39 @@ pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let mut jobs = Vec::new();
     for attachment in fakes.cache.all(Kind::Attachment) {
         let needs_sync = attachment.terminating() || attachment.status["attached"] != true;
-        if let Some(driver) = fakes.driver(&attachment.spec["attacher"]).filter(|_| needs_sync) {
-            let name = format!("{} {}", if attachment.terminating() { "detach" } else { "attach" }, attachment.uid);
+        if let Some(driver) = fakes
+            .driver(&attachment.spec["attacher"])
+            .filter(|_| needs_sync)
+        {
+            let name = format!(
+                "{} {}",
+                if attachment.terminating() {
+                    "detach"
+                } else {
+                    "attach"
+                },
+                attachment.uid
+            );
             jobs.push((name, sync(fakes.clone(), driver, attachment).boxed()));
         }
     }
-    for volume in fakes.cache.all(Kind::Volume).filter(|volume| volume.terminating()) {
-        let (own_finalizer, api) = (finalizer(volume.spec["csi"]["driver"].text()), fakes.api.clone());
-        if volume.has_finalizer(&own_finalizer) && fakes.cache.attachments_of(volume.name()).next().is_none() {
+    for volume in fakes
+        .cache
+        .all(Kind::Volume)
+        .filter(|volume| volume.terminating())
+    {
+        let (own_finalizer, api) = (
+            finalizer(volume.spec["csi"]["driver"].text()),
+            fakes.api.clone(),
+        );
+        if volume.has_finalizer(&own_finalizer)
+            && fakes.cache.attachments_of(volume.name()).next().is_none()
+        {
             let name = format!("release {}", volume.uid);
-            jobs.push((name, async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) }.boxed()));
+            jobs.push((
+                name,
+                async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) }.boxed(),
+            ));
         }
     }
     jobs
@@ -55,36 +78,62 @@ fn volume_of(fakes: &Fakes, attachment: &Object) -> Result<Arc<Object>> {
 }
 
 async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (volume_of(fakes, attachment)?, attachment.spec["nodeName"].text());
-    ensure!(!volume.terminating(), "PersistentVolume {:?} is marked for deletion", volume.name());
+    let (volume, node) = (
+        volume_of(fakes, attachment)?,
+        attachment.spec["nodeName"].text(),
+    );
+    ensure!(
+        !volume.terminating(),
+        "PersistentVolume {:?} is marked for deletion",
+        volume.name()
+    );
     let own_finalizer = finalizer(driver.name.as_str());
     fakes.api.add_finalizer(&volume.key, &own_finalizer).await?;
-    let [rwo, rox, rwx] =
-        ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"].map(|mode| has_access_mode(&volume, mode));
+    let [rwo, rox, rwx] = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"]
+        .map(|mode| has_access_mode(&volume, mode));
     ensure!(
         rwx || !(rwo && rox),
         "CSI does not support ReadOnlyMany and ReadWriteOnce on the same PersistentVolume"
     );
-    let machine = fakes.cache.get(&Kind::Node.named(node)).and(fakes.machine(node));
+    let machine = fakes
+        .cache
+        .get(&Kind::Node.named(node))
+        .and(fakes.machine(node));
     let machine = machine.with_context(|| format!("csinode.storage.k8s.io {node:?} not found"))?;
-    ensure!(machine.has_driver(driver.name.as_str()), "CSINode {node} does not contain driver {}", driver.name);
-    fakes.api.add_finalizer(&attachment.key, &own_finalizer).await?;
+    ensure!(
+        machine.has_driver(driver.name.as_str()),
+        "CSINode {node} does not contain driver {}",
+        driver.name
+    );
+    fakes
+        .api
+        .add_finalizer(&attachment.key, &own_finalizer)
+        .await?;
 
     fakes.call_latency().await;
     fakes.check_fault(Call::Attach, &volume, node)?;
     {
         let disks = &mut fakes.backend().disks;
         disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
-        if let Some((_, other)) = disks.iter().find(|(disk, _)| disk == volume.name() && !rox && !rwx)
+        if let Some((_, other)) = disks
+            .iter()
+            .find(|(disk, _)| disk == volume.name() && !rox && !rwx)
         {
             return Err(rpc_error(
                 "FailedPrecondition",
                 &format!("volume is already attached to {}", other.name()),
             ));
         }
-        let max_volumes =
-            machine.spec.limits.iter().find(|limit| limit.driver == driver.name).and_then(|limit| limit.actual);
-        let attached = disks.iter().filter(|(_, holder)| Arc::ptr_eq(holder, &machine)).count();
+        let max_volumes = machine
+            .spec
+            .limits
+            .iter()
+            .find(|limit| limit.driver == driver.name)
+            .and_then(|limit| limit.actual);
+        let attached = disks
+            .iter()
+            .filter(|(_, holder)| Arc::ptr_eq(holder, &machine))
+            .count();
         ensure!(
             max_volumes.is_none_or(|max_volumes| attached < max_volumes as usize),
             rpc_error("ResourceExhausted", "attachment limit exceeded")
@@ -96,12 +145,19 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
 }
 
 async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (volume_of(fakes, attachment)?, attachment.spec["nodeName"].text());
+    let (volume, node) = (
+        volume_of(fakes, attachment)?,
+        attachment.spec["nodeName"].text(),
+    );
     fakes.call_latency().await;
     fakes.check_fault(Call::Detach, &volume, node)?;
-    if let Some(machine) = fakes.attached_machines(volume.name()).iter().find(|machine| machine.name() == node) {
-        let decommissioned =
-            locked(&machine.power).0 == Power::Off && fakes.cache.get(&Kind::Node.named(node)).is_none();
+    if let Some(machine) = fakes
+        .attached_machines(volume.name())
+        .iter()
+        .find(|machine| machine.name() == node)
+    {
+        let decommissioned = locked(&machine.power).0 == Power::Off
+            && fakes.cache.get(&Kind::Node.named(node)).is_none();
         let gone = decommissioned || fakes.is_replaced(machine);
         ensure!(
             !gone || driver.detaches_from_missing_node,
@@ -109,5 +165,8 @@ async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         );
     }
     fakes.detach_disk(volume.name(), node);
-    Ok(fakes.api.remove_finalizer(&attachment.key, &finalizer(driver.name.as_str())).await?)
+    Ok(fakes
+        .api
+        .remove_finalizer(&attachment.key, &finalizer(driver.name.as_str()))
+        .await?)
 }

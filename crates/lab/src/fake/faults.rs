@@ -68,19 +68,35 @@ impl Fakes {
     /// Returns the error that an annotation injects into `call` for this PVC or PV, if any.
     pub(super) fn check_fault(&self, call: Call, object: &Object, node: &str) -> Result<()> {
         let reference = &object.spec["claimRef"];
-        let namespace = reference["namespace"].as_str().unwrap_or(&object.key.namespace);
+        let namespace = reference["namespace"]
+            .as_str()
+            .unwrap_or(&object.key.namespace);
         let claim = Kind::Claim.namespaced(namespace, reference["name"].text());
-        let keys = [object.key.clone(), claim, Kind::Node.named(node), Kind::Namespace.named(namespace)];
+        let keys = [
+            object.key.clone(),
+            claim,
+            Kind::Node.named(node),
+            Kind::Namespace.named(namespace),
+        ];
         let annotation = call.annotation();
-        let injected = keys.iter().find_map(|key| self.cache.get(key)?.annotation(&annotation).map(parse_error));
+        let injected = keys.iter().find_map(|key| {
+            self.cache
+                .get(key)?
+                .annotation(&annotation)
+                .map(parse_error)
+        });
         injected.map_or(Ok(()), Err)
     }
 }
 
 /// Parses `Code: description`, or a bare description, which gets the code `Internal`.
 fn parse_error(annotation: &str) -> anyhow::Error {
-    let is_code = |value: &str| value.starts_with(char::is_uppercase) && value.chars().all(char::is_alphabetic);
-    let coded = annotation.split_once(": ").filter(|(code, _)| is_code(code));
+    let is_code = |value: &str| {
+        value.starts_with(char::is_uppercase) && value.chars().all(char::is_alphabetic)
+    };
+    let coded = annotation
+        .split_once(": ")
+        .filter(|(code, _)| is_code(code));
     let (code, description) = coded.unwrap_or(("Internal", annotation));
     rpc_error(code, description)
 }
@@ -91,7 +107,13 @@ mod tests {
 
     #[test]
     fn only_a_camel_case_prefix_is_a_grpc_code() {
-        assert_eq!(parse_error("NotFound: gone").to_string(), "rpc error: code = NotFound desc = gone");
-        assert_eq!(parse_error("mount: busy").to_string(), "rpc error: code = Internal desc = mount: busy");
+        assert_eq!(
+            parse_error("NotFound: gone").to_string(),
+            "rpc error: code = NotFound desc = gone"
+        );
+        assert_eq!(
+            parse_error("mount: busy").to_string(),
+            "rpc error: code = Internal desc = mount: busy"
+        );
     }
 }

@@ -1,9 +1,9 @@
 //! A fake kubelet, as seen from the API server: its Node, its Lease, and a worker for each pod.
 
-use super::pod_worker::PodWorker;
 use super::faults::POWER;
-use super::{Machine, Fakes, Power, locked};
-use crate::api::{JsonExt, Kind, now, ignore_status};
+use super::pod_worker::PodWorker;
+use super::{Fakes, Machine, Power, locked};
+use crate::api::{JsonExt, Kind, ignore_status, now};
 use crate::control_plane::Speed;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -20,10 +20,30 @@ const BOOT_TIME: Duration = Duration::from_secs(10);
 
 /// The type, status, reason and message of each condition of a healthy node.
 const HEALTHY_CONDITIONS: [[&str; 4]; 4] = [
-    ["MemoryPressure", "False", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"],
-    ["DiskPressure", "False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"],
-    ["PIDPressure", "False", "KubeletHasSufficientPID", "kubelet has sufficient PID available"],
-    ["Ready", "True", "KubeletReady", "kubelet is posting ready status"],
+    [
+        "MemoryPressure",
+        "False",
+        "KubeletHasSufficientMemory",
+        "kubelet has sufficient memory available",
+    ],
+    [
+        "DiskPressure",
+        "False",
+        "KubeletHasNoDiskPressure",
+        "kubelet has no disk pressure",
+    ],
+    [
+        "PIDPressure",
+        "False",
+        "KubeletHasSufficientPID",
+        "kubelet has sufficient PID available",
+    ],
+    [
+        "Ready",
+        "True",
+        "KubeletReady",
+        "kubelet is posting ready status",
+    ],
 ];
 
 /// Creates the Node and its CSINode. Each unit of `room` is one core and one GiB of memory.
@@ -37,7 +57,11 @@ pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<(
         labels[&*label.key] = (*label.value).into();
     }
     let plugin = |driver: &CsiDriver| {
-        let limit = spec.limits.iter().find(|limit| limit.driver == driver.name).and_then(|limit| limit.advertised);
+        let limit = spec
+            .limits
+            .iter()
+            .find(|limit| limit.driver == driver.name)
+            .and_then(|limit| limit.advertised);
         json!({
             "name": driver.name.as_str(),
             "nodeID": name,
@@ -46,7 +70,13 @@ pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<(
         })
     };
     let plugins: Vec<Value> = machine.drivers.iter().map(plugin).collect();
-    fakes.api.ensure(&Kind::CsiNode.named(name), json!({"spec": {"drivers": plugins}})).await?;
+    fakes
+        .api
+        .ensure(
+            &Kind::CsiNode.named(name),
+            json!({"spec": {"drivers": plugins}}),
+        )
+        .await?;
     let node = json!({
         "metadata": {"labels": labels, "annotations": {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}},
         "status": {
@@ -107,9 +137,16 @@ impl Kubelet {
         let (power, outages) = *locked(&self.machine.power);
         if power == Power::Off || outages != self.outages {
             self.workers.clear();
-            (self.outages, self.boot_done_at) = (outages, Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500)));
+            (self.outages, self.boot_done_at) = (
+                outages,
+                Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500)),
+            );
         }
-        if power != Power::On || self.boot_done_at.is_some_and(|done_at| Instant::now() < done_at) {
+        if power != Power::On
+            || self
+                .boot_done_at
+                .is_some_and(|done_at| Instant::now() < done_at)
+        {
             return Ok(());
         }
         if self.boot_done_at.is_some() {
@@ -120,7 +157,11 @@ impl Kubelet {
         if self.next_heartbeat <= Instant::now() {
             self.heartbeat().await?;
             // A sync may start up to one second late.
-            self.next_heartbeat = Instant::now() + self.fakes.speed.limit(HEARTBEAT_INTERVAL - Duration::from_secs(1), 3000);
+            self.next_heartbeat = Instant::now()
+                + self
+                    .fakes
+                    .speed
+                    .limit(HEARTBEAT_INTERVAL - Duration::from_secs(1), 3000);
         } else if self.fakes.speed == Speed::Accelerated {
             self.report_status().await?;
         }
@@ -128,7 +169,9 @@ impl Kubelet {
     }
 
     async fn apply_power_annotation(&mut self) {
-        let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else { return };
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
+            return;
+        };
         let requested = node.annotation(POWER);
         if requested != self.power_annotation.as_deref() {
             self.power_annotation = requested.map(str::to_owned);
@@ -136,7 +179,12 @@ impl Kubelet {
                 Some(power) => self.machine.set_power(power),
                 None => {
                     self.fakes
-                        .record_event(&node, "lab", "FailedSwitch", "lab/power is on, off or disconnected")
+                        .record_event(
+                            &node,
+                            "lab",
+                            "FailedSwitch",
+                            "lab/power is on, off or disconnected",
+                        )
                         .await
                 }
             }
@@ -144,8 +192,17 @@ impl Kubelet {
     }
 
     async fn sync_pods(&mut self) {
-        let Kubelet { fakes, machine, workers, .. } = self;
-        for pod in fakes.cache.all(Kind::Pod).filter(|pod| pod.spec["nodeName"] == machine.name()) {
+        let Kubelet {
+            fakes,
+            machine,
+            workers,
+            ..
+        } = self;
+        for pod in fakes
+            .cache
+            .all(Kind::Pod)
+            .filter(|pod| pod.spec["nodeName"] == machine.name())
+        {
             if workers.iter().all(|worker| worker.uid() != pod.uid) {
                 workers.push(PodWorker::new(fakes.clone(), machine.clone(), pod));
             }
@@ -161,17 +218,23 @@ impl Kubelet {
     async fn heartbeat(&mut self) -> kube::Result<()> {
         let (api, name) = (&self.fakes.api, self.machine.name());
         let lease = json!({"spec": {"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": now()}});
-        api.upsert(&Kind::Lease.namespaced("kube-node-lease", name), lease).await?;
+        api.upsert(&Kind::Lease.namespaced("kube-node-lease", name), lease)
+            .await?;
         self.report_status().await
     }
 
     async fn report_status(&mut self) -> kube::Result<()> {
         let (api, name) = (&self.fakes.api, self.machine.name());
-        let Some(node) = self.fakes.cache.get(&Kind::Node.named(name)) else { return Ok(()) };
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(name)) else {
+            return Ok(());
+        };
         let in_use: BTreeSet<String> = self.workers.iter().flat_map(PodWorker::in_use).collect();
-        let unchanged = node.has_condition("Ready") && node.status["volumesInUse"].items().eq(&in_use);
+        let unchanged =
+            node.has_condition("Ready") && node.status["volumesInUse"].items().eq(&in_use);
         if !unchanged || self.last_report.elapsed() >= STATUS_REPORT_INTERVAL {
-            let since = node.condition("Ready")["lastTransitionTime"].as_str().filter(|_| node.has_condition("Ready"));
+            let since = node.condition("Ready")["lastTransitionTime"]
+                .as_str()
+                .filter(|_| node.has_condition("Ready"));
             let conditions = conditions(since.unwrap_or(&now()));
             api.patch_status(
                 &node.key,

@@ -61,30 +61,52 @@ impl Timing {
     /// seconds.
     #[must_use]
     pub fn is_within_tolerance(&self) -> bool {
-        (self.model[0].saturating_sub(TOLERANCE_MS)..=self.model[1] + TOLERANCE_MS).contains(&self.cluster)
+        (self.model[0].saturating_sub(TOLERANCE_MS)..=self.model[1] + TOLERANCE_MS)
+            .contains(&self.cluster)
     }
 
     /// Formats the model's range and the cluster's time in whole seconds.
     #[must_use]
     pub fn format_times(&self) -> [String; 2] {
-        let [from, to, observed] = [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
-        [if from == to { format!("{to} s") } else { format!("{from}–{to} s") }, format!("{observed} s")]
+        let [from, to, observed] =
+            [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
+        [
+            if from == to {
+                format!("{to} s")
+            } else {
+                format!("{from}–{to} s")
+            },
+            format!("{observed} s"),
+        ]
     }
 }
 
 impl Comparison {
     /// Returns the discrepancies in values, followed by those in timing.
     pub fn all_discrepancies(&self) -> impl Iterator<Item = Discrepancy> {
-        let mistimed = self.times.iter().filter(|timing| !timing.is_within_tolerance()).map(|timing| {
-            let [model, cluster] = timing.format_times().map(|time| format!("{} after {time}", timing.value));
-            Discrepancy { step: timing.step, path: timing.path.clone(), model, cluster }
-        });
+        let mistimed = self
+            .times
+            .iter()
+            .filter(|timing| !timing.is_within_tolerance())
+            .map(|timing| {
+                let [model, cluster] = timing
+                    .format_times()
+                    .map(|time| format!("{} after {time}", timing.value));
+                Discrepancy {
+                    step: timing.step,
+                    path: timing.path.clone(),
+                    model,
+                    cluster,
+                }
+            });
         self.departures.iter().cloned().chain(mistimed)
     }
 
     fn check_fact(&mut self, step: usize, path: &str, model: &str, cluster: &str) {
         self.facts += 1;
-        let is_duplicate = |known: &Discrepancy| known.path == path && known.model == model && known.cluster == cluster;
+        let is_duplicate = |known: &Discrepancy| {
+            known.path == path && known.model == model && known.cluster == cluster
+        };
         if model != cluster && !self.departures.iter().any(is_duplicate) {
             self.departures.push(Discrepancy {
                 step,
@@ -103,42 +125,68 @@ impl Script {
     /// If the recording has a different number of steps than the story.
     pub fn compare(&self, recording: &Recording) -> Result<Comparison> {
         let (steps, actual) = (self.timelines[0].past(), &recording.facts);
-        ensure!(steps.len() == recording.steps.len(), "{} has changed since it was recorded", self.file);
-        let models: Vec<Trace> = self.timelines.iter().map(|timeline| replay(timeline, recording)).collect();
+        ensure!(
+            steps.len() == recording.steps.len(),
+            "{} has changed since it was recorded",
+            self.file
+        );
+        let models: Vec<Trace> = self
+            .timelines
+            .iter()
+            .map(|timeline| replay(timeline, recording))
+            .collect();
         let paths: BTreeSet<&String> = models[0].0.keys().chain(actual.0.keys()).collect();
         let mut comparison = Comparison::default();
         // The time of the last action, the start of the current wait, and the changes that are
         // already timed.
         let (mut last_action, mut wait_start, mut already_timed) = (0, 0, BTreeSet::new());
-        for (position, (step, &(end, ref outcome))) in steps.iter().zip(&recording.steps).enumerate() {
+        for (position, (step, &(end, ref outcome))) in
+            steps.iter().zip(&recording.steps).enumerate()
+        {
             let number = (position + 1).saturating_sub(self.given_steps);
             if wait_duration(&step.command).is_none() {
-                outcome.iter().for_each(|outcome| comparison.check_fact(number, "outcome", step.slug(), outcome));
+                outcome.iter().for_each(|outcome| {
+                    comparison.check_fact(number, "outcome", step.slug(), outcome)
+                });
                 (last_action, wait_start) = (end, end);
                 continue;
             }
             for &path in &paths {
-                let (value, (since, observed)) = (models[0].before(path, end).1, actual.before(path, end));
-                let agreed = models.iter().all(|model| model.before(path, end).1 == value);
+                let (value, (since, observed)) =
+                    (models[0].before(path, end).1, actual.before(path, end));
+                let agreed = models
+                    .iter()
+                    .all(|model| model.before(path, end).1 == value);
                 // If an object is missing on one side, report only that and not each of its fields.
                 let primary = primary_path(path);
-                let exists_in_both = [&models[0], actual].iter().all(|trace| trace.before(&primary, end).1 != ABSENT);
-                let ever_set = [&models[0], actual].iter().any(|trace| trace.changes(path).any(|(position, _)| position < end));
+                let exists_in_both = [&models[0], actual]
+                    .iter()
+                    .all(|trace| trace.before(&primary, end).1 != ABSENT);
+                let ever_set = [&models[0], actual]
+                    .iter()
+                    .any(|trace| trace.changes(path).any(|(position, _)| position < end));
                 if !agreed || !ever_set || !exists_in_both && primary != *path {
                     continue;
                 }
-                let was_near = end.saturating_sub(wait_start) < TOLERANCE_MS && had_value_near(actual, path, end, value);
+                let was_near = end.saturating_sub(wait_start) < TOLERANCE_MS
+                    && had_value_near(actual, path, end, value);
                 comparison.check_fact(number, path, value, if was_near { value } else { observed });
 
                 let times = || models.iter().map(|model| model.before(path, end).0);
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
-                let changed =
-                    observed == value && since.min(model[0]) >= last_action && models[0].before(path, last_action).1 != value;
+                let changed = observed == value
+                    && since.min(model[0]) >= last_action
+                    && models[0].before(path, last_action).1 != value;
                 // A new volume has no attachments; do not count that as a detach.
                 let empty = value == "[]" && models[0].before(path, last_action).1 == ABSENT;
-                if changed && !empty && TIMED_FIELDS.contains(&field(path)) && since > 0 && already_timed.insert((path, since))
+                if changed
+                    && !empty
+                    && TIMED_FIELDS.contains(&field(path))
+                    && since > 0
+                    && already_timed.insert((path, since))
                 {
-                    let (model, cluster) = (model.map(|time| time - last_action), since - last_action);
+                    let (model, cluster) =
+                        (model.map(|time| time - last_action), since - last_action);
                     comparison.times.push(Timing {
                         step: number,
                         path: path.clone(),
@@ -164,18 +212,29 @@ fn primary_path(path: &str) -> String {
 /// short as 100 ms.
 fn had_value_near(actual: &Trace, path: &str, instant: u64, value: &str) -> bool {
     actual.before(path, instant.saturating_sub(TOLERANCE_MS)).1 == value
-        || actual.changes(path).any(|(time, observed)| observed == value && time.abs_diff(instant) <= TOLERANCE_MS)
+        || actual
+            .changes(path)
+            .any(|(time, observed)| observed == value && time.abs_diff(instant) <= TOLERANCE_MS)
 }
 
 /// Replays the story in the model at the recorded times. As in the story, consecutive actions
 /// happen at one instant: when the last of them completed.
 fn replay(timeline: &Timeline<World>, recording: &Recording) -> Trace {
     let (mut world, mut trace) = (timeline.start().clone(), Trace::default());
-    let steps: Vec<_> =
-        timeline.past().iter().zip(&recording.steps).map(|(step, (end, _))| (&step.command, *end)).collect();
-    for batch in steps.chunk_by(|first, next| wait_duration(first.0).or(wait_duration(next.0)).is_none()) {
+    let steps: Vec<_> = timeline
+        .past()
+        .iter()
+        .zip(&recording.steps)
+        .map(|(step, (end, _))| (&step.command, *end))
+        .collect();
+    for batch in
+        steps.chunk_by(|first, next| wait_duration(first.0).or(wait_duration(next.0)).is_none())
+    {
         advance(&mut world, Millis(batch[batch.len() - 1].1), &mut trace);
-        for (command, _) in batch.iter().filter(|(command, _)| wait_duration(command).is_none()) {
+        for (command, _) in batch
+            .iter()
+            .filter(|(command, _)| wait_duration(command).is_none())
+        {
             let _ = world.apply(command);
         }
     }

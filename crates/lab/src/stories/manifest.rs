@@ -4,16 +4,21 @@ use super::names::{Names, WORKLOAD_LABEL};
 use crate::api::Kind;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{
-    ClaimSpec, StorageClass, CsiDriver, HOSTNAME, Label, AccessModes, PodSpec, Requirement, Source, NodeSelectorTerm, NoExecuteToleration,
-    VolumeSpec, WorkloadKind, WorkloadSpec,
+    AccessModes, ClaimSpec, CsiDriver, HOSTNAME, Label, NoExecuteToleration, NodeSelectorTerm,
+    PodSpec, Requirement, Source, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::place::Name;
 
 pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) -> Value {
-    let is_static = drivers.iter().any(|driver| driver.name == class.driver && !driver.has_provisioner);
-    let values: Vec<&str> = class.allowed_topologies.iter().map(|label| &*label.value).collect();
-    let allowed =
-        |first: &Label| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]);
+    let is_static = drivers
+        .iter()
+        .any(|driver| driver.name == class.driver && !driver.has_provisioner);
+    let values: Vec<&str> = class
+        .allowed_topologies
+        .iter()
+        .map(|label| &*label.value)
+        .collect();
+    let allowed = |first: &Label| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]);
     json!({
         "metadata": {"annotations": {"storageclass.kubernetes.io/is-default-class": class.is_default.to_string()}},
         "provisioner": if is_static { "kubernetes.io/no-provisioner".into() } else { names.cluster_name(&class.driver) },
@@ -26,10 +31,15 @@ pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) 
 
 pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
     let term = |term: &NodeSelectorTerm| {
-        let fields = term.has_match_fields.then(|| node_name_term("elsewhere")["matchFields"].take());
+        let fields = term
+            .has_match_fields
+            .then(|| node_name_term("elsewhere")["matchFields"].take());
         json!({"matchExpressions": expressions(&term.expressions), "matchFields": fields})
     };
-    let terms = volume.node_affinity.as_ref().map(|terms| terms.iter().map(term).collect::<Value>());
+    let terms = volume
+        .node_affinity
+        .as_ref()
+        .map(|terms| terms.iter().map(term).collect::<Value>());
     let claim = volume.claim_ref.as_ref();
     json!({
         "metadata": {"labels": labels(&volume.labels)},
@@ -50,7 +60,9 @@ pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
 pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
     let class = claim.class.as_ref().map(|class| names.cluster_name(class));
     let source = match &claim.data_source {
-        Some(Source::Claim(name)) => json!({"kind": "PersistentVolumeClaim", "name": name.as_str()}),
+        Some(Source::Claim(name)) => {
+            json!({"kind": "PersistentVolumeClaim", "name": name.as_str()})
+        }
         _ => Value::Null,
     };
     json!({
@@ -78,7 +90,8 @@ pub(super) fn pod(names: &Names, pod: &PodSpec) -> Value {
 
 fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
     let volume = |(index, claim): (usize, &Name)| {
-        let source = json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
+        let source =
+            json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
         json!({"name": format!("volume-{index}"), "persistentVolumeClaim": source})
     };
     let seconds = match pod.unreachable_toleration {
@@ -97,9 +110,13 @@ fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
         .map(|(weight, node)| json!({"weight": weight, "preference": node_name_term(node)}));
     // Selecting nodes by name excludes those of other stories before filtering, so they do not
     // appear in the scheduler's counts.
-    let own_nodes: Value = names.nodes.iter().chain([&names.cluster_name("none")]).map(|node| node_name_term(node)).collect();
-    let anti_affinity =
-        json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD_LABEL: pod.name.as_str()}}}]);
+    let own_nodes: Value = names
+        .nodes
+        .iter()
+        .chain([&names.cluster_name("none")])
+        .map(|node| node_name_term(node))
+        .collect();
+    let anti_affinity = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD_LABEL: pod.name.as_str()}}}]);
     let requests = json!({"cpu": pod.capacity_request.to_string(), "memory": format!("{}Gi", pod.capacity_request)});
     json!({
         "containers": [{"name": "app", "image": "app:0", "resources": {"requests": requests}}],
@@ -128,7 +145,11 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
         "template": {"metadata": {"labels": labels}, "spec": pod_spec(names, &workload.template, "Always")},
     });
     if workload.kind == WorkloadKind::StatefulSet {
-        spec["volumeClaimTemplates"] = workload.claim_templates.iter().map(|template| claim(names, template)).collect();
+        spec["volumeClaimTemplates"] = workload
+            .claim_templates
+            .iter()
+            .map(|template| claim(names, template))
+            .collect();
         spec["persistentVolumeClaimRetentionPolicy"] = json!({"whenScaled": workload.when_scaled.as_str(), "whenDeleted": workload.when_deleted.as_str()});
     } else {
         spec["strategy"] = strategy(workload.kind);
@@ -138,7 +159,10 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
 
 pub(super) fn strategy(kind: WorkloadKind) -> Value {
     match kind {
-        WorkloadKind::RollingUpdate { max_surge: surge, max_unavailable: unavailable } => {
+        WorkloadKind::RollingUpdate {
+            max_surge: surge,
+            max_unavailable: unavailable,
+        } => {
             json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}})
         }
         _ => json!({"type": "Recreate", "rollingUpdate": null}),
@@ -159,11 +183,20 @@ fn modes(modes: AccessModes) -> Value {
 }
 
 fn labels(labels: &[Label]) -> Value {
-    labels.iter().map(|label| (&*label.key, &*label.value)).collect()
+    labels
+        .iter()
+        .map(|label| (&*label.key, &*label.value))
+        .collect()
 }
 
 fn expressions(requirements: &[Requirement]) -> Value {
-    let values = |requirement: &Requirement| requirement.values.iter().map(|value| &**value).collect::<Value>();
+    let values = |requirement: &Requirement| {
+        requirement
+            .values
+            .iter()
+            .map(|value| &**value)
+            .collect::<Value>()
+    };
     requirements.iter()
         .map(|requirement| json!({"key": &*requirement.key, "operator": requirement.operator.as_str(), "values": values(requirement)}))
         .collect()

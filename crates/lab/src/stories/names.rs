@@ -32,17 +32,28 @@ impl Names {
     pub(super) fn new(number: usize, script: &Script) -> Names {
         let (prefix, timeline) = (format!("s{number}-"), &script.timelines[0]);
         let world = timeline.now();
-        let events = timeline.past().iter().flat_map(|step| step.outcome.iter().flatten());
-        let expected_volumes = events.filter(|event| event.kind == EventKind::Provisioned).filter_map(|event| {
-            let (claim, volume) =
-                (&world.claim(event.refs.claim?)?.spec, &world.volume(event.refs.volume?)?.spec);
-            Some((
-                Kind::Claim.namespaced(&format!("{prefix}{}", claim.namespace), claim.name.as_str()),
-                volume.name.to_string(),
-            ))
-        });
+        let events = timeline
+            .past()
+            .iter()
+            .flat_map(|step| step.outcome.iter().flatten());
+        let expected_volumes = events
+            .filter(|event| event.kind == EventKind::Provisioned)
+            .filter_map(|event| {
+                let (claim, volume) = (
+                    &world.claim(event.refs.claim?)?.spec,
+                    &world.volume(event.refs.volume?)?.spec,
+                );
+                Some((
+                    Kind::Claim
+                        .namespaced(&format!("{prefix}{}", claim.namespace), claim.name.as_str()),
+                    volume.name.to_string(),
+                ))
+            });
         Names {
-            nodes: world.nodes().map(|(_, node)| format!("{prefix}{}", node.spec.name)).collect(),
+            nodes: world
+                .nodes()
+                .map(|(_, node)| format!("{prefix}{}", node.spec.name))
+                .collect(),
             expected_volumes: expected_volumes.collect(),
             generated: BTreeMap::new(),
             disks: BTreeMap::new(),
@@ -61,11 +72,13 @@ impl Names {
     }
 
     pub(super) fn global_key(&self, kind: Kind, name: &Name) -> Key {
-        self.generated_key(kind, name).unwrap_or_else(|| kind.named(&self.cluster_name(name)))
+        self.generated_key(kind, name)
+            .unwrap_or_else(|| kind.named(&self.cluster_name(name)))
     }
 
     pub(super) fn namespaced_key(&self, kind: Kind, namespace: &Name, name: &Name) -> Key {
-        self.generated_key(kind, name).unwrap_or_else(|| kind.namespaced(&self.cluster_name(namespace), name.as_str()))
+        self.generated_key(kind, name)
+            .unwrap_or_else(|| kind.namespaced(&self.cluster_name(namespace), name.as_str()))
     }
 
     fn generated_key(&self, kind: Kind, name: &Name) -> Option<Key> {
@@ -77,18 +90,29 @@ impl Names {
 
     /// Returns the name of an object in the story.
     pub(super) fn story_name<'n>(&'n self, key: &'n Key) -> &'n str {
-        let unprefixed = || self.strip_prefix(&key.name).filter(|_| key.namespace.is_empty());
-        self.generated.get(key).map(String::as_str).or_else(unprefixed).unwrap_or(&key.name)
+        let unprefixed = || {
+            self.strip_prefix(&key.name)
+                .filter(|_| key.namespace.is_empty())
+        };
+        self.generated
+            .get(key)
+            .map(String::as_str)
+            .or_else(unprefixed)
+            .unwrap_or(&key.name)
     }
 
     pub(super) fn story_name_of_disk<'n>(&'n self, unique_name: &'n str) -> &'n str {
-        self.disks.get(unique_name).map_or(unique_name, |key| self.story_name(key))
+        self.disks
+            .get(unique_name)
+            .map_or(unique_name, |key| self.story_name(key))
     }
 
     /// Assigns a story name to a Deployment's pod or a provisioned PV when it is first observed.
     pub(super) fn register(&mut self, object: &Object) {
         let key = &object.key;
-        let replica = object.label(WORKLOAD_LABEL).filter(|_| object.label("pod-template-hash").is_some());
+        let replica = object
+            .label(WORKLOAD_LABEL)
+            .filter(|_| object.label("pod-template-hash").is_some());
         if key.kind == Kind::Volume {
             self.disks.insert(object.unique_name(), key.clone());
         }
@@ -96,14 +120,24 @@ impl Names {
             return;
         }
         if let Some(workload) = replica {
-            let count = self.pod_counts.entry(Kind::Deployment.namespaced(&key.namespace, workload)).or_default();
+            let count = self
+                .pod_counts
+                .entry(Kind::Deployment.namespaced(&key.namespace, workload))
+                .or_default();
             *count += 1;
-            self.generated.insert(key.clone(), format!("{workload}-{count}"));
+            self.generated
+                .insert(key.clone(), format!("{workload}-{count}"));
         } else if key.kind == Kind::Volume && self.strip_prefix(&key.name).is_none() {
             let claim = &object.spec["claimRef"];
             let claim = Kind::Claim.namespaced(claim["namespace"].text(), claim["name"].text());
-            let index = self.expected_volumes.iter().position(|(owner, _)| *owner == claim);
-            let name = index.map_or_else(|| format!("pv-of-{}", claim.name), |index| self.expected_volumes.remove(index).1);
+            let index = self
+                .expected_volumes
+                .iter()
+                .position(|(owner, _)| *owner == claim);
+            let name = index.map_or_else(
+                || format!("pv-of-{}", claim.name),
+                |index| self.expected_volumes.remove(index).1,
+            );
             self.generated.insert(key.clone(), name);
         }
     }

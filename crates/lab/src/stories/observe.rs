@@ -16,12 +16,37 @@ pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 /// present.
 pub(super) fn fields(path: &str) -> &'static [&'static str] {
     match path.split('.').next() {
-        Some("nodes") => &["ready", "unreachable", "outOfService", "volumesInUse", "volumesAttached"],
-        Some("pods") => &["status", "node", "ready", "unschedulable", "multiAttachShown"],
-        Some("claims") => {
-            &["phase", "volume", "storageClassName", "storage", "capacity", "condition", "selectedNode"]
-        }
-        Some("volumes") => &["phase", "capacity", "claim", "terminating", "attachments", "places"],
+        Some("nodes") => &[
+            "ready",
+            "unreachable",
+            "outOfService",
+            "volumesInUse",
+            "volumesAttached",
+        ],
+        Some("pods") => &[
+            "status",
+            "node",
+            "ready",
+            "unschedulable",
+            "multiAttachShown",
+        ],
+        Some("claims") => &[
+            "phase",
+            "volume",
+            "storageClassName",
+            "storage",
+            "capacity",
+            "condition",
+            "selectedNode",
+        ],
+        Some("volumes") => &[
+            "phase",
+            "capacity",
+            "claim",
+            "terminating",
+            "attachments",
+            "places",
+        ],
         Some("workloads") => &["pods", "ready"],
         _ => &[],
     }
@@ -36,8 +61,14 @@ const REASONS: [(&str, Rule); 16] = [
     ("anti-affinity", Rule::PodAntiAffinity),
     ("ReadWriteOncePod", Rule::ReadWriteOncePodConflict),
     ("max volume count", Rule::MaxVolumeCount),
-    ("PersistentVolume's node affinity", Rule::VolumeNodeAffinityConflict),
-    ("volume node affinity conflict", Rule::VolumeNodeAffinityConflict),
+    (
+        "PersistentVolume's node affinity",
+        Rule::VolumeNodeAffinityConflict,
+    ),
+    (
+        "volume node affinity conflict",
+        Rule::VolumeNodeAffinityConflict,
+    ),
     ("persistent volumes to bind", Rule::NoVolumeToBind),
     ("no available volume zone", Rule::VolumeZoneConflict),
     ("unbound immediate", Rule::UnboundImmediateClaim),
@@ -58,10 +89,21 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
         names.strip_prefix(prefixed).is_some()
     };
     let kinds = [Node, Pod, Claim, Volume, Deployment, StatefulSet, Event];
-    let mut objects: Vec<_> = kinds.into_iter().flat_map(|kind| cache.all(kind)).filter(in_story).collect();
+    let mut objects: Vec<_> = kinds
+        .into_iter()
+        .flat_map(|kind| cache.all(kind))
+        .filter(in_story)
+        .collect();
     objects.sort_by_key(|object| object.first_seen);
     objects.iter().for_each(|object| names.register(object));
-    let (view, mut facts) = (View { cache, names, objects: &objects }, Facts::new());
+    let (view, mut facts) = (
+        View {
+            cache,
+            names,
+            objects: &objects,
+        },
+        Facts::new(),
+    );
     for object in &objects {
         let (kind, values) = match object.key.kind {
             Node => ("nodes", view.node(object)),
@@ -94,7 +136,9 @@ struct View<'s> {
 
 impl View<'_> {
     fn all(&self, kind: Kind) -> impl Iterator<Item = &Arc<Object>> {
-        self.objects.iter().filter(move |object| object.key.kind == kind)
+        self.objects
+            .iter()
+            .filter(move |object| object.key.kind == kind)
     }
 
     fn name(&self, kind: Kind, cluster_name: &str) -> String {
@@ -102,14 +146,25 @@ impl View<'_> {
     }
 
     fn node(&self, node: &Object) -> Vec<String> {
-        let taints = |key| node.spec["taints"].items().filter(move |taint| taint["key"] == key);
-        let volume = |unique_name: &Value| self.names.story_name_of_disk(unique_name.text()).to_owned();
+        let taints = |key| {
+            node.spec["taints"]
+                .items()
+                .filter(move |taint| taint["key"] == key)
+        };
+        let volume =
+            |unique_name: &Value| self.names.story_name_of_disk(unique_name.text()).to_owned();
         vec![
             node.has_condition("Ready").to_string(),
-            taints("node.kubernetes.io/unreachable").any(|taint| taint["effect"] == "NoExecute").to_string(),
+            taints("node.kubernetes.io/unreachable")
+                .any(|taint| taint["effect"] == "NoExecute")
+                .to_string(),
             taints(OUT_OF_SERVICE).next().is_some().to_string(),
             list(node.status["volumesInUse"].items().map(volume)),
-            list(node.status["volumesAttached"].items().map(|attached| volume(&attached["name"]))),
+            list(
+                node.status["volumesAttached"]
+                    .items()
+                    .map(|attached| volume(&attached["name"])),
+            ),
         ]
     }
 
@@ -135,29 +190,61 @@ impl View<'_> {
             status.to_owned(),
             self.name(Kind::Node, node),
             pod.has_condition("Ready").to_string(),
-            unschedulable(pod.condition("PodScheduled")["message"].text(), self.all(Kind::Node).count()),
-            events.filter_map(|event| event["count"].as_u64()).sum::<u64>().to_string(),
+            unschedulable(
+                pod.condition("PodScheduled")["message"].text(),
+                self.all(Kind::Node).count(),
+            ),
+            events
+                .filter_map(|event| event["count"].as_u64())
+                .sum::<u64>()
+                .to_string(),
         ]
     }
 
     fn claim(&self, claim: &Object) -> Vec<String> {
         let phase = claim.status["phase"].text();
-        let conditions = ["FileSystemResizePending", "ControllerResizeError", "Resizing"];
+        let conditions = [
+            "FileSystemResizePending",
+            "ControllerResizeError",
+            "Resizing",
+        ];
         vec![
-            if claim.terminating() { "Terminating" } else { phase }.to_owned(),
-            self.name(Kind::Volume, if phase == "Pending" { "" } else { claim.spec["volumeName"].text() }),
+            if claim.terminating() {
+                "Terminating"
+            } else {
+                phase
+            }
+            .to_owned(),
+            self.name(
+                Kind::Volume,
+                if phase == "Pending" {
+                    ""
+                } else {
+                    claim.spec["volumeName"].text()
+                },
+            ),
             self.name(Kind::StorageClass, claim.spec["storageClassName"].text()),
-            claim.spec["resources"]["requests"]["storage"].text().to_owned(),
+            claim.spec["resources"]["requests"]["storage"]
+                .text()
+                .to_owned(),
             claim.status["capacity"]["storage"].text().to_owned(),
-            conditions.into_iter().find(|condition| claim.has_condition(condition)).unwrap_or_default().to_owned(),
-            self.name(Kind::Node, claim.annotation(SELECTED_NODE).unwrap_or_default()),
+            conditions
+                .into_iter()
+                .find(|condition| claim.has_condition(condition))
+                .unwrap_or_default()
+                .to_owned(),
+            self.name(
+                Kind::Node,
+                claim.annotation(SELECTED_NODE).unwrap_or_default(),
+            ),
         ]
     }
 
     fn volume(&self, volume: &Object) -> Vec<String> {
         let terms = volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"].items();
-        let topology_values =
-            terms.flat_map(|term| term["matchExpressions"].items()).flat_map(|item| item["values"].items());
+        let topology_values = terms
+            .flat_map(|term| term["matchExpressions"].items())
+            .flat_map(|item| item["values"].items());
         vec![
             volume.status["phase"].text().to_owned(),
             volume.spec["capacity"]["storage"].text().to_owned(),
@@ -174,10 +261,21 @@ impl View<'_> {
 
     fn workload(&self, workload: &Object) -> Vec<String> {
         let is_owned = |pod: &&Arc<Object>| {
-            pod.key.namespace == workload.key.namespace && pod.label(WORKLOAD_LABEL) == Some(workload.name())
+            pod.key.namespace == workload.key.namespace
+                && pod.label(WORKLOAD_LABEL) == Some(workload.name())
         };
-        let pods = || self.all(Kind::Pod).filter(is_owned).filter(|pod| !pod.terminating());
-        vec![pods().count().to_string(), pods().filter(|pod| pod.has_condition("Ready")).count().to_string()]
+        let pods = || {
+            self.all(Kind::Pod)
+                .filter(is_owned)
+                .filter(|pod| !pod.terminating())
+        };
+        vec![
+            pods().count().to_string(),
+            pods()
+                .filter(|pod| pod.has_condition("Ready"))
+                .count()
+                .to_string(),
+        ]
     }
 }
 
@@ -189,18 +287,34 @@ fn list(members: impl Iterator<Item = String>) -> String {
 
 /// Summarizes how many of the story's nodes each rule excludes. Unknown reasons are kept verbatim.
 fn unschedulable(message: &str, nodes: usize) -> String {
-    let reasons = message.split_once("nodes are available: ").and_then(|(_, rest)| rest.split(". ").next());
+    let reasons = message
+        .split_once("nodes are available: ")
+        .and_then(|(_, rest)| rest.split(". ").next());
     // Skip the nodes of other stories, and insufficient memory, which duplicates insufficient CPU.
-    let is_relevant =
-        |reason: &&str| !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory");
+    let is_relevant = |reason: &&str| {
+        !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory")
+    };
     let mut excluded: BTreeMap<&str, usize> = BTreeMap::new();
-    for reason in reasons.iter().flat_map(|reasons| reasons.split(", ")).filter(is_relevant) {
-        let rule =
-            REASONS.iter().find(|(part, _)| reason.contains(part)).map_or(reason, |(_, rule)| rule.as_str());
-        *excluded.entry(rule).or_default() +=
-            reason.split(' ').next().and_then(|count| count.parse().ok()).unwrap_or(nodes);
+    for reason in reasons
+        .iter()
+        .flat_map(|reasons| reasons.split(", "))
+        .filter(is_relevant)
+    {
+        let rule = REASONS
+            .iter()
+            .find(|(part, _)| reason.contains(part))
+            .map_or(reason, |(_, rule)| rule.as_str());
+        *excluded.entry(rule).or_default() += reason
+            .split(' ')
+            .next()
+            .and_then(|count| count.parse().ok())
+            .unwrap_or(nodes);
     }
-    list(excluded.iter().map(|(rule, count)| format!("{rule}: {count}")))
+    list(
+        excluded
+            .iter()
+            .map(|(rule, count)| format!("{rule}: {count}")),
+    )
 }
 
 #[cfg(test)]
@@ -211,8 +325,12 @@ mod tests {
     fn counts_only_nodes_of_the_story() {
         let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 node(s) sulk, \
             7 node(s) didn't satisfy plugin(s) [NodeAffinity]. preemption: 0/9 nodes are available: 9 No victims.";
-        assert_eq!(unschedulable(filtered, 2), "[1 node(s) sulk: 1, no-room: 1]");
-        let prefiltered = "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
+        assert_eq!(
+            unschedulable(filtered, 2),
+            "[1 node(s) sulk: 1, no-room: 1]"
+        );
+        let prefiltered =
+            "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
         assert_eq!(unschedulable(prefiltered, 2), "[claim-missing: 2]");
     }
 }

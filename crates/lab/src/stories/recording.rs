@@ -29,25 +29,40 @@ impl Trace {
                 changes.push((now, value));
             }
         }
-        self.0.extend(facts.into_iter().map(|(path, value)| (path, vec![(now, value)])));
+        self.0.extend(
+            facts
+                .into_iter()
+                .map(|(path, value)| (path, vec![(now, value)])),
+        );
     }
 
     pub(super) fn changes(&self, path: &str) -> impl DoubleEndedIterator<Item = (u64, &str)> {
-        self.0.get(path).into_iter().flatten().map(|(since, value)| (*since, value.as_str()))
+        self.0
+            .get(path)
+            .into_iter()
+            .flatten()
+            .map(|(since, value)| (*since, value.as_str()))
     }
 
     /// Returns the value of `path` just before `instant`, together with the time at which it was
     /// set.
     pub(super) fn before(&self, path: &str, instant: u64) -> (u64, &str) {
-        self.changes(path).rfind(|(since, _)| *since < instant).unwrap_or((0, ABSENT))
+        self.changes(path)
+            .rfind(|(since, _)| *since < instant)
+            .unwrap_or((0, ABSENT))
     }
 
     /// Returns the time of the last change. Ignores a selected node that is set and cleared
     /// indefinitely, and events that expire.
     pub(super) fn last_change(&self) -> u64 {
-        let relevant =
-            self.0.iter().filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"));
-        relevant.filter_map(|(_, changes)| Some(changes.last()?.0)).max().unwrap_or(0)
+        let relevant = self
+            .0
+            .iter()
+            .filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"));
+        relevant
+            .filter_map(|(_, changes)| Some(changes.last()?.0))
+            .max()
+            .unwrap_or(0)
     }
 }
 

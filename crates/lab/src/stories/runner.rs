@@ -1,8 +1,8 @@
 //! Runs one story on a cluster: its actions as API requests and lab operations, and its waits in
 //! real time.
 
-use super::manifest;
 use super::actions::Action;
+use super::manifest;
 use super::names::Names;
 use super::observe;
 use super::recording::{Recording, field};
@@ -10,8 +10,8 @@ use super::script::{QUIET, QUIET_NODE_DOWN, Script, wait_duration};
 use crate::api::{JsonExt, Kind};
 use crate::cache::Cache;
 use crate::control_plane::CONTROLLER_MANAGER;
-use crate::lab::{Lab, parse_name};
 use crate::fake::attacher_finalizer;
+use crate::lab::{Lab, parse_name};
 use anyhow::Result;
 use kube::api::DeleteParams;
 use serde_json::json;
@@ -67,24 +67,55 @@ impl Runner<'_> {
     async fn set_up(&self) -> Result<()> {
         let (fakes, end) = (self.lab.fakes(), self.script.timelines[0].now());
         let templates = end.workloads().map(|(_, workload)| &workload.template);
-        let pods: Vec<_> = end.pods().map(|(_, pod)| &pod.spec).chain(templates).collect();
-        let namespaces =
-            pods.iter().map(|pod| &pod.namespace).chain(end.claims().map(|(_, claim)| &claim.spec.namespace));
+        let pods: Vec<_> = end
+            .pods()
+            .map(|(_, pod)| &pod.spec)
+            .chain(templates)
+            .collect();
+        let namespaces = pods
+            .iter()
+            .map(|pod| &pod.namespace)
+            .chain(end.claims().map(|(_, claim)| &claim.spec.namespace));
         for namespace in namespaces.chain([&parse_name("default")?]) {
-            fakes.api.ensure(&self.names.global_key(Kind::Namespace, namespace), json!({})).await?;
+            fakes
+                .api
+                .ensure(
+                    &self.names.global_key(Kind::Namespace, namespace),
+                    json!({}),
+                )
+                .await?;
         }
-        for (class, value) in
-            pods.iter().filter_map(|pod| Some((manifest::priority_class(pod)?, pod.priority)))
+        for (class, value) in pods
+            .iter()
+            .filter_map(|pod| Some((manifest::priority_class(pod)?, pod.priority)))
         {
-            fakes.api.ensure(&Kind::PriorityClass.named(&class), json!({"value": value})).await?;
+            fakes
+                .api
+                .ensure(&Kind::PriorityClass.named(&class), json!({"value": value}))
+                .await?;
         }
         for driver in self.drivers()? {
             fakes.add_driver(&driver).await?;
         }
-        let classes = self.world.classes().iter().cloned().map(Command::CreateStorageClass);
-        let volumes = self.world.volumes().map(|(_, volume)| Command::CreateVolume(volume.spec.clone()));
-        let nodes = self.world.nodes().map(|(_, node)| Command::RegisterNode(node.spec.clone()));
-        for action in classes.chain(volumes).chain(nodes).filter_map(|command| self.translate(&command)) {
+        let classes = self
+            .world
+            .classes()
+            .iter()
+            .cloned()
+            .map(Command::CreateStorageClass);
+        let volumes = self
+            .world
+            .volumes()
+            .map(|(_, volume)| Command::CreateVolume(volume.spec.clone()));
+        let nodes = self
+            .world
+            .nodes()
+            .map(|(_, node)| Command::RegisterNode(node.spec.clone()));
+        for action in classes
+            .chain(volumes)
+            .chain(nodes)
+            .filter_map(|command| self.translate(&command))
+        {
             self.execute(action).await?;
         }
         // Give the PVs time to become Available and the controllers time to sync their caches.
@@ -93,10 +124,16 @@ impl Runner<'_> {
     }
 
     async fn run_steps(mut self) -> Result<Recording> {
-        self.recording.facts.record(0, observe::facts(&self.cache, &mut self.names));
+        self.recording
+            .facts
+            .record(0, observe::facts(&self.cache, &mut self.names));
         self.start = Instant::now();
 
-        for (step, min_wait) in self.script.timelines[0].past().iter().zip(&self.script.waits) {
+        for (step, min_wait) in self.script.timelines[0]
+            .past()
+            .iter()
+            .zip(&self.script.waits)
+        {
             let _ = self.world.apply(&step.command);
             let mut execute_with_outcome = None;
             if let Some(max_wait) = wait_duration(&step.command) {
@@ -105,7 +142,9 @@ impl Runner<'_> {
             } else if let Some(action) = self.translate(&step.command) {
                 execute_with_outcome = self.execute_with_outcome(action).await?;
             }
-            self.recording.steps.push((self.now(), execute_with_outcome));
+            self.recording
+                .steps
+                .push((self.now(), execute_with_outcome));
         }
         // The effect that a short final wait is meant to show may take a little longer.
         let end = Millis(self.now()) + Millis::secs(3);
@@ -125,19 +164,33 @@ impl Runner<'_> {
         let mut changed = true;
         loop {
             if changed {
-                self.recording.facts.record(self.now(), observe::facts(&self.cache, &mut self.names));
+                self.recording
+                    .facts
+                    .record(self.now(), observe::facts(&self.cache, &mut self.names));
             }
             // A cluster that differs from the model may just be slow, so give it more time.
             let facts = &self.recording.facts;
-            let matches_model = expected.iter().all(|(path, value)| facts.before(path, u64::MAX).1 == value);
-            let end = (facts.last_change() + if matches_model { QUIET.0 } else { QUIET_NODE_DOWN.0 })
-                .clamp(earliest_end.0, latest_end.0);
-            let Some(remaining) = end.checked_sub(self.now()).filter(|remaining| *remaining > 0) else {
+            let matches_model = expected
+                .iter()
+                .all(|(path, value)| facts.before(path, u64::MAX).1 == value);
+            let end = (facts.last_change()
+                + if matches_model {
+                    QUIET.0
+                } else {
+                    QUIET_NODE_DOWN.0
+                })
+            .clamp(earliest_end.0, latest_end.0);
+            let Some(remaining) = end
+                .checked_sub(self.now())
+                .filter(|remaining| *remaining > 0)
+            else {
                 // Make sure that the last recorded change falls within this step.
                 sleep(Duration::from_millis(1)).await;
                 return Ok(());
             };
-            changed = timeout(Duration::from_millis(remaining), self.cache.tick()).await.unwrap_or(true);
+            changed = timeout(Duration::from_millis(remaining), self.cache.tick())
+                .await
+                .unwrap_or(true);
             let mut control_plane = self.lab.control_plane();
             match control_plane.exited_process() {
                 // A component that loses its leader lease exits. Restart it, as a kubelet would.
@@ -150,10 +203,17 @@ impl Runner<'_> {
     /// Executes an action. For an API request, returns the response as a rule slug, or verbatim if
     /// no rule matches.
     async fn execute_with_outcome(&self, action: Action) -> Result<Option<String>> {
-        if matches!(action, Action::SetPower(..) | Action::RestartControllers | Action::FreezeEtcd(_)) {
+        if matches!(
+            action,
+            Action::SetPower(..) | Action::RestartControllers | Action::FreezeEtcd(_)
+        ) {
             return self.execute(action).await.map(|()| None);
         }
-        let request_timeout = Duration::from_secs(if self.world.api_outage_since().is_some() { 2 } else { 60 });
+        let request_timeout = Duration::from_secs(if self.world.api_outage_since().is_some() {
+            2
+        } else {
+            60
+        });
         let status = match timeout(request_timeout, self.execute(action)).await {
             Err(_) => return Ok(Some(Rule::ApiNotWritable.as_str().into())),
             Ok(Ok(())) => return Ok(Some("ok".into())),
@@ -162,16 +222,27 @@ impl Runner<'_> {
                 other => return Err(other.into()),
             },
         };
-        let rule = match status.message.split(['.', ' ']).next().filter(|_| status.code == 404) {
+        let rule = match status
+            .message
+            .split(['.', ' '])
+            .next()
+            .filter(|_| status.code == 404)
+        {
             Some("nodes") => Some(Rule::NodeNotFound),
             Some("pods") => Some(Rule::PodNotFound),
             Some("persistentvolumeclaims") => Some(Rule::ClaimNotFound),
             Some("persistentvolumes") => Some(Rule::VolumeNotFound),
             Some("volumeattachments") => Some(Rule::AttachmentNotFound),
             Some("deployments" | "statefulsets") => Some(Rule::WorkloadNotFound),
-            _ => REJECTIONS.iter().find(|(part, _)| status.message.contains(part)).map(|(_, rule)| *rule),
+            _ => REJECTIONS
+                .iter()
+                .find(|(part, _)| status.message.contains(part))
+                .map(|(_, rule)| *rule),
         };
-        Ok(Some(rule.map_or(status.message.as_str(), |rule| rule.as_str()).into()))
+        Ok(Some(
+            rule.map_or(status.message.as_str(), |rule| rule.as_str())
+                .into(),
+        ))
     }
 
     fn translate(&self, command: &Command) -> Option<Action> {
@@ -183,7 +254,9 @@ impl Runner<'_> {
         // Admission observes a StorageClass with a delay. Also, the newer of two default
         // StorageClasses wins, and timestamps have a resolution of one second.
         let pause = match &action {
-            Action::Create(key, _) | Action::Patch(key, _) if key.kind == Kind::StorageClass => Duration::from_secs(1),
+            Action::Create(key, _) | Action::Patch(key, _) if key.kind == Kind::StorageClass => {
+                Duration::from_secs(1)
+            }
             _ => Duration::ZERO,
         };
         match action {
@@ -197,14 +270,30 @@ impl Runner<'_> {
                     sleep(Duration::from_millis(20)).await;
                 }
             }
-            Action::AddNode(spec) => fakes.add_node(self.node_spec(spec)?, self.drivers()?).await?,
+            Action::AddNode(spec) => {
+                fakes
+                    .add_node(self.node_spec(spec)?, self.drivers()?)
+                    .await?
+            }
             Action::RemoveAttachment { volume, node } => {
-                let found = self.cache.attachments_of(&volume).find(|attachment| attachment.spec["nodeName"] == node);
-                let key = Kind::Attachment.named(found.as_ref().map_or("none", |attachment| attachment.name()));
+                let found = self
+                    .cache
+                    .attachments_of(&volume)
+                    .find(|attachment| attachment.spec["nodeName"] == node);
+                let key = Kind::Attachment.named(
+                    found
+                        .as_ref()
+                        .map_or("none", |attachment| attachment.name()),
+                );
                 fakes.detach_disk(&volume, &node);
                 fakes.api.delete(&key, &DeleteParams::default()).await?;
-                let driver = found.as_ref().map_or("", |attachment| attachment.spec["attacher"].text());
-                fakes.api.remove_finalizer(&key, &attacher_finalizer(driver)).await?;
+                let driver = found
+                    .as_ref()
+                    .map_or("", |attachment| attachment.spec["attacher"].text());
+                fakes
+                    .api
+                    .remove_finalizer(&key, &attacher_finalizer(driver))
+                    .await?;
             }
             Action::SetPower(node, power) => fakes.set_power(&node, power)?,
             Action::RestartControllers => self.lab.control_plane().start(CONTROLLER_MANAGER)?,
@@ -215,17 +304,30 @@ impl Runner<'_> {
     }
 
     fn drivers(&self) -> Result<Vec<CsiDriver>> {
-        let rename =
-            |driver: &CsiDriver| Ok(CsiDriver { name: parse_name(&self.names.cluster_name(&driver.name))?, ..driver.clone() });
+        let rename = |driver: &CsiDriver| {
+            Ok(CsiDriver {
+                name: parse_name(&self.names.cluster_name(&driver.name))?,
+                ..driver.clone()
+            })
+        };
         self.world.drivers().iter().map(rename).collect()
     }
 
     /// Returns the node spec with cluster names. A separate region gives the story its own zones,
     /// which the node lifecycle controller uses for counting and rate limiting.
     fn node_spec(&self, mut spec: NodeSpec) -> Result<NodeSpec> {
-        let region = Label::new("topology.kubernetes.io/region", &self.names.cluster_name("region"));
-        spec.labels.splice(..0, [Label::new(HOSTNAME, spec.name.as_str()), region]);
-        for name in spec.limits.iter_mut().map(|limit| &mut limit.driver).chain([&mut spec.name]) {
+        let region = Label::new(
+            "topology.kubernetes.io/region",
+            &self.names.cluster_name("region"),
+        );
+        spec.labels
+            .splice(..0, [Label::new(HOSTNAME, spec.name.as_str()), region]);
+        for name in spec
+            .limits
+            .iter_mut()
+            .map(|limit| &mut limit.driver)
+            .chain([&mut spec.name])
+        {
             *name = parse_name(&self.names.cluster_name(&name))?;
         }
         Ok(spec)

@@ -5,11 +5,11 @@ use super::recording::{Trace, field};
 use crate::control_plane::Flags;
 use std::fmt;
 use std::time::Duration;
+use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Command, Source, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
-use tsunagu_i18n::Lang;
 
 /// How long a settled cluster is observed: longer than the sync periods of the volume binder (15 s)
 /// and the pod garbage collector (20 s).
@@ -58,9 +58,13 @@ impl Script {
     /// If the lab lacks a feature that the story needs, or the story would take longer than
     /// `max_duration`.
     pub fn from_story(story: &Story, max_duration: Duration) -> Result<Script, Unsupported> {
-        let report = story.run(Lang::En).map_err(|error| Unsupported(error.to_string()))?;
+        let report = story
+            .run(Lang::En)
+            .map_err(|error| Unsupported(error.to_string()))?;
         let timings = [Pace::Typical, Pace::Earliest, Pace::Latest].into_iter();
-        let timelines: Option<Vec<_>> = timings.map(|pace| cluster::timeline(story, pace).ok()?).collect();
+        let timelines: Option<Vec<_>> = timings
+            .map(|pace| cluster::timeline(story, pace).ok()?)
+            .collect();
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
                 "volume" => {
@@ -71,8 +75,13 @@ impl Script {
             })
         })?;
         let (start, end) = (timelines[0].start(), timelines[0].now());
-        let commands =
-            || timelines[0].past().iter().filter(|step| step.outcome.is_ok()).map(|step| &step.command);
+        let commands = || {
+            timelines[0]
+                .past()
+                .iter()
+                .filter(|step| step.outcome.is_ok())
+                .map(|step| &step.command)
+        };
         if let Some(reason) = commands().find_map(unsupported_reason) {
             return Err(Unsupported(reason.to_owned()));
         }
@@ -84,7 +93,8 @@ impl Script {
         let mut world = start.clone();
         let exclusive = commands().any(|command| {
             let _ = world.apply(command);
-            let all_unreachable = world.nodes().next().is_some() && world.nodes().all(|(_, node)| !node.is_reachable());
+            let all_unreachable = world.nodes().next().is_some()
+                && world.nodes().all(|(_, node)| !node.is_reachable());
             all_unreachable || *command == Command::RestartControllers
         });
         let classless = end.classes().iter().any(|class| class.is_default)
@@ -96,13 +106,24 @@ impl Script {
             _ => Isolation::Names,
         };
         // The expiry of an event can only be observed by waiting for it.
-        let wait_in_full = report.checks().any(|check| field(&check.path) == "multiAttachShown");
+        let wait_in_full = report
+            .checks()
+            .any(|check| field(&check.path) == "multiAttachShown");
         let waits = waits(&timelines, wait_in_full);
-        let script =
-            Script { file: story.file.clone(), given_steps: report.setup.len(), timelines, waits, isolation, flags };
+        let script = Script {
+            file: story.file.clone(),
+            given_steps: report.setup.len(),
+            timelines,
+            waits,
+            isolation,
+            flags,
+        };
         if script.duration() > max_duration {
-            let [minutes, limit] = [script.duration(), max_duration].map(|time| time.as_secs().div_ceil(60));
-            return Err(Unsupported(format!("it takes {minutes} min, which exceeds the limit of {limit} min")));
+            let [minutes, limit] =
+                [script.duration(), max_duration].map(|time| time.as_secs().div_ceil(60));
+            return Err(Unsupported(format!(
+                "it takes {minutes} min, which exceeds the limit of {limit} min"
+            )));
         }
         Ok(script)
     }
@@ -115,11 +136,16 @@ impl Script {
 }
 
 fn unsupported_reason(command: &Command) -> Option<&'static str> {
-    const SNAPSHOTS: &str = "snapshots need the snapshot controller, which is not part of the control plane";
+    const SNAPSHOTS: &str =
+        "snapshots need the snapshot controller, which is not part of the control plane";
     match command {
         Command::CreateSnapshot(_) => Some(SNAPSHOTS),
-        Command::CreateClaim(claim) if matches!(claim.data_source, Some(Source::Snapshot(_))) => Some(SNAPSHOTS),
-        Command::DropSchedulerEvent(_) => Some("a race inside the scheduler cannot be triggered on demand"),
+        Command::CreateClaim(claim) if matches!(claim.data_source, Some(Source::Snapshot(_))) => {
+            Some(SNAPSHOTS)
+        }
+        Command::DropSchedulerEvent(_) => {
+            Some("a race inside the scheduler cannot be triggered on demand")
+        }
         Command::DropCallResponse(..) | Command::FailCall(..) => {
             Some("the fake driver cannot fail a single call that is in flight")
         }
@@ -136,13 +162,24 @@ pub(super) fn wait_duration(command: &Command) -> Option<Millis> {
 }
 
 fn waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> {
-    let mut worlds: Vec<World> = timelines.iter().map(|timeline| timeline.start().clone()).collect();
+    let mut worlds: Vec<World> = timelines
+        .iter()
+        .map(|timeline| timeline.start().clone())
+        .collect();
     let wait = |index: usize| {
         let length = wait_duration(&timelines[0].past()[index].command);
-        let needed = |length| worlds.iter().map(|world| time_to_settle(world, length)).max().filter(|_| !wait_in_full);
+        let needed = |length| {
+            worlds
+                .iter()
+                .map(|world| time_to_settle(world, length))
+                .max()
+                .filter(|_| !wait_in_full)
+        };
         let wait = length.map(|length| needed(length).unwrap_or(length));
         for (world, timeline) in worlds.iter_mut().zip(timelines) {
-            let _ = world.apply(&wait.map_or_else(|| timeline.past()[index].command.clone(), Command::Advance));
+            let _ = world.apply(
+                &wait.map_or_else(|| timeline.past()[index].command.clone(), Command::Advance),
+            );
         }
         wait.unwrap_or(Millis::ZERO)
     };
@@ -156,9 +193,20 @@ fn time_to_settle(world: &World, length: Millis) -> Millis {
     while later.now() < settled_at(&trace).min(start + length) + LOOK_AHEAD {
         advance(&mut later, settled_at(&trace) + LOOK_AHEAD, &mut trace);
     }
-    let node_down = world.nodes().any(|(id, _)| later.node(id).is_some_and(|node| !node.is_reachable()));
-    let waiting = later.pods().any(|(_, pod)| !(pod.removed || pod.ready && pod.process_running));
-    length.min(settled_at(&trace) - start + if node_down && waiting { QUIET_NODE_DOWN } else { QUIET })
+    let node_down = world
+        .nodes()
+        .any(|(id, _)| later.node(id).is_some_and(|node| !node.is_reachable()));
+    let waiting = later
+        .pods()
+        .any(|(_, pod)| !(pod.removed || pod.ready && pod.process_running));
+    length.min(
+        settled_at(&trace) - start
+            + if node_down && waiting {
+                QUIET_NODE_DOWN
+            } else {
+                QUIET
+            },
+    )
 }
 
 /// Advances the model to `until` and records the facts that an API server would show along the way.

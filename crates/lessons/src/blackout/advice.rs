@@ -1,7 +1,7 @@
 //! Recommends what to do during an outage. Each fix is first simulated on a copy of the state.
 
-use super::report::{OutageReport, Risk};
 use super::layout::{Connectivity, Layout, MachineRole};
+use super::report::{OutageReport, Risk};
 use super::sessions::SessionStatus;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
@@ -77,7 +77,9 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
             None => restore_quorum_step(&during_outage.quorum),
         });
     }
-    let mut balancers = layout.machines_with_role(MachineRole::LoadBalancer).peekable();
+    let mut balancers = layout
+        .machines_with_role(MachineRole::LoadBalancer)
+        .peekable();
     if balancers.peek().is_some() && !balancers.any(|balancer| connectivity.is_up(balancer)) {
         runbook_steps.push(RunbookStep::BypassLoadBalancers);
     }
@@ -90,22 +92,37 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         }
         // If the node will return and none of its pods has been evicted yet, keep waiting as the
         // cluster does.
-        let evicted = |(_, pod): (_, &cluster::Pod)| pod.node_id() == Some(id) && pod.deletion_timestamp.is_some();
+        let evicted = |(_, pod): (_, &cluster::Pod)| {
+            pod.node_id() == Some(id) && pod.deletion_timestamp.is_some()
+        };
         if report.outage.duration.is_some() && !during_outage.cluster.pods().any(evicted) {
             continue;
         }
         let recovered_workloads = workloads_recovered_by_taint(layout, &connectivity, report, id);
         let sessions = report.sessions.iter().enumerate().filter(|(_, session)| {
-            session.node == Some(id) && matches!(session.status.during_outage, SessionStatus::ResumableAfterFencing(_))
+            session.node == Some(id)
+                && matches!(
+                    session.status.during_outage,
+                    SessionStatus::ResumableAfterFencing(_)
+                )
         });
         let sessions: Vec<usize> = sessions.map(|(index, _)| index).collect();
         if writable && !(recovered_workloads.is_empty() && sessions.is_empty()) {
-            runbook_steps.push(RunbookStep::Taint { node: id, recovered_workloads, sessions });
+            runbook_steps.push(RunbookStep::Taint {
+                node: id,
+                recovered_workloads,
+                sessions,
+            });
         }
     }
-    let stores = layout.machines_with_role(MachineRole::Storage).filter(|&store| !connectivity.is_up(store));
+    let stores = layout
+        .machines_with_role(MachineRole::Storage)
+        .filter(|&store| !connectivity.is_up(store));
     runbook_steps.extend(stores.map(|machine| RunbookStep::RepairStorage { machine }));
-    let damaged = report.volumes.iter().filter(|volume| volume.risk.end >= Risk::UnflushedWritesLost);
+    let damaged = report
+        .volumes
+        .iter()
+        .filter(|volume| volume.risk.end >= Risk::UnflushedWritesLost);
     runbook_steps.extend(damaged.map(|volume| RunbookStep::CheckFilesystem(volume.volume)));
     runbook_steps
 }
@@ -113,28 +130,62 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only
 /// an etcd snapshot can help, and snapshots are not modeled.
 fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
-    let alive = world.reachability().up.intersection(world.placement().voters());
-    alive.lowest().map(|from| RunbookStep::RestoreQuorum { from, has_all_writes: world.have_all_writes(alive) })
+    let alive = world
+        .reachability()
+        .up
+        .intersection(world.placement().voters());
+    alive.lowest().map(|from| RunbookStep::RestoreQuorum {
+        from,
+        has_all_writes: world.have_all_writes(alive),
+    })
 }
 
 /// Returns the workloads that have more working pods an hour after the taint than they would
 /// without it.
-fn workloads_recovered_by_taint(layout: &Layout, connectivity: &Connectivity, report: &OutageReport, node: NodeId) -> Vec<WorkloadId> {
+fn workloads_recovered_by_taint(
+    layout: &Layout,
+    connectivity: &Connectivity,
+    report: &OutageReport,
+    node: NodeId,
+) -> Vec<WorkloadId> {
     let running = |command: Option<Command>| {
         let mut world = report.during_outage.cluster.clone();
-        for command in command.into_iter().chain([Command::Advance(OBSERVATION_PERIOD)]) {
+        for command in command
+            .into_iter()
+            .chain([Command::Advance(OBSERVATION_PERIOD)])
+        {
             // While the API is not writable, the taint is rejected and has no effect.
             let _ = world.apply(&command);
         }
         let count = |id: WorkloadId| {
             let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == id);
-            let is_working = |pod: &cluster::Pod| pod.process_running && pod.ready && layout.reaches_storage(connectivity, &world, pod);
-            world.pods().filter(|(_, pod)| is_owned(pod) && is_working(pod)).count()
+            let is_working = |pod: &cluster::Pod| {
+                pod.process_running
+                    && pod.ready
+                    && layout.reaches_storage(connectivity, &world, pod)
+            };
+            world
+                .pods()
+                .filter(|(_, pod)| is_owned(pod) && is_working(pod))
+                .count()
         };
-        report.apps.iter().map(|app| count(app.workload)).collect::<Vec<_>>()
+        report
+            .apps
+            .iter()
+            .map(|app| count(app.workload))
+            .collect::<Vec<_>>()
     };
-    let (without, with) = (running(None), running(Some(Command::TaintOutOfService(node, TaintEffect::NoExecute))));
-    let improved =
-        report.apps.iter().zip(without.iter().zip(&with)).filter(|(_, (without, with))| with > without);
+    let (without, with) = (
+        running(None),
+        running(Some(Command::TaintOutOfService(
+            node,
+            TaintEffect::NoExecute,
+        ))),
+    );
+    let improved = report
+        .apps
+        .iter()
+        .zip(without.iter().zip(&with))
+        .filter(|(_, (without, with))| with > without);
     improved.map(|(app, _)| app.workload).collect()
 }

@@ -1,11 +1,13 @@
 //! Two small example clusters with similar machines and different placements of the etcd members.
 
-use super::layout::{Layout, Machine, MachineRole, AppSpec};
+use super::layout::{AppSpec, Layout, Machine, MachineRole};
 use super::world::World;
 use serde::{Deserialize, Serialize};
 use strum::{VariantArray, VariantNames};
 use tsunagu_model::place::Name;
-use tsunagu_model::quorum::{Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Dependencies, Numbered};
+use tsunagu_model::quorum::{
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Numbered,
+};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
@@ -34,31 +36,79 @@ pub enum Example {
     ThreeSites,
 }
 
-type MachineTable = &'static [(&'static str, MachineRole, &'static [&'static [&'static str]])];
+type MachineTable = &'static [(
+    &'static str,
+    MachineRole,
+    &'static [&'static [&'static str]],
+)];
 
 /// The racks and power feeds belong to site A. Machines in `rack-a2` have redundant power.
 const TWO_SITE_MACHINES: MachineTable = &[
-    ("cp-1", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
-    ("cp-2", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
+    (
+        "cp-1",
+        MachineRole::ControlPlane,
+        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
+    ),
+    (
+        "cp-2",
+        MachineRole::ControlPlane,
+        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
+    ),
     ("cp-3", MachineRole::ControlPlane, &[&["site-b"]]),
-    ("node-a1", MachineRole::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
-    ("node-a2", MachineRole::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    (
+        "node-a1",
+        MachineRole::Node,
+        &[&["site-a"], &["rack-a1"], &["power-a"]],
+    ),
+    (
+        "node-a2",
+        MachineRole::Node,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
     ("node-b1", MachineRole::Node, &[&["site-b"]]),
-    ("lb-a", MachineRole::LoadBalancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("store-a", MachineRole::Storage, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    (
+        "lb-a",
+        MachineRole::LoadBalancer,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
+    (
+        "store-a",
+        MachineRole::Storage,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
     ("store-b", MachineRole::Storage, &[&["site-b"]]),
 ];
 
 const THREE_SITE_MACHINES: MachineTable = &[
-    ("cp-1", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
+    (
+        "cp-1",
+        MachineRole::ControlPlane,
+        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
+    ),
     ("cp-2", MachineRole::ControlPlane, &[&["site-b"]]),
     ("cp-3", MachineRole::ControlPlane, &[&["site-c"]]),
-    ("node-a1", MachineRole::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
-    ("node-a2", MachineRole::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    (
+        "node-a1",
+        MachineRole::Node,
+        &[&["site-a"], &["rack-a1"], &["power-a"]],
+    ),
+    (
+        "node-a2",
+        MachineRole::Node,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
     ("node-b1", MachineRole::Node, &[&["site-b"]]),
-    ("lb-a", MachineRole::LoadBalancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    (
+        "lb-a",
+        MachineRole::LoadBalancer,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
     ("lb-b", MachineRole::LoadBalancer, &[&["site-b"]]),
-    ("store-a", MachineRole::Storage, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    (
+        "store-a",
+        MachineRole::Storage,
+        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
+    ),
     ("store-b", MachineRole::Storage, &[&["site-b"]]),
 ];
 
@@ -92,8 +142,11 @@ const THREE_SITE_DOMAINS: DomainTable = &[
 type LinkTable = &'static [(&'static str, &'static str, &'static str)];
 
 const TWO_SITE_LINKS: LinkTable = &[("site-a", "site-b", "vpn")];
-const THREE_SITE_LINKS: LinkTable =
-    &[("site-a", "site-b", "vpn"), ("site-a", "site-c", "vpn-ac"), ("site-b", "site-c", "vpn-bc")];
+const THREE_SITE_LINKS: LinkTable = &[
+    ("site-a", "site-b", "vpn"),
+    ("site-a", "site-c", "vpn-ac"),
+    ("site-b", "site-c", "vpn-bc"),
+];
 
 impl Example {
     /// All examples.
@@ -108,7 +161,10 @@ impl Example {
     /// Returns the names of the failure domains in order. The machines come last.
     pub fn domains(self) -> impl Iterator<Item = &'static str> {
         let (machines, domain_table, _) = self.tables();
-        domain_table.iter().map(|domain| domain.0).chain(machines.iter().map(|row| row.0))
+        domain_table
+            .iter()
+            .map(|domain| domain.0)
+            .chain(machines.iter().map(|row| row.0))
     }
 
     const fn tables(self) -> (MachineTable, DomainTable, LinkTable) {
@@ -125,7 +181,10 @@ impl Example {
     pub fn layout(self) -> Layout {
         let (machines, domain_table, links) = self.tables();
         let id = |name: &str| {
-            let index = domain_table.iter().position(|domain| domain.0 == name).unwrap_or_default();
+            let index = domain_table
+                .iter()
+                .position(|domain| domain.0 == name)
+                .unwrap_or_default();
             DomainId::numbered(index as u8)
         };
         let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
@@ -139,8 +198,12 @@ impl Example {
             dependencies: Dependencies::all([id(via)]),
             round_trip: Millis(20),
         };
-        let workload =
-            |(name, stateful, replicas, disk)| AppSpec { name: Name::new_unchecked(name), stateful, replicas, has_volume: disk };
+        let workload = |(name, stateful, replicas, disk)| AppSpec {
+            name: Name::new_unchecked(name),
+            stateful,
+            replicas,
+            has_volume: disk,
+        };
         let workloads = [
             ("web", false, 3, false),
             ("db", true, 2, true),
@@ -148,7 +211,13 @@ impl Example {
             ("wiki", false, 1, true),
         ];
         let layout = Layout::new(
-            domain_table.iter().map(|&(name, kind)| Domain { name: name.into(), kind }).collect(),
+            domain_table
+                .iter()
+                .map(|&(name, kind)| Domain {
+                    name: name.into(),
+                    kind,
+                })
+                .collect(),
             machines.iter().map(machine).collect(),
             links.iter().map(link).collect(),
             workloads.map(workload).into(),
@@ -172,14 +241,31 @@ mod tests {
 
     #[test]
     fn all_domain_names_resolve() {
-        for (machines, domain_table, links) in [(TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS), (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS)] {
+        for (machines, domain_table, links) in [
+            (TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS),
+            (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS),
+        ] {
             let known = |name: &str| domain_table.iter().any(|domain| domain.0 == name);
-            assert!(machines.iter().flat_map(|row| row.2).flat_map(|group| *group).all(|name| known(name)));
-            assert!(links.iter().all(|&(a, b, via)| known(a) && known(b) && known(via)));
+            assert!(
+                machines
+                    .iter()
+                    .flat_map(|row| row.2)
+                    .flat_map(|group| *group)
+                    .all(|name| known(name))
+            );
+            assert!(
+                links
+                    .iter()
+                    .all(|&(a, b, via)| known(a) && known(b) && known(via))
+            );
         }
         let all: Vec<Layout> = Example::ALL.map(Example::layout).into();
         for (example, layout) in Example::ALL.iter().zip(&all) {
-            assert!(example.domains().eq(layout.domains().iter().map(|domain| &*domain.name)));
+            assert!(
+                example
+                    .domains()
+                    .eq(layout.domains().iter().map(|domain| &*domain.name))
+            );
         }
         assert!(all.iter().all(|layout| layout.site(3) == Some("site-a")));
     }

@@ -5,8 +5,8 @@ use strum::{VariantArray, VariantNames};
 use tsunagu_model::cluster::{self, VolumeSpec};
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::quorum::{
-    InvalidPlacement, Domain, DomainId, Domains, DomainKind, Link, Member, MemberId, Members, Dependencies, Numbered,
-    Placement, Reachability,
+    Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
+    Members, Numbered, Placement, Reachability,
 };
 use tsunagu_model::variants;
 
@@ -113,23 +113,39 @@ impl Layout {
         for machine in &mut machines {
             let own_domain = DomainId::numbered(u8::try_from(domains.len()).unwrap_or(u8::MAX));
             let name = machine.name.as_str();
-            domains.push(Domain { name: name.into(), kind: machine.role.kind() });
+            domains.push(Domain {
+                name: name.into(),
+                kind: machine.role.kind(),
+            });
             machine.dependencies.0.push(Domains::singleton(own_domain));
             network.push(match machine.role {
                 MachineRole::ControlPlane => Member::voter(name, machine.dependencies.clone()),
                 _ => Member::learner(name, machine.dependencies.clone()),
             });
         }
-        let voters = machines.iter().zip(&network).filter(|(machine, _)| machine.role == MachineRole::ControlPlane);
+        let voters = machines
+            .iter()
+            .zip(&network)
+            .filter(|(machine, _)| machine.role == MachineRole::ControlPlane);
         let voters = voters.map(|(_, member)| member.clone()).collect();
-        let etcd_placement = Placement::new(domains.clone(), voters, links.clone()).map_err(InvalidLayout::Placement)?;
+        let etcd_placement = Placement::new(domains.clone(), voters, links.clone())
+            .map_err(InvalidLayout::Placement)?;
         let network = Placement::new(domains, network, links).map_err(InvalidLayout::Placement)?;
         for (index, workload) in workloads.iter().enumerate() {
-            if workloads[..index].iter().any(|other| other.name == workload.name) {
+            if workloads[..index]
+                .iter()
+                .any(|other| other.name == workload.name)
+            {
                 return Err(InvalidLayout::DuplicateName(workload.name.clone()));
             }
         }
-        let layout = Layout { machines, workloads, sessions, network, etcd_placement };
+        let layout = Layout {
+            machines,
+            workloads,
+            sessions,
+            network,
+            etcd_placement,
+        };
         let has_site = |index: &usize| {
             let machine = &layout.machines[*index];
             machine.role == MachineRole::ControlPlane || layout.site(*index).is_some()
@@ -183,7 +199,10 @@ impl Layout {
     }
 
     /// Returns the indices of the machines with the given role.
-    pub fn machines_with_role(&self, role: MachineRole) -> impl Iterator<Item = usize> + Clone + '_ {
+    pub fn machines_with_role(
+        &self,
+        role: MachineRole,
+    ) -> impl Iterator<Item = usize> + Clone + '_ {
         (0..self.machines.len()).filter(move |&index| self.machines[index].role == role)
     }
 
@@ -192,7 +211,10 @@ impl Layout {
     pub fn site(&self, machine: usize) -> Option<&str> {
         let sites = self.network.of_kind(DomainKind::Site).iter();
         let mut bound = sites.filter(|&site| self.machines[machine].dependencies.requires(site));
-        bound.next().and_then(|site| self.network.domain(site)).map(|domain| &*domain.name)
+        bound
+            .next()
+            .and_then(|site| self.network.domain(site))
+            .map(|domain| &*domain.name)
     }
 
     pub(super) fn zone(&self, machine: usize) -> Option<Zone> {
@@ -213,20 +235,37 @@ impl Layout {
     /// use the volume.
     pub(super) fn storage_of(&self, world: &cluster::World, volume: &VolumeSpec) -> Option<usize> {
         let is_usable_in = |site: Option<&str>| {
-            let site_nodes = self.machines_with_role(MachineRole::Node).zip(world.nodes()).filter(|(index, _)| self.site(*index) == site);
-            site_nodes.map(|(_, (_, node))| node).any(|node| volume.is_accessible_from(&node.labels))
+            let site_nodes = self
+                .machines_with_role(MachineRole::Node)
+                .zip(world.nodes())
+                .filter(|(index, _)| self.site(*index) == site);
+            site_nodes
+                .map(|(_, (_, node))| node)
+                .any(|node| volume.is_accessible_from(&node.labels))
         };
-        self.machines_with_role(MachineRole::Storage).find(|&store| is_usable_in(self.site(store)))
+        self.machines_with_role(MachineRole::Storage)
+            .find(|&store| is_usable_in(self.site(store)))
     }
 }
 
 impl Layout {
     /// Returns `true` if the pod's node can reach the storage backends of all its volumes.
-    pub(super) fn reaches_storage(&self, connectivity: &Connectivity, world: &cluster::World, pod: &cluster::Pod) -> bool {
-        let machine = pod.node_id().and_then(|node| self.machines_with_role(MachineRole::Node).nth(node.index()));
+    pub(super) fn reaches_storage(
+        &self,
+        connectivity: &Connectivity,
+        world: &cluster::World,
+        pod: &cluster::Pod,
+    ) -> bool {
+        let machine = pod
+            .node_id()
+            .and_then(|node| self.machines_with_role(MachineRole::Node).nth(node.index()));
         pod.volumes.iter().flatten().all(|&volume| {
-            let store = world.volume(volume).and_then(|volume| self.storage_of(world, &volume.spec));
-            machine.zip(store).is_none_or(|(machine, store)| connectivity.can_reach(machine, store))
+            let store = world
+                .volume(volume)
+                .and_then(|volume| self.storage_of(world, &volume.spec));
+            machine
+                .zip(store)
+                .is_none_or(|(machine, store)| connectivity.can_reach(machine, store))
         })
     }
 }

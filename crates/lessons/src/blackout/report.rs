@@ -1,14 +1,14 @@
 //! Combines the results of the three models into one report.
 
 use super::advice::{self, RunbookStep};
-use super::layout::{Layout, MachineRole, AppSpec};
+use super::layout::{AppSpec, Layout, MachineRole};
 use super::service::Availability;
 use super::sessions::{SessionStatus, session_status};
-use super::simulation::{TimeSeries, SimulationResult, simulate};
+use super::simulation::{SimulationResult, TimeSeries, simulate};
 use super::world::Outage;
 use alloc::vec::Vec;
 use strum::VariantNames;
-use tsunagu_model::cluster::{self, Damage, Blocker, VolumeId, WorkloadId};
+use tsunagu_model::cluster::{self, Blocker, Damage, VolumeId, WorkloadId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
@@ -159,7 +159,10 @@ pub struct TimedEvent {
 
 /// An event from one of the three models.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs, reason = "each variant wraps the event type of the model that it names")]
+#[allow(
+    missing_docs,
+    reason = "each variant wraps the event type of the model that it names"
+)]
 pub enum ModelEvent {
     Quorum(quorum::Event),
     Cluster(cluster::Event),
@@ -191,13 +194,22 @@ impl Recovery {
 
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
 fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
-    let from = series.iter().rposition(|(_, value)| !holds(value)).map_or(0, |index| index + 1);
+    let from = series
+        .iter()
+        .rposition(|(_, value)| !holds(value))
+        .map_or(0, |index| index + 1);
     series.get(from).map(|(index, _)| *index)
 }
 
 /// Returns the time from which all pods of a workload stay working.
-fn all_pods_working_since(run: &SimulationResult, index: usize, workload_spec: &AppSpec) -> Option<Millis> {
-    holds_since(&run.working[index], |&working| working >= workload_spec.replicas)
+fn all_pods_working_since(
+    run: &SimulationResult,
+    index: usize,
+    workload_spec: &AppSpec,
+) -> Option<Millis> {
+    holds_since(&run.working[index], |&working| {
+        working >= workload_spec.replicas
+    })
 }
 
 /// Returns the time from which all requests are served, using the best load balancer at each
@@ -206,23 +218,42 @@ fn served(run: &SimulationResult, index: usize) -> Option<Millis> {
     let all_series = || run.served.iter().map(|workloads| &workloads[index]);
     let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
-    let best = |from: Millis| all_series().filter_map(|series| value_at(series, from)).min();
-    let best: TimeSeries<Availability> = times.into_iter().filter_map(|from| Some((from, best(from)?))).collect();
+    let best = |from: Millis| {
+        all_series()
+            .filter_map(|series| value_at(series, from))
+            .min()
+    };
+    let best: TimeSeries<Availability> = times
+        .into_iter()
+        .filter_map(|from| Some((from, best(from)?)))
+        .collect();
     // Without load balancers, there are no requests to fail.
-    if best.is_empty() { Some(Millis::ZERO) } else { holds_since(&best, |&served| served == Availability::All) }
+    if best.is_empty() {
+        Some(Millis::ZERO)
+    } else {
+        holds_since(&best, |&served| served == Availability::All)
+    }
 }
 
 /// Returns the value of a time series at the given time.
 pub(super) fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
-    series.iter().rfind(|(from, _)| *from <= time).map(|(_, value)| *value)
+    series
+        .iter()
+        .rfind(|(from, _)| *from <= time)
+        .map(|(_, value)| *value)
 }
 
 /// Combines the recovery times of the runs with different timings.
-fn recovery_range(runs: &[SimulationResult], recovery_time: impl Fn(&SimulationResult) -> Option<Millis>) -> Recovery {
+fn recovery_range(
+    runs: &[SimulationResult],
+    recovery_time: impl Fn(&SimulationResult) -> Option<Millis>,
+) -> Recovery {
     let all: Vec<Option<Millis>> = runs.iter().map(recovery_time).collect();
     let recovery_times = || all.iter().flatten().copied();
     match (recovery_times().min(), recovery_times().max()) {
-        (Some(earliest), _) if recovery_times().count() < all.len() => Recovery::Uncertain(earliest),
+        (Some(earliest), _) if recovery_times().count() < all.len() => {
+            Recovery::Uncertain(earliest)
+        }
         (Some(_), Some(Millis::ZERO)) => Recovery::Unaffected,
         (Some(earliest), Some(latest)) => Recovery::Between(earliest, latest),
         _ => Recovery::Never,
@@ -231,46 +262,79 @@ fn recovery_range(runs: &[SimulationResult], recovery_time: impl Fn(&SimulationR
 
 /// Simulates the outage in all three models with early, typical and late timing.
 pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
-    let runs = [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
+    let runs =
+        [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
     let workloads = layout.workloads().iter().enumerate();
     let apps = workloads.filter_map(|(index, workload_spec)| {
         let workload = runs[0].checkpoints[1].cluster.workloads().nth(index)?.0;
         Some(WorkloadReport {
             workload,
             working: runs[0].working[index].clone(),
-            first_pod_recovery: recovery_range(&runs, |run| holds_since(&run.working[index], |&working| working > 0)),
-            all_pods_recovery: recovery_range(&runs, |run| all_pods_working_since(run, index, workload_spec)),
+            first_pod_recovery: recovery_range(&runs, |run| {
+                holds_since(&run.working[index], |&working| working > 0)
+            }),
+            all_pods_recovery: recovery_range(&runs, |run| {
+                all_pods_working_since(run, index, workload_spec)
+            }),
             service_recovery: recovery_range(&runs, |run| {
-                all_pods_working_since(run, index, workload_spec).zip(served(run, index)).map(|(all_pods_time, served)| all_pods_time.max(served))
+                all_pods_working_since(run, index, workload_spec)
+                    .zip(served(run, index))
+                    .map(|(all_pods_time, served)| all_pods_time.max(served))
             }),
             nodes: at_checkpoints(&runs[0], |picture| picture.running_nodes(workload)),
             blockers: at_checkpoints(&runs[0], |picture| why(&picture.cluster, workload)),
         })
     });
-    let balancers = layout.machines_with_role(MachineRole::LoadBalancer).zip(&runs[0].served);
-    let balancers = balancers.map(|(machine, served)| LoadBalancerReport { machine, served: served.clone() }).collect();
-    let api_servers = (0..layout.machines_with_role(MachineRole::ControlPlane).count())
-        .map(|index| at_checkpoints(&runs[0], |picture| picture.quorum.api_server_status(index).serving));
-    let volumes = runs[0].checkpoints[2].cluster.volumes().map(|(id, volume)| {
-        let store = layout.storage_of(&runs[0].checkpoints[1].cluster, &volume.spec);
-        VolumeReport {
-            volume: id,
-            store,
-            attached: at_checkpoints(&runs[0], |picture| picture.attached(id)),
-            risk: at_checkpoints(&runs[0], |picture| picture.risk(layout, id, store)),
-        }
-    });
+    let balancers = layout
+        .machines_with_role(MachineRole::LoadBalancer)
+        .zip(&runs[0].served);
+    let balancers = balancers
+        .map(|(machine, served)| LoadBalancerReport {
+            machine,
+            served: served.clone(),
+        })
+        .collect();
+    let api_servers =
+        (0..layout.machines_with_role(MachineRole::ControlPlane).count()).map(|index| {
+            at_checkpoints(&runs[0], |picture| {
+                picture.quorum.api_server_status(index).serving
+            })
+        });
+    let volumes = runs[0].checkpoints[2]
+        .cluster
+        .volumes()
+        .map(|(id, volume)| {
+            let store = layout.storage_of(&runs[0].checkpoints[1].cluster, &volume.spec);
+            VolumeReport {
+                volume: id,
+                store,
+                attached: at_checkpoints(&runs[0], |picture| picture.attached(id)),
+                risk: at_checkpoints(&runs[0], |picture| picture.risk(layout, id, store)),
+            }
+        });
     let sandbox = &runs[0].checkpoints[1].sandbox;
-    let sessions = sandbox.claim_ids().zip(sandbox.volume_ids()).take(layout.sessions());
+    let sessions = sandbox
+        .claim_ids()
+        .zip(sandbox.volume_ids())
+        .take(layout.sessions());
     let sessions = sessions.map(|(claim, volume)| SessionReport {
         claim,
         volume,
-        node: sandbox.pod_of(claim).and_then(|pod| sandbox.pods()[pod.index()].node),
+        node: sandbox
+            .pod_of(claim)
+            .and_then(|pod| sandbox.pods()[pod.index()].node),
         status: at_checkpoints(&runs[0], |picture| {
-            match session_status(&picture.sandbox, claim, volume, picture.quorum.leader().is_some()) {
+            match session_status(
+                &picture.sandbox,
+                claim,
+                volume,
+                picture.quorum.leader().is_some(),
+            ) {
                 // The sandbox model has a single file server and does not model the network path to
                 // it.
-                SessionStatus::Working if !picture.reaches_storage(layout, claim) => SessionStatus::Hung,
+                SessionStatus::Working if !picture.reaches_storage(layout, claim) => {
+                    SessionStatus::Hung
+                }
                 standing => standing,
             }
         }),
@@ -299,9 +363,15 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     report
 }
 
-fn at_checkpoints<T>(run: &SimulationResult, observe: impl Fn(&Checkpoint) -> T) -> AtCheckpoints<T> {
+fn at_checkpoints<T>(
+    run: &SimulationResult,
+    observe: impl Fn(&Checkpoint) -> T,
+) -> AtCheckpoints<T> {
     let [_, dark, end] = &run.checkpoints;
-    AtCheckpoints { during_outage: observe(dark), end: observe(end) }
+    AtCheckpoints {
+        during_outage: observe(dark),
+        end: observe(end),
+    }
 }
 
 /// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
@@ -309,7 +379,9 @@ fn at_checkpoints<T>(run: &SimulationResult, observe: impl Fn(&Checkpoint) -> T)
 fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
     let why = world.workload_blockers(workload);
     let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-    let mut dead = world.pods().filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
+    let mut dead = world
+        .pods()
+        .filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
     match dead.next() {
         Some((pod, _)) if why.is_empty() => world.pod_blockers(pod),
         _ => why,
@@ -320,8 +392,12 @@ impl Checkpoint {
     /// Returns the nodes of the workload's pods whose processes are running.
     #[must_use]
     pub fn running_nodes(&self, workload: WorkloadId) -> Vec<NodeId> {
-        let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-        let pods = self.cluster.pods().filter(|(_, pod)| pod.process_running && is_owned(pod));
+        let is_owned =
+            |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
+        let pods = self
+            .cluster
+            .pods()
+            .filter(|(_, pod)| pod.process_running && is_owned(pod));
         pods.filter_map(|(_, pod)| pod.node_id()).collect()
     }
 
@@ -329,25 +405,39 @@ impl Checkpoint {
     fn reaches_storage(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
         let pod = self.sandbox.pod_of(claim);
         let node = pod.and_then(|pod| self.sandbox.pods()[pod.index()].node);
-        let machine = node.and_then(|node| layout.machines_with_role(MachineRole::Node).nth(node.index()));
+        let machine = node.and_then(|node| {
+            layout
+                .machines_with_role(MachineRole::Node)
+                .nth(node.index())
+        });
         let store = layout.machines_with_role(MachineRole::Storage).next();
         let endpoints = machine.zip(store);
-        endpoints.is_none_or(|(machine, store)| layout.connectivity(self.failed).can_reach(machine, store))
+        endpoints.is_none_or(|(machine, store)| {
+            layout.connectivity(self.failed).can_reach(machine, store)
+        })
     }
 
     fn attached(&self, volume: VolumeId) -> Vec<NodeId> {
         let entries = self.cluster.attach_detach().entries(volume);
-        entries.filter(|entry| entry.confirmed).map(|entry| entry.node).collect()
+        entries
+            .filter(|entry| entry.confirmed)
+            .map(|entry| entry.node)
+            .collect()
     }
 
     fn risk(&self, layout: &Layout, id: VolumeId, store: Option<usize>) -> Risk {
         let volume = self.cluster.volume(id);
-        let is_unreachable =
-            |node: &NodeId| self.cluster.node(*node).is_some_and(|node| !(node.powered && node.connected));
+        let is_unreachable = |node: &NodeId| {
+            self.cluster
+                .node(*node)
+                .is_some_and(|node| !(node.powered && node.connected))
+        };
         match volume.and_then(cluster::Volume::damage) {
             Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
             Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
-            None if store.is_some_and(|store| !layout.connectivity(self.failed).is_up(store)) => Risk::StorageDown,
+            None if store.is_some_and(|store| !layout.connectivity(self.failed).is_up(store)) => {
+                Risk::StorageDown
+            }
             None if self.attached(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
             None => Risk::None,
         }

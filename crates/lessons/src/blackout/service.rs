@@ -1,6 +1,6 @@
 //! Request availability. A load balancer forwards requests to the endpoints listed in the API.
 
-use super::report::{OutageReport, LoadBalancerReport, value_at};
+use super::report::{LoadBalancerReport, OutageReport, value_at};
 use super::rule::Rule;
 use super::simulation::Endpoint;
 use strum::{IntoStaticStr, VariantArray};
@@ -37,7 +37,11 @@ impl Availability {
         }
     }
 
-    pub(super) fn from_endpoints(balancer_up: bool, pods: &[Endpoint], reaches: impl Fn(&Endpoint) -> bool) -> Availability {
+    pub(super) fn from_endpoints(
+        balancer_up: bool,
+        pods: &[Endpoint],
+        reaches: impl Fn(&Endpoint) -> bool,
+    ) -> Availability {
         if !balancer_up {
             return Availability::None(Rule::LoadBalancerDown);
         }
@@ -49,7 +53,9 @@ impl Availability {
             _ if responding > 0 && any_hung => Availability::Some(Rule::StorageDown),
             _ if responding > 0 => Availability::Some(Rule::StaleEndpoints),
             _ if any_hung => Availability::None(Rule::StorageDown),
-            _ if pods.iter().any(|pod| pod.working && !reaches(pod)) => Availability::None(Rule::NoRoute),
+            _ if pods.iter().any(|pod| pod.working && !reaches(pod)) => {
+                Availability::None(Rule::NoRoute)
+            }
             _ => Availability::None(Rule::NoWorkingEndpoints),
         }
     }
@@ -91,22 +97,29 @@ impl OutageReport {
     #[must_use]
     pub fn served(&self, balancer: &LoadBalancerReport, workload: usize) -> Availability {
         let series = balancer.served.get(workload);
-        series.and_then(|series| value_at(series, self.just_before_recovery())).unwrap_or(Availability::All)
+        series
+            .and_then(|series| value_at(series, self.just_before_recovery()))
+            .unwrap_or(Availability::All)
     }
 
     /// Returns the availability of a workload through the best load balancer. If none can serve it,
     /// the reason comes from a load balancer that is up, if there is one.
     #[must_use]
     pub fn service(&self, workload: usize) -> Availability {
-        let all = self.balancers.iter().map(|balancer| self.served(balancer, workload));
-        all.min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served)).unwrap_or(Availability::All)
+        let all = self
+            .balancers
+            .iter()
+            .map(|balancer| self.served(balancer, workload));
+        all.min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served))
+            .unwrap_or(Availability::All)
     }
 
     /// Returns the number of working pods of a workload at the end of the outage.
     #[must_use]
     pub fn working(&self, workload: usize) -> u32 {
         let app = self.apps.get(workload);
-        app.and_then(|app| value_at(&app.working, self.just_before_recovery())).unwrap_or_default()
+        app.and_then(|app| value_at(&app.working, self.just_before_recovery()))
+            .unwrap_or_default()
     }
 
     /// Returns the last instant at which the failed domains are still down.
@@ -123,6 +136,10 @@ impl OutageReport {
             none &= matches!(served, Availability::None(_));
         }
         let service = if all { 0 } else { 1 + usize::from(none) };
-        Outcome::ALL[if self.during_outage.quorum.leader().is_some() { service } else { 3 + service }]
+        Outcome::ALL[if self.during_outage.quorum.leader().is_some() {
+            service
+        } else {
+            3 + service
+        }]
     }
 }

@@ -59,10 +59,18 @@ const MAX_STEPS: usize = 16;
 /// the same index.
 pub(super) fn with_active_sessions(layout: &Layout) -> World {
     let defaults = presets::setup();
-    let node = |index: usize| tsunagu_model::sandbox::Node::new(layout.machines()[index].name.clone());
+    let node =
+        |index: usize| tsunagu_model::sandbox::Node::new(layout.machines()[index].name.clone());
     let mut pool = defaults.pool.clone();
     pool.replicas = layout.sessions() as u32;
-    let mut world = World::new(Setup { nodes: layout.machines_with_role(MachineRole::Node).map(node).collect(), pool, ..defaults });
+    let mut world = World::new(Setup {
+        nodes: layout
+            .machines_with_role(MachineRole::Node)
+            .map(node)
+            .collect(),
+        pool,
+        ..defaults
+    });
     world.run_until_stable();
     for session in 1..=layout.sessions() {
         for command in [presets::claim(session), presets::volume(session)] {
@@ -80,7 +88,9 @@ pub(super) fn with_active_sessions(layout: &Layout) -> World {
 /// rejected a step, if any.
 fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<(), Rule> {
     for _ in 0..MAX_STEPS {
-        let Some(next) = world.next_start_step(claim, volume) else { break };
+        let Some(next) = world.next_start_step(claim, volume) else {
+            break;
+        };
         world.apply(&next).map_err(|rejection| rejection.rule)?;
         world.run_until_stable();
     }
@@ -90,7 +100,9 @@ fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<
 /// Runs the steps of a careful orchestrator until the session is paused.
 fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
     for _ in 0..MAX_STEPS {
-        let Some(next) = world.next_pause_step(claim) else { break };
+        let Some(next) = world.next_pause_step(claim) else {
+            break;
+        };
         world.apply(&next).map_err(|rejection| rejection.rule)?;
         world.run_until_stable();
     }
@@ -100,7 +112,8 @@ fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
 fn is_working(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
     world.pod_of(claim).is_some_and(|pod| {
         let pod = &world.pods()[pod.index()];
-        let inside = matches!(pod.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume);
+        let inside =
+            matches!(pod.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume);
         inside && world.is_running(pod) && !pod.write_blocked
     })
 }
@@ -112,9 +125,18 @@ fn unreachable_node(world: &World, claim: ClaimId) -> Option<NodeId> {
 }
 
 /// Determines the status of a session by trying to resume it on copies of the state.
-pub(super) fn session_status(world: &World, claim: ClaimId, volume: VolumeId, writable: bool) -> SessionStatus {
+pub(super) fn session_status(
+    world: &World,
+    claim: ClaimId,
+    volume: VolumeId,
+    writable: bool,
+) -> SessionStatus {
     if is_working(world, claim, volume) {
-        return if world.storage().up { SessionStatus::Working } else { SessionStatus::Hung };
+        return if world.storage().up {
+            SessionStatus::Working
+        } else {
+            SessionStatus::Hung
+        };
     }
     if !writable {
         return SessionStatus::ApiUnavailable;
@@ -128,7 +150,8 @@ pub(super) fn session_status(world: &World, claim: ClaimId, volume: VolumeId, wr
         Ok(false) => SessionStatus::Pending,
         Err(rule) => {
             let mut fenced = world.clone();
-            let node = unreachable_node(world, claim).filter(|&node| fenced.apply(&Command::Fence { node }).is_ok());
+            let node = unreachable_node(world, claim)
+                .filter(|&node| fenced.apply(&Command::Fence { node }).is_ok());
             fenced.run_until_stable();
             match node.map(|_| resume_elsewhere(&fenced, claim, volume)) {
                 Some(Ok(true)) => SessionStatus::ResumableAfterFencing(rule),
@@ -145,11 +168,16 @@ fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<b
     pause_session(&mut world, claim)?;
     let name = Name::numbered("again-", claim.index() + 1);
     let spec = tsunagu_model::sandbox::ClaimSpec::new(name);
-    world.apply(&Command::CreateClaim { spec }).map_err(|rejection| rejection.rule)?;
+    world
+        .apply(&Command::CreateClaim { spec })
+        .map_err(|rejection| rejection.rule)?;
     world.run_until_stable();
-    let Some(new_claim) = world.claim_ids().last() else { return Ok(false) };
+    let Some(new_claim) = world.claim_ids().last() else {
+        return Ok(false);
+    };
     start_session(&mut world, new_claim, volume)?;
-    let is_running =
-        |pod: tsunagu_model::sandbox::PodId| world.pods()[pod.index()].containers == ContainerState::Running;
+    let is_running = |pod: tsunagu_model::sandbox::PodId| {
+        world.pods()[pod.index()].containers == ContainerState::Running
+    };
     Ok(world.pod_of(new_claim).is_some_and(is_running) && is_working(&world, new_claim, volume))
 }

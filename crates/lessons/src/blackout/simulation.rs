@@ -1,8 +1,8 @@
 //! Simulates one outage with one timing. Failures are applied to each model, and the state is
 //! sampled after every change.
 
-use super::report::{ModelEvent, TimedEvent, Checkpoint};
 use super::layout::{Connectivity, Layout, MachineRole};
+use super::report::{Checkpoint, ModelEvent, TimedEvent};
 use super::service::Availability;
 use super::sessions;
 use super::world::Outage;
@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{
-    self, Command, InitialState, NodeSpec, PodSpec, EventKind, WorkloadKind, WorkloadSpec, examples,
+    self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings};
@@ -64,7 +64,9 @@ pub(super) struct Simulation<'l> {
 pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> SimulationResult {
     let mut simulation = Simulation::new(layout, pace);
     let stages = stages(layout, outage, pace);
-    let end_time = outage.duration.map_or(PERMANENT_OUTAGE_PERIOD, |duration| duration + POST_RECOVERY_PERIOD);
+    let end_time = outage.duration.map_or(PERMANENT_OUTAGE_PERIOD, |duration| {
+        duration + POST_RECOVERY_PERIOD
+    });
     for (index, stage) in stages.iter().enumerate() {
         simulation.begin_stage(stage);
         simulation.advance_to(stages.get(index + 1).map_or(end_time, |next| next.at));
@@ -83,12 +85,21 @@ fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
     let booting = (0..layout.machines().len())
         .filter(|&at| layout.machines()[at].role != MachineRole::Node && !connectivity.is_up(at));
     let booting: Domains = booting.map(|at| layout.machine_domain(at)).collect();
-    let mut stages = vec![Stage { at: Millis::ZERO, failed: outage.failed.union(booting) }];
+    let mut stages = vec![Stage {
+        at: Millis::ZERO,
+        failed: outage.failed.union(booting),
+    }];
     if let Some(at) = outage.duration {
-        stages.push(Stage { at, failed: booting });
+        stages.push(Stage {
+            at,
+            failed: booting,
+        });
         if !booting.is_empty() {
             let boot = cluster::Timings::default().boot.at(pace);
-            stages.push(Stage { at: at + boot, failed: Domains::EMPTY });
+            stages.push(Stage {
+                at: at + boot,
+                failed: Domains::EMPTY,
+            });
         }
     }
     stages
@@ -101,7 +112,10 @@ impl<'l> Simulation<'l> {
         // quorum or none does.
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None);
         let quorum = quorum.unwrap_or_else(|_| unreachable!());
-        let (cluster, sandbox) = (steady_state(layout, pace), sessions::with_active_sessions(layout));
+        let (cluster, sandbox) = (
+            steady_state(layout, pace),
+            sessions::with_active_sessions(layout),
+        );
         let checkpoint = Checkpoint {
             at: Millis::ZERO,
             failed: Domains::EMPTY,
@@ -122,7 +136,10 @@ impl<'l> Simulation<'l> {
             run: SimulationResult {
                 writable: vec![(Millis::ZERO, true)],
                 working: vec![Vec::new(); layout.workloads().len()],
-                served: vec![vec![Vec::new(); layout.workloads().len()]; layout.machines_with_role(MachineRole::LoadBalancer).count()],
+                served: vec![
+                    vec![Vec::new(); layout.workloads().len()];
+                    layout.machines_with_role(MachineRole::LoadBalancer).count()
+                ],
                 events: Vec::new(),
                 checkpoints: [checkpoint.clone(), checkpoint.clone(), checkpoint],
             },
@@ -151,25 +168,50 @@ impl<'l> Simulation<'l> {
 
     /// Switches to the stage's set of failed domains.
     fn begin_stage(&mut self, stage: &Stage) {
-        let (newly_failed, restored) = (stage.failed.difference(self.failed), self.failed.difference(stage.failed));
+        let (newly_failed, restored) = (
+            stage.failed.difference(self.failed),
+            self.failed.difference(stage.failed),
+        );
         self.failed = stage.failed;
         self.connectivity = self.layout.connectivity(stage.failed);
-        let commands = [quorum::Command::Fail(newly_failed), quorum::Command::Repair(restored)];
+        let commands = [
+            quorum::Command::Fail(newly_failed),
+            quorum::Command::Repair(restored),
+        ];
         for (domains, command) in [newly_failed, restored].into_iter().zip(commands) {
             if !domains.is_empty() {
                 self.apply_to_quorum(&command, stage.at);
             }
         }
         for index in 0..self.nodes.len() {
-            let (id, is_up) = (NodeId::from_index(index as u32), self.connectivity.is_up(self.nodes[index]));
-            if self.cluster.node(id).is_some_and(|node| node.powered != is_up) {
-                self.apply_to_cluster(&if is_up { Command::PowerOn(id) } else { Command::PowerOff(id) });
+            let (id, is_up) = (
+                NodeId::from_index(index as u32),
+                self.connectivity.is_up(self.nodes[index]),
+            );
+            if self
+                .cluster
+                .node(id)
+                .is_some_and(|node| node.powered != is_up)
+            {
+                self.apply_to_cluster(&if is_up {
+                    Command::PowerOn(id)
+                } else {
+                    Command::PowerOff(id)
+                });
             }
         }
-        let pause = self.quorum.pause().duration(self.quorum.settings().timers).at(self.pace);
+        let pause = self
+            .quorum
+            .pause()
+            .duration(self.quorum.settings().timers)
+            .at(self.pace);
         // The write pause caused by the last command. There is none if nothing changed for the
         // voting members.
-        let pause = if newly_failed.is_empty() && restored.is_empty() { Millis::ZERO } else { pause };
+        let pause = if newly_failed.is_empty() && restored.is_empty() {
+            Millis::ZERO
+        } else {
+            pause
+        };
         let writable_at = stage.at + pause;
         match (self.quorum.leader(), self.cluster.api_outage_since()) {
             (None, None) => {
@@ -180,7 +222,9 @@ impl<'l> Simulation<'l> {
             (Some(_), None) => {
                 self.update_connectivity();
                 if pause > Millis::ZERO {
-                    self.run.writable.extend([(stage.at, false), (writable_at, true)]);
+                    self.run
+                        .writable
+                        .extend([(stage.at, false), (writable_at, true)]);
                 }
             }
             (Some(_), Some(_)) => {
@@ -198,7 +242,9 @@ impl<'l> Simulation<'l> {
         // This cannot fail, because the domains come from the layout.
         for event in self.quorum.apply(command).unwrap_or_default() {
             let after = match event {
-                Event::Elected { pause, .. } => pause.duration(self.quorum.settings().timers).at(self.pace),
+                Event::Elected { pause, .. } => {
+                    pause.duration(self.quorum.settings().timers).at(self.pace)
+                }
                 _ => Millis::ZERO,
             };
             self.record_event(at + after, ModelEvent::Quorum(event));
@@ -212,7 +258,11 @@ impl<'l> Simulation<'l> {
             let reached = self.reaches_api(machine);
             let changed = |node: &cluster::Node| node.powered && node.connected != reached;
             if self.cluster.node(id).is_some_and(changed) {
-                self.apply_to_cluster(&if reached { Command::Connect(id) } else { Command::Disconnect(id) });
+                self.apply_to_cluster(&if reached {
+                    Command::Connect(id)
+                } else {
+                    Command::Disconnect(id)
+                });
             }
         }
     }
@@ -220,22 +270,37 @@ impl<'l> Simulation<'l> {
     /// Returns `true` if the node can reach a serving API server, through a load balancer if the
     /// layout has any.
     fn reaches_api(&self, node: usize) -> bool {
-        let control_planes = || self.layout.machines_with_role(MachineRole::ControlPlane).enumerate();
-        let reaches_api_from = |machine: usize| {
-            control_planes().any(|(index, control)| self.quorum.api_server_status(index).serving && self.connectivity.can_reach(machine, control))
+        let control_planes = || {
+            self.layout
+                .machines_with_role(MachineRole::ControlPlane)
+                .enumerate()
         };
-        let mut balancers = self.layout.machines_with_role(MachineRole::LoadBalancer).peekable();
+        let reaches_api_from = |machine: usize| {
+            control_planes().any(|(index, control)| {
+                self.quorum.api_server_status(index).serving
+                    && self.connectivity.can_reach(machine, control)
+            })
+        };
+        let mut balancers = self
+            .layout
+            .machines_with_role(MachineRole::LoadBalancer)
+            .peekable();
         if balancers.peek().is_none() {
             return reaches_api_from(node);
         }
-        balancers.any(|balancer| self.connectivity.can_reach(node, balancer) && reaches_api_from(balancer))
+        balancers.any(|balancer| {
+            self.connectivity.can_reach(node, balancer) && reaches_api_from(balancer)
+        })
     }
 
     fn apply_to_cluster(&mut self, command: &Command) {
         // Commands from the environment are never rejected.
         for event in self.cluster.apply(command).unwrap_or_default() {
             let at = event.at - self.start_time;
-            if !matches!(event.kind, EventKind::TimePassed | EventKind::NothingToDo | EventKind::ReportedInUse) {
+            if !matches!(
+                event.kind,
+                EventKind::TimePassed | EventKind::NothingToDo | EventKind::ReportedInUse
+            ) {
                 self.record_event(at, ModelEvent::Cluster(event));
             }
         }
@@ -248,7 +313,10 @@ impl<'l> Simulation<'l> {
         let writable = self.quorum.leader().is_some();
         let mut commands = Vec::new();
         for (index, &machine) in self.nodes.iter().enumerate() {
-            let (node, health) = (NodeId::from_index(index as u32), self.sandbox.nodes()[index].health);
+            let (node, health) = (
+                NodeId::from_index(index as u32),
+                self.sandbox.nodes()[index].health,
+            );
             let is_up = self.connectivity.is_up(machine);
             commands.push(match (is_up, writable && self.reaches_api(machine)) {
                 (false, _) => Do::PowerOff { node },
@@ -257,7 +325,11 @@ impl<'l> Simulation<'l> {
                 _ => continue,
             });
         }
-        let up = self.layout.machines_with_role(MachineRole::Storage).next().is_none_or(|store| self.connectivity.is_up(store));
+        let up = self
+            .layout
+            .machines_with_role(MachineRole::Storage)
+            .next()
+            .is_none_or(|store| self.connectivity.is_up(store));
         commands.push(if up { Do::StorageUp } else { Do::StorageDown });
         commands.extend(writable.then_some(Do::Settle));
         for command in commands {
@@ -287,14 +359,20 @@ impl<'l> Simulation<'l> {
 
     fn sample(&mut self) {
         let now = self.now();
-        let balancers: Vec<usize> = self.layout.machines_with_role(MachineRole::LoadBalancer).collect();
+        let balancers: Vec<usize> = self
+            .layout
+            .machines_with_role(MachineRole::LoadBalancer)
+            .collect();
         for index in 0..self.layout.workloads().len() {
             let pods: Vec<Endpoint> = self.endpoints(index);
             let working = pods.iter().filter(|pod| pod.working).count() as u32;
             record_change(&mut self.run.working[index], now, working);
             for (number, &balancer) in balancers.iter().enumerate() {
                 let is_up = self.connectivity.is_up(balancer);
-                let reaches = |pod: &Endpoint| self.connectivity.can_reach(balancer, self.nodes[pod.node.index()]);
+                let reaches = |pod: &Endpoint| {
+                    self.connectivity
+                        .can_reach(balancer, self.nodes[pod.node.index()])
+                };
                 let served = Availability::from_endpoints(is_up, &pods, reaches);
                 record_change(&mut self.run.served[number][index], now, served);
             }
@@ -304,11 +382,22 @@ impl<'l> Simulation<'l> {
     /// Returns the workload's scheduled pods that still exist in the API or whose process is still
     /// running.
     fn endpoints(&self, workload_index: usize) -> Vec<Endpoint> {
-        let workload = self.cluster.workloads().nth(workload_index).map(|(id, _)| id);
-        let owned = self.cluster.pods().filter(|(_, pod)| pod.owner.map(|owner| owner.workload) == workload);
+        let workload = self
+            .cluster
+            .workloads()
+            .nth(workload_index)
+            .map(|(id, _)| id);
+        let owned = self
+            .cluster
+            .pods()
+            .filter(|(_, pod)| pod.owner.map(|owner| owner.workload) == workload);
         let endpoints = owned.filter_map(|(_, pod)| {
-            let node = pod.node_id().filter(|_| pod.process_running || !pod.removed)?;
-            let reaches_storage = self.layout.reaches_storage(&self.connectivity, &self.cluster, pod);
+            let node = pod
+                .node_id()
+                .filter(|_| pod.process_running || !pod.removed)?;
+            let reaches_storage =
+                self.layout
+                    .reaches_storage(&self.connectivity, &self.cluster, pod);
             Some(Endpoint {
                 node,
                 ready: pod.ready && !pod.removed,
@@ -350,7 +439,10 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
     let initial_state = InitialState {
         drivers: [cluster::CsiDriver::disk(Name::new_unchecked("disk"))].into(),
         classes: [examples::storage_class()].into(),
-        nodes: layout.machines_with_role(MachineRole::Node).map(node).collect(),
+        nodes: layout
+            .machines_with_role(MachineRole::Node)
+            .map(node)
+            .collect(),
         pace,
         ..InitialState::default()
     };
@@ -358,16 +450,31 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
     let mut world = cluster::World::new(initial_state).unwrap_or_else(|_| unreachable!());
     for workload in layout.workloads() {
         let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
-        let mounted = if workload.has_volume && !workload.stateful { vec![claim.name.clone()] } else { Vec::new() };
+        let mounted = if workload.has_volume && !workload.stateful {
+            vec![claim.name.clone()]
+        } else {
+            Vec::new()
+        };
         if !mounted.is_empty() {
             let _ = world.apply(&Command::CreateClaim(claim));
         }
-        let rolling = WorkloadKind::RollingUpdate { max_surge: 1, max_unavailable: 0 };
+        let rolling = WorkloadKind::RollingUpdate {
+            max_surge: 1,
+            max_unavailable: 0,
+        };
         let spec = WorkloadSpec {
-            kind: if workload.stateful { WorkloadKind::StatefulSet } else { rolling },
+            kind: if workload.stateful {
+                WorkloadKind::StatefulSet
+            } else {
+                rolling
+            },
             replicas: workload.replicas,
             template: PodSpec::new(workload.name.clone(), mounted),
-            claim_templates: if workload.stateful && workload.has_volume { vec![examples::claim("data")] } else { Vec::new() },
+            claim_templates: if workload.stateful && workload.has_volume {
+                vec![examples::claim("data")]
+            } else {
+                Vec::new()
+            },
             when_deleted: ReclaimPolicy::Retain,
             stateful_set_policy: Default::default(),
             when_scaled: ReclaimPolicy::Retain,

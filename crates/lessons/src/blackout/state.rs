@@ -13,7 +13,9 @@ use tsunagu_model::variants;
 pub const LESSON: &str = "blackout";
 
 /// For how long something disappears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 pub enum Lasts {
     /// Longer than the grace period of a silent node.
     #[strum(serialize = "1m")]
@@ -54,7 +56,9 @@ pub type DomainName = &'static str;
 fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName, D::Error> {
     let name = String::deserialize(deserializer)?;
     let mut known = Example::ALL.into_iter().flat_map(Example::domains);
-    known.find(|known| *known == name).ok_or_else(|| de::Error::custom("unknown failure domain"))
+    known
+        .find(|known| *known == name)
+        .ok_or_else(|| de::Error::custom("unknown failure domain"))
 }
 
 /// What the reader does.
@@ -92,7 +96,11 @@ impl Saved {
     /// What is asked after so many of the presses.
     #[must_use]
     pub fn asked(&self, done: usize) -> Asked {
-        let mut now = Asked { example: self.example, lost: None, lasts: Lasts::Quarter };
+        let mut now = Asked {
+            example: self.example,
+            lost: None,
+            lasts: Lasts::Quarter,
+        };
         // By its name the same thing is found in the other cluster, where there is one.
         let mut name = "";
         for press in self.presses.iter().take(done) {
@@ -110,7 +118,13 @@ impl Saved {
     #[must_use]
     pub fn link(&self, count: usize) -> String {
         let presses = self.presses.iter().copied().take(count).collect();
-        permalink::create(LESSON, &Saved { example: self.example, presses })
+        permalink::create(
+            LESSON,
+            &Saved {
+                example: self.example,
+                presses,
+            },
+        )
     }
 
     /// Decodes the body of a link.
@@ -140,9 +154,17 @@ mod tests {
 
     #[test]
     fn every_action_round_trips() {
-        let named = Example::ALL.into_iter().flat_map(Example::domains).map(Press::Lose);
-        let presses = named.chain(Example::ALL.map(Press::Example)).chain(Lasts::ALL.map(Press::Lasts));
-        let saved = Saved { example: Example::ThreeSites, presses: presses.collect() };
+        let named = Example::ALL
+            .into_iter()
+            .flat_map(Example::domains)
+            .map(Press::Lose);
+        let presses = named
+            .chain(Example::ALL.map(Press::Example))
+            .chain(Lasts::ALL.map(Press::Lasts));
+        let saved = Saved {
+            example: Example::ThreeSites,
+            presses: presses.collect(),
+        };
         assert_eq!(read(&saved.link(usize::MAX)), Ok(saved));
     }
 
@@ -154,9 +176,15 @@ mod tests {
             Press::Lasts(Lasts::Good),
             Press::Lose("hv-a"),
         ];
-        let saved = Saved { example: Example::TwoSites, presses: presses.into() };
+        let saved = Saved {
+            example: Example::TwoSites,
+            presses: presses.into(),
+        };
         let now = saved.asked(3);
-        assert_eq!((name(now), now.example, now.lasts), (Some("hv-a"), Example::ThreeSites, Lasts::Good));
+        assert_eq!(
+            (name(now), now.example, now.lasts),
+            (Some("hv-a"), Example::ThreeSites, Lasts::Good)
+        );
         assert_eq!(name(saved.asked(4)), None, "pressed again it is back");
     }
 
@@ -167,7 +195,10 @@ mod tests {
             Press::Example(Example::TwoSites),
             Press::Example(Example::ThreeSites),
         ];
-        let saved = Saved { example: Example::ThreeSites, presses };
+        let saved = Saved {
+            example: Example::ThreeSites,
+            presses,
+        };
         assert_eq!(
             [0, 1, 2, 3].map(|done| name(saved.asked(done))),
             [None, Some("site-c"), None, Some("site-c")]
@@ -176,7 +207,10 @@ mod tests {
 
     #[test]
     fn an_unknown_domain_is_rejected() {
-        let state = Saved { example: Example::TwoSites, presses: vec![Press::Lose("nowhere")] };
+        let state = Saved {
+            example: Example::TwoSites,
+            presses: vec![Press::Lose("nowhere")],
+        };
         assert_eq!(read(&state.link(1)), Err(LinkError::InvalidState));
     }
 }

@@ -1,7 +1,7 @@
 //! The state of the model: a layout and the report of the last simulated outage.
 
-use super::report::{OutageReport, TimedEvent, Checkpoint, build_report};
 use super::layout::Layout;
+use super::report::{Checkpoint, OutageReport, TimedEvent, build_report};
 use super::rule::Rejection;
 use super::simulation::Simulation;
 use alloc::boxed::Box;
@@ -37,7 +37,10 @@ impl World {
     /// Creates a state in which no outage has been simulated.
     #[must_use]
     pub const fn new(layout: Layout) -> World {
-        World { layout, report: None }
+        World {
+            layout,
+            report: None,
+        }
     }
 
     /// Returns the layout of the cluster.
@@ -63,11 +66,16 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
-        let missing = || Rejection::UnknownDomain { name: Some(name.into()) };
+        let missing = || Rejection::UnknownDomain {
+            name: Some(name.into()),
+        };
         self.layout.domain_named(name).ok_or_else(missing)
     }
 
-    fn simulate(&self, Command::SimulateOutage(outage): &Command) -> Result<OutageReport, Rejection> {
+    fn simulate(
+        &self,
+        Command::SimulateOutage(outage): &Command,
+    ) -> Result<OutageReport, Rejection> {
         if !outage.failed.is_subset(self.layout.domain_ids()) {
             return Err(Rejection::UnknownDomain { name: None });
         }
@@ -98,11 +106,17 @@ impl Model for World {
         let report = self.report()?;
         let checkpoints = [&report.during_outage, &report.end];
         let violation = |checkpoint: &Checkpoint| {
-            checkpoint.quorum.violated_invariant().or_else(|| checkpoint.cluster.violated_invariant()).or_else(|| checkpoint.sandbox.violated_invariant())
+            checkpoint
+                .quorum
+                .violated_invariant()
+                .or_else(|| checkpoint.cluster.violated_invariant())
+                .or_else(|| checkpoint.sandbox.violated_invariant())
         };
         let is_temporary = report.outage.duration.is_some();
         match checkpoints.into_iter().find_map(violation) {
-            None if is_temporary && !report.end.failed.is_empty() => Some("a domain is still down after a temporary outage"),
+            None if is_temporary && !report.end.failed.is_empty() => {
+                Some("a domain is still down after a temporary outage")
+            }
             violation => violation,
         }
     }

@@ -57,7 +57,11 @@ pub struct PhaseLatency {
 }
 
 const fn millis(earliest: u64, typical: u64, latest: u64) -> Timing {
-    Timing { earliest: Millis(earliest), typical: Millis(typical), latest: Millis(latest) }
+    Timing {
+        earliest: Millis(earliest),
+        typical: Millis(typical),
+        latest: Millis(latest),
+    }
 }
 
 const fn phase_latency(
@@ -67,7 +71,12 @@ const fn phase_latency(
     document: &'static str,
     location: &'static str,
 ) -> PhaseLatency {
-    PhaseLatency { phase, duration, basis, source: Source { document, location } }
+    PhaseLatency {
+        phase,
+        duration,
+        basis,
+        source: Source { document, location },
+    }
 }
 
 /// Returns the phases without a warm pool, where everything happens after the claim is created.
@@ -123,7 +132,13 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
             "agent-sandbox",
             "performance-tuning.md: p50 92, p99 376 ms",
         ),
-        phase_latency(Phase::AddFinalizer, millis(4, 8, 20), Illustrative, "kubernetes", "one PATCH"),
+        phase_latency(
+            Phase::AddFinalizer,
+            millis(4, 8, 20),
+            Illustrative,
+            "kubernetes",
+            "one PATCH",
+        ),
         phase_latency(
             Phase::CallDaemon,
             millis(2, 5, 20),
@@ -133,9 +148,13 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
         ),
     ]);
     phases.push(match access {
-        MountMethod::Bind => {
-            phase_latency(Phase::Mount, millis(2, 3, 7), Measured, "mount --bind", "TIME-*: 1.5 to 6.9 ms")
-        }
+        MountMethod::Bind => phase_latency(
+            Phase::Mount,
+            millis(2, 3, 7),
+            Measured,
+            "mount --bind",
+            "TIME-*: 1.5 to 6.9 ms",
+        ),
         MountMethod::Nfs => phase_latency(
             Phase::Mount,
             millis(8, 25, 100),
@@ -145,7 +164,11 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
         ),
     });
     let per_file = |micros: u64| Millis(u64::from(files) * micros / 1_000);
-    let chown = Timing { earliest: per_file(100), typical: per_file(300), latest: per_file(3_500) };
+    let chown = Timing {
+        earliest: per_file(100),
+        typical: per_file(300),
+        latest: per_file(3_500),
+    };
     phases.push(phase_latency(
         Phase::Chown,
         chown,
@@ -161,13 +184,23 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
             "GKE, agent-sandbox-latebind",
             "the agent polls every 0.05 s",
         ),
-        MountMethod::Bind => {
-            phase_latency(Phase::Poll, millis(0, 50, 100), Reported, "agent-sandbox", "the example polls every 0.1 s")
-        }
+        MountMethod::Bind => phase_latency(
+            Phase::Poll,
+            millis(0, 50, 100),
+            Reported,
+            "agent-sandbox",
+            "the example polls every 0.1 s",
+        ),
     });
     if mark == ReadyLocation::Server {
         let cache_expiry = millis(0, 27_000, 30_000);
-        phases.push(phase_latency(Phase::NegativeCache, cache_expiry, Measured, "nfs(5)", "NFS-CACHE: 27.0 s; acdirmin is 30 s"));
+        phases.push(phase_latency(
+            Phase::NegativeCache,
+            cache_expiry,
+            Measured,
+            "nfs(5)",
+            "NFS-CACHE: 27.0 s; acdirmin is 30 s",
+        ));
     }
     phases
 }
@@ -190,16 +223,39 @@ mod tests {
 
     #[test]
     fn warm_start_is_a_hundred_times_faster_than_cold_start() {
-        let (warm_total, cold) = (total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)), total(&cold_start()));
+        let (warm_total, cold) = (
+            total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)),
+            total(&cold_start()),
+        );
         assert_eq!((warm_total.typical.0, cold.typical.0), (155, 17_300));
         assert!(cold.typical.0 > 100 * warm_total.typical.0);
         // A large directory tree slows the warm path once. Writing `.ready` from another client
         // adds about 30 s every time.
-        assert_eq!(total(&warm_start(MountMethod::Nfs, 100_000, ReadyLocation::Directory)).typical.0, 155 + 30_000);
-        assert_eq!(total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Server)).typical.0, 155 + 27_000);
-        for part in warm_start(MountMethod::Bind, 10, ReadyLocation::Server).iter().chain(&super::cold_start()) {
+        assert_eq!(
+            total(&warm_start(
+                MountMethod::Nfs,
+                100_000,
+                ReadyLocation::Directory
+            ))
+            .typical
+            .0,
+            155 + 30_000
+        );
+        assert_eq!(
+            total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Server))
+                .typical
+                .0,
+            155 + 27_000
+        );
+        for part in warm_start(MountMethod::Bind, 10, ReadyLocation::Server)
+            .iter()
+            .chain(&super::cold_start())
+        {
             let duration = part.duration;
-            assert!(duration.earliest <= duration.typical && duration.typical <= duration.latest, "{part:?}");
+            assert!(
+                duration.earliest <= duration.typical && duration.typical <= duration.latest,
+                "{part:?}"
+            );
             assert!(!part.source.document.is_empty() && !part.source.location.is_empty());
         }
     }

@@ -5,8 +5,8 @@ use strum::VariantArray;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
-    SandboxOwner, Cascade, ClaimId, ClaimSpec, Command, ContainerState, ReadyLocation, MountMode, PodId, Rule, ShutdownPolicy, MountTarget,
-    VolumeId, VolumeSpec, Wiped, World, presets,
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, MountMode, MountTarget, PodId,
+    ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeId, VolumeSpec, Wiped, World, presets,
 };
 use tsunagu_model::variants;
 
@@ -89,7 +89,8 @@ impl TerminationPath {
         let both = self.simulate(true, true, false);
         // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
         // unmounted runs.
-        let [unprotected, protected] = [false, true].map(|finalizer| self.simulate(true, finalizer, true));
+        let [unprotected, protected] =
+            [false, true].map(|finalizer| self.simulate(true, finalizer, true));
         MatrixRow {
             path: self,
             claim: match () {
@@ -100,7 +101,9 @@ impl TerminationPath {
             pod: match () {
                 () if claim.running => FinalizerEffect::NotNeeded,
                 () if both.running => FinalizerEffect::KeepsRunning,
-                () if protected.object_exists && !unprotected.object_exists => FinalizerEffect::KeepsObject,
+                () if protected.object_exists && !unprotected.object_exists => {
+                    FinalizerEffect::KeepsObject
+                }
                 () => FinalizerEffect::NoEffect,
             },
             wiped: both.wiped,
@@ -112,7 +115,10 @@ impl TerminationPath {
     fn simulate(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> SessionState {
         let mut world = presets::warm_world();
         for guard in Rule::GUARDS {
-            let _ = world.apply(&Command::BypassGuard { guard: *guard, bypass: true });
+            let _ = world.apply(&Command::BypassGuard {
+                guard: *guard,
+                bypass: true,
+            });
         }
         let shutdown = match self {
             TerminationPath::ExpireDelete => ShutdownPolicy::Delete,
@@ -121,21 +127,38 @@ impl TerminationPath {
         };
         let (claim, volume) = (ClaimId::from_index(0), VolumeId::from_index(0));
         let name = Name::new_unchecked("session-1");
-        let spec = ClaimSpec { finalizer: claim_finalizer, shutdown, ..ClaimSpec::new(name) };
+        let spec = ClaimSpec {
+            finalizer: claim_finalizer,
+            shutdown,
+            ..ClaimSpec::new(name)
+        };
         let mut apply = |command| {
             // Nothing is rejected here, because all guards are bypassed.
             let _ = world.apply(&command);
         };
         apply(Command::CreateClaim { spec });
-        apply(Command::CreateVolume { spec: VolumeSpec { files: 3, ..VolumeSpec::new(Name::new_unchecked("data-1")) } });
+        apply(Command::CreateVolume {
+            spec: VolumeSpec {
+                files: 3,
+                ..VolumeSpec::new(Name::new_unchecked("data-1"))
+            },
+        });
         apply(Command::SelectVolume { claim, volume });
         apply(Command::Settle);
         let pod = PodId::from_index(0);
         if pod_finalizer {
             apply(Command::AddFinalizer { pod });
         }
-        apply(Command::BindMount { pod, volume, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory });
-        apply(Command::SignalReady { pod, mark: ReadyLocation::Directory });
+        apply(Command::BindMount {
+            pod,
+            volume,
+            mode: MountMode::ReadWrite,
+            target: MountTarget::Subdirectory,
+        });
+        apply(Command::SignalReady {
+            pod,
+            mark: ReadyLocation::Directory,
+        });
         apply(Command::Settle);
         if unmounted {
             apply(Command::StopAgent { pod });
@@ -161,18 +184,29 @@ impl TerminationPath {
         );
         let node = world.pod(pod).node.unwrap_or(NodeId::from_index(0));
         let command = match self {
-            TerminationPath::DeleteClaim => Command::DeleteClaim { claim, cascade: Cascade::Background },
-            TerminationPath::DeleteForeground => Command::DeleteClaim { claim, cascade: Cascade::Foreground },
-            TerminationPath::ExpireDelete | TerminationPath::ExpireForeground | TerminationPath::ExpireRetain => {
-                Command::ExpireClaim { claim }
-            }
+            TerminationPath::DeleteClaim => Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            },
+            TerminationPath::DeleteForeground => Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Foreground,
+            },
+            TerminationPath::ExpireDelete
+            | TerminationPath::ExpireForeground
+            | TerminationPath::ExpireRetain => Command::ExpireClaim { claim },
             TerminationPath::ExpireSandbox => Command::ExpireSandbox { sandbox },
             TerminationPath::Suspend => Command::Suspend { sandbox },
             TerminationPath::DeleteSandbox => Command::DeleteSandbox { sandbox },
             TerminationPath::DeletePod => Command::DeletePod { pod, force: false },
             TerminationPath::Drain => Command::Drain { node },
             TerminationPath::Evict => Command::Evict { pod },
-            TerminationPath::NodeFailure => return [Some(Command::PowerOff { node }), Some(Command::Fence { node })],
+            TerminationPath::NodeFailure => {
+                return [
+                    Some(Command::PowerOff { node }),
+                    Some(Command::Fence { node }),
+                ];
+            }
             TerminationPath::Restart => Command::RestartContainer { pod },
         };
         [Some(command), None]
@@ -185,13 +219,18 @@ mod tests {
 
     #[test]
     fn finalizer_matrix_matches_expected_behavior() {
-        use FinalizerEffect::{NoEffect, NotNeeded, KeepsObject, KeepsRunning};
+        use FinalizerEffect::{KeepsObject, KeepsRunning, NoEffect, NotNeeded};
         let expected = |route| match route {
-            TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => (KeepsRunning, NotNeeded, false),
-            TerminationPath::DeleteForeground | TerminationPath::ExpireForeground => (NoEffect, KeepsObject, true),
-            TerminationPath::ExpireRetain | TerminationPath::ExpireSandbox | TerminationPath::Suspend | TerminationPath::DeleteSandbox => {
+            TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => {
+                (KeepsRunning, NotNeeded, false)
+            }
+            TerminationPath::DeleteForeground | TerminationPath::ExpireForeground => {
                 (NoEffect, KeepsObject, true)
             }
+            TerminationPath::ExpireRetain
+            | TerminationPath::ExpireSandbox
+            | TerminationPath::Suspend
+            | TerminationPath::DeleteSandbox => (NoEffect, KeepsObject, true),
             TerminationPath::DeletePod | TerminationPath::Drain => (NoEffect, KeepsObject, true),
             TerminationPath::Evict => (NoEffect, NoEffect, true),
             // The mount disappears with the node, so nothing is wiped.
@@ -200,8 +239,15 @@ mod tests {
         };
         for route in TerminationPath::ALL {
             let row = route.row();
-            assert_eq!((row.claim, row.pod, row.wiped), expected(route), "{route:?}");
-            assert!(!row.wiped_unmounted, "{route:?}: an unmounted volume is never wiped");
+            assert_eq!(
+                (row.claim, row.pod, row.wiped),
+                expected(route),
+                "{route:?}"
+            );
+            assert!(
+                !row.wiped_unmounted,
+                "{route:?}: an unmounted volume is never wiped"
+            );
         }
     }
 }

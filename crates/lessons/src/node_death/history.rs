@@ -60,16 +60,25 @@ pub const WAIT_RULES: [Rule; 11] = [
 #[must_use]
 pub fn trace_outage(outage: &Outage) -> OutageTrace {
     let mut world = outage.world(Pace::Typical);
-    let mut trace = OutageTrace { running: [Vec::new(), Vec::new()], attached_to: Vec::new(), wait_reasons: Vec::new() };
+    let mut trace = OutageTrace {
+        running: [Vec::new(), Vec::new()],
+        attached_to: Vec::new(),
+        wait_reasons: Vec::new(),
+    };
     let failed_at = world.now();
-    let Some((old, _)) = world.pods().next() else { return trace };
+    let Some((old, _)) = world.pods().next() else {
+        return trace;
+    };
     let tracked = Tracked {
         old,
         volume: world.volumes().next().map(|(id, _)| id),
         workload: world.workloads().next().map(|(id, _)| id),
     };
     let commands = outage.commands(&world);
-    for command in commands.iter().chain(&[Command::Advance(DURATION - outage.fix_delay)]) {
+    for command in commands
+        .iter()
+        .chain(&[Command::Advance(DURATION - outage.fix_delay)])
+    {
         let Command::Advance(duration) = command else {
             let _ = world.apply(command);
             continue;
@@ -84,8 +93,16 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
             }
             // Not every event has a scheduled wakeup, so look ahead on a copy.
             let events = world.clone().apply(&Command::Advance(until - world.now()));
-            let next_event_at = events.iter().flatten().map(|event| event.at).find(|&time| time > world.now());
-            let next = [world.next_wakeup(), next_event_at].into_iter().flatten().min().unwrap_or(until);
+            let next_event_at = events
+                .iter()
+                .flatten()
+                .map(|event| event.at)
+                .find(|&time| time > world.now());
+            let next = [world.next_wakeup(), next_event_at]
+                .into_iter()
+                .flatten()
+                .min()
+                .unwrap_or(until);
             let step = (next.min(until) - world.now()).max(Millis(1));
             let _ = world.apply(&Command::Advance(step));
         }
@@ -105,27 +122,47 @@ impl Tracked {
         let now = world.now() - failed_at;
         for (node, series) in trace.running.iter_mut().enumerate() {
             let running = world.pods().any(|(_, pod)| {
-                pod.process_running && pod.running_since.is_some() && pod.node_id().is_some_and(|node_id| node_id.index() == node)
+                pod.process_running
+                    && pod.running_since.is_some()
+                    && pod.node_id().is_some_and(|node_id| node_id.index() == node)
             });
             record_change(series, now, running);
         }
-        let mut entries = self.volume.into_iter().flat_map(|volume| world.attach_detach().entries(volume));
-        record_change(&mut trace.attached_to, now, entries.find(|entry| entry.confirmed).map(|entry| entry.node));
+        let mut entries = self
+            .volume
+            .into_iter()
+            .flat_map(|volume| world.attach_detach().entries(volume));
+        record_change(
+            &mut trace.attached_to,
+            now,
+            entries
+                .find(|entry| entry.confirmed)
+                .map(|entry| entry.node),
+        );
         record_change(&mut trace.wait_reasons, now, self.wait_reason(world));
     }
 
     fn wait_reason(&self, world: &World) -> WaitReason {
         let ready = world.pods().any(|(_, pod)| {
             let node = pod.node_id().and_then(|node_id| world.node(node_id));
-            let reachable = node.is_some_and(|node| node.ready() && node.unreachable_since.is_none());
+            let reachable =
+                node.is_some_and(|node| node.ready() && node.unreachable_since.is_none());
             pod.is_active() && pod.ready && pod.running_since.is_some() && reachable
         });
         if ready {
             return WaitReason::Ready;
         }
-        let chain = self.workload.map_or_else(Vec::new, |workload| world.workload_blockers(workload));
-        let chain = if chain.is_empty() { world.pod_blockers(self.old) } else { chain };
-        chain.last().map_or(WaitReason::Unmanaged, |blocker| WaitReason::Blocked(blocker.rule))
+        let chain = self
+            .workload
+            .map_or_else(Vec::new, |workload| world.workload_blockers(workload));
+        let chain = if chain.is_empty() {
+            world.pod_blockers(self.old)
+        } else {
+            chain
+        };
+        chain.last().map_or(WaitReason::Unmanaged, |blocker| {
+            WaitReason::Blocked(blocker.rule)
+        })
     }
 }
 
@@ -134,7 +171,10 @@ fn record_change<T: Copy + PartialEq>(series: &mut TimeSeries<T>, now: Millis, s
     if series.last().is_some_and(|last| last.1 == state) {
         return;
     }
-    while series.last().is_some_and(|last| now - last.0 < MIN_VISIBLE_DURATION) {
+    while series
+        .last()
+        .is_some_and(|last| now - last.0 < MIN_VISIBLE_DURATION)
+    {
         series.pop();
     }
     if series.last().is_none_or(|last| last.1 != state) {

@@ -24,13 +24,16 @@
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::quorum::{
-    Domain, DomainId, LinkEnds, DomainKind, Link, Member, Dependencies, Numbered, Placement, Settings, World,
+    Dependencies, Domain, DomainId, DomainKind, Link, LinkEnds, Member, Numbered, Placement,
+    Settings, World,
 };
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
 /// A placement that the article illustrates or discusses.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 pub enum Preset {
     /// Two members in site A behind one switch and one UPS, and one in site B, connected by a VPN.
     #[strum(serialize = "two-sites")]
@@ -69,7 +72,11 @@ impl Preset {
         use DomainKind::{Host, Link as Line, Power, Site, Switch};
         // The dependencies of each member and of each link between sites, as domain indices.
         type Links = &'static [(u8, u8, &'static [u8])];
-        type Table = (&'static [(&'static str, DomainKind)], &'static [&'static [u8]], Links);
+        type Table = (
+            &'static [(&'static str, DomainKind)],
+            &'static [&'static [u8]],
+            Links,
+        );
         let (domains, voters, paths): Table = match self {
             Preset::TwoSites => (
                 &[
@@ -86,12 +93,24 @@ impl Preset {
                 &[(0, 1, &[2])],
             ),
             Preset::SharedHypervisor => (
-                &[("site-a", Site), ("site-b", Site), ("vpn", Line), ("host-1", Host), ("host-2", Host)],
+                &[
+                    ("site-a", Site),
+                    ("site-b", Site),
+                    ("vpn", Line),
+                    ("host-1", Host),
+                    ("host-2", Host),
+                ],
                 &[&[3, 0], &[3, 0], &[4, 1]],
                 &[(0, 1, &[2])],
             ),
             Preset::OneHypervisor => (
-                &[("host-1", Host), ("switch-1", Switch), ("vm-1", Host), ("vm-2", Host), ("vm-3", Host)],
+                &[
+                    ("host-1", Host),
+                    ("switch-1", Switch),
+                    ("vm-1", Host),
+                    ("vm-2", Host),
+                    ("vm-3", Host),
+                ],
                 &[&[2, 0, 1], &[3, 0, 1], &[4, 0, 1]],
                 &[],
             ),
@@ -111,7 +130,13 @@ impl Preset {
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
             ),
             Preset::HubAndSpoke => (
-                &[("site-a", Site), ("site-b", Site), ("site-c", Site), ("vpn-b", Line), ("vpn-c", Line)],
+                &[
+                    ("site-a", Site),
+                    ("site-b", Site),
+                    ("site-c", Site),
+                    ("vpn-b", Line),
+                    ("vpn-c", Line),
+                ],
                 &[&[0], &[1], &[2]],
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[3, 0, 4])],
             ),
@@ -132,16 +157,30 @@ impl Preset {
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
             ),
         };
-        let needs = |domain_indices: &[u8]| Dependencies::all(domain_indices.iter().map(|&number| DomainId::numbered(number)));
-        let domain = |&(name, kind): &(&str, DomainKind)| Domain { name: name.into(), kind };
-        let member = |(name, domain_indices): (&str, &[u8])| Member::voter(name, needs(domain_indices));
+        let needs = |domain_indices: &[u8]| {
+            Dependencies::all(
+                domain_indices
+                    .iter()
+                    .map(|&number| DomainId::numbered(number)),
+            )
+        };
+        let domain = |&(name, kind): &(&str, DomainKind)| Domain {
+            name: name.into(),
+            kind,
+        };
+        let member =
+            |(name, domain_indices): (&str, &[u8])| Member::voter(name, needs(domain_indices));
         let link = |&(a, b, via): &(u8, u8, &[u8])| Link {
             ends: LinkEnds::Domains(DomainId::numbered(a), DomainId::numbered(b)),
             dependencies: needs(via),
             round_trip: Millis(20),
         };
         let domains = domains.iter().map(domain).collect();
-        let members = ["m1", "m2", "m3", "m4"].into_iter().zip(voters.iter().copied()).map(member).collect();
+        let members = ["m1", "m2", "m3", "m4"]
+            .into_iter()
+            .zip(voters.iter().copied())
+            .map(member)
+            .collect();
         Placement::new(domains, members, paths.iter().map(link).collect())
             .unwrap_or_else(|_| unreachable!("the example placements are valid"))
     }

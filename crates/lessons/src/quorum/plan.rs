@@ -5,7 +5,9 @@ use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::quorum::{Command, Domain, Link, Member, MemberId, Placement, Rejection, Settings, World};
+use tsunagu_model::quorum::{
+    Command, Domain, Link, Member, MemberId, Placement, Rejection, Settings, World,
+};
 use tsunagu_model::{Start, Timeline};
 
 /// The lesson's name in links.
@@ -26,17 +28,31 @@ impl Plan {
     #[must_use]
     pub fn text(text: Preset) -> Plan {
         let (placement, settings) = (text.placement(), Settings::default());
-        Plan { picture: Some(text), placement, settings, leader: None }
+        Plan {
+            picture: Some(text),
+            placement,
+            settings,
+            leader: None,
+        }
     }
 
     /// A placement of the reader's own; or a picture that is run in another way.
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<Plan, Rejection> {
+    pub fn new(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> Result<Plan, Rejection> {
         World::new(placement.clone(), settings, leader)?;
         let picture = pictured(&placement);
-        Ok(Plan { picture, placement, settings, leader })
+        Ok(Plan {
+            picture,
+            placement,
+            settings,
+            leader,
+        })
     }
 
     /// The picture, if it is one.
@@ -99,7 +115,9 @@ impl Start<World> for Plan {
 
 /// The picture that a placement is, if it is one.
 fn pictured(placement: &Placement) -> Option<Preset> {
-    Preset::ALL.into_iter().find(|text| text.placement() == *placement)
+    Preset::ALL
+        .into_iter()
+        .find(|text| text.placement() == *placement)
 }
 
 /// The serialized form of a [`Plan`], before validation.
@@ -114,7 +132,11 @@ struct EncodedPlan {
 #[derive(Serialize, Deserialize)]
 enum EncodedPlacement {
     Example(Preset),
-    Custom { domains: Vec<Domain>, members: Vec<Member>, links: Vec<Link> },
+    Custom {
+        domains: Vec<Domain>,
+        members: Vec<Member>,
+        links: Vec<Link>,
+    },
 }
 
 impl From<Plan> for EncodedPlan {
@@ -127,7 +149,11 @@ impl From<Plan> for EncodedPlan {
                 links: plan.placement.links().to_vec(),
             },
         };
-        EncodedPlan { placement, settings: plan.settings, leader: plan.leader }
+        EncodedPlan {
+            placement,
+            settings: plan.settings,
+            leader: plan.leader,
+        }
     }
 }
 
@@ -137,11 +163,17 @@ impl TryFrom<EncodedPlan> for Plan {
     fn try_from(encoded: EncodedPlan) -> Result<Plan, Self::Error> {
         let placement = match encoded.placement {
             EncodedPlacement::Example(example) => example.placement(),
-            EncodedPlacement::Custom { domains, members, links } => {
-                Placement::new(domains, members, links).map_err(|_| "invalid placement")?
-            }
+            EncodedPlacement::Custom {
+                domains,
+                members,
+                links,
+            } => Placement::new(domains, members, links).map_err(|_| "invalid placement")?,
         };
-        encoded.settings.timers.validate().map_err(|_| "invalid timers")?;
+        encoded
+            .settings
+            .timers
+            .validate()
+            .map_err(|_| "invalid timers")?;
         Plan::new(placement, encoded.settings, encoded.leader).map_err(|_| "invalid leader")
     }
 }
@@ -149,17 +181,29 @@ impl TryFrom<EncodedPlan> for Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_model::quorum::{DomainId, Domains, LinkEnds, DomainKind, Members, Dependencies, Numbered, Timers};
+    use tsunagu_model::quorum::{
+        Dependencies, DomainId, DomainKind, Domains, LinkEnds, Members, Numbered, Timers,
+    };
     use tsunagu_model::time::Millis;
 
     #[test]
     fn a_custom_placement_and_every_command_round_trip() {
-        let domain = |name: &str, kind| Domain { name: name.into(), kind };
-        let domains = [domain("192.0.2.12", DomainKind::Host), domain("東京 A—B", DomainKind::Site)].into();
+        let domain = |name: &str, kind| Domain {
+            name: name.into(),
+            kind,
+        };
+        let domains = [
+            domain("192.0.2.12", DomainKind::Host),
+            domain("東京 A—B", DomainKind::Site),
+        ]
+        .into();
         let (host, site) = (DomainId::numbered(0), DomainId::numbered(1));
         let group = Domains::singleton(host).with(site);
         let members = [
-            Member::voter("node-two.example", Dependencies([Domains::singleton(site), group].into())),
+            Member::voter(
+                "node-two.example",
+                Dependencies([Domains::singleton(site), group].into()),
+            ),
             Member::learner("学習者", Dependencies::default()),
         ];
         let link = Link {
@@ -168,7 +212,11 @@ mod tests {
             round_trip: Millis(20),
         };
         let placement = Placement::new(domains, members.into(), [link].into()).expect("sound");
-        let settings = Settings { pre_vote: false, continuous_writes: true, ..Settings::default() };
+        let settings = Settings {
+            pre_vote: false,
+            continuous_writes: true,
+            ..Settings::default()
+        };
         let plan = Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("it leads");
         let add = |learner| Command::AddMember {
             name: "m.3".into(),
@@ -180,9 +228,18 @@ mod tests {
             Command::Fail(group),
             Command::Repair(Domains::singleton(host)),
             Command::LoseDisk(MemberId::numbered(1)),
-            Command::Write { via: MemberId::numbered(0), replicate_to: None },
-            Command::Write { via: MemberId::numbered(0), replicate_to: Some(Members::EMPTY) },
-            Command::Write { via: MemberId::numbered(0), replicate_to: Some(Members::first_n(2)) },
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: None,
+            },
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: Some(Members::EMPTY),
+            },
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: Some(Members::first_n(2)),
+            },
             add(true),
             add(false),
             Command::StartMember(MemberId::numbered(2)),
@@ -194,7 +251,11 @@ mod tests {
             Command::RestoreSnapshot,
         ];
         let link = plan.link(&all);
-        assert!(link.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)), "{link}");
+        assert!(
+            link.bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
+            "{link}"
+        );
         let (lesson, body) = permalink::decode(&link).expect("a link of ours");
         assert_eq!(lesson, LESSON);
         assert_eq!(Plan::read(body), Ok((plan.clone(), all.to_vec())));
@@ -203,23 +264,69 @@ mod tests {
     #[test]
     fn invalid_plans_are_rejected() {
         let read = |plan: EncodedPlan, commands: &[Command]| {
-            Plan::read(permalink::body(&permalink::create(LESSON, &(plan, commands)))).err()
+            Plan::read(permalink::body(&permalink::create(
+                LESSON,
+                &(plan, commands),
+            )))
+            .err()
         };
         let valid = || EncodedPlan::from(Plan::text(Preset::TwoSites));
         let invalid = Some(LinkError::InvalidState);
         assert_eq!(read(valid(), &[]), None);
 
-        let timers = Timers { heartbeat: Millis(100), election: Millis(200) };
-        let settings = Settings { timers, ..Settings::default() };
-        assert_eq!(read(EncodedPlan { settings, ..valid() }, &[]), invalid, "election timeout too short");
+        let timers = Timers {
+            heartbeat: Millis(100),
+            election: Millis(200),
+        };
+        let settings = Settings {
+            timers,
+            ..Settings::default()
+        };
+        assert_eq!(
+            read(
+                EncodedPlan {
+                    settings,
+                    ..valid()
+                },
+                &[]
+            ),
+            invalid,
+            "election timeout too short"
+        );
 
         let leader = Some(MemberId::numbered(9));
-        assert_eq!(read(EncodedPlan { leader, ..valid() }, &[]), invalid, "unknown leader");
+        assert_eq!(
+            read(EncodedPlan { leader, ..valid() }, &[]),
+            invalid,
+            "unknown leader"
+        );
 
-        let members = [Member::voter("m1", Dependencies::all([DomainId::numbered(9)]))].into();
-        let placement = EncodedPlacement::Custom { domains: Vec::new(), members, links: Vec::new() };
-        assert_eq!(read(EncodedPlan { placement, ..valid() }, &[]), invalid, "unknown domain");
+        let members = [Member::voter(
+            "m1",
+            Dependencies::all([DomainId::numbered(9)]),
+        )]
+        .into();
+        let placement = EncodedPlacement::Custom {
+            domains: Vec::new(),
+            members,
+            links: Vec::new(),
+        };
+        assert_eq!(
+            read(
+                EncodedPlan {
+                    placement,
+                    ..valid()
+                },
+                &[]
+            ),
+            invalid,
+            "unknown domain"
+        );
 
-        assert_eq!(read(valid(), &[Command::StartMember(MemberId::numbered(64))]), invalid, "ID out of range");
+        assert_eq!(
+            read(valid(), &[Command::StartMember(MemberId::numbered(64))]),
+            invalid,
+            "ID out of range"
+        );
     }
 }

@@ -8,12 +8,13 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Source;
 use tsunagu_model::cluster::{
-    ParseQuantityError, ClaimId, ClaimRef, ClaimSpec, StorageClass, CsiDriver, InitialState, HOSTNAME, Label, AccessModes, NodeSpec,
-    PodSpec, Quantity, Requirement, Rule, ClaimMatcher, Volume, VolumeId, VolumeSpec, World, terms_for_any_label,
+    AccessModes, ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, CsiDriver, HOSTNAME, InitialState,
+    Label, NodeSpec, ParseQuantityError, PodSpec, Quantity, Requirement, Rule, StorageClass,
+    Volume, VolumeId, VolumeSpec, World, terms_for_any_label,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::variants;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 /// The manifest of a statically provisioned PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,20 +47,42 @@ const DEFAULT_VOLUME: StaticVolume = StaticVolume {
 
 /// The PVs of the lesson, smallest first.
 pub const VOLUMES: [StaticVolume; 5] = [
-    StaticVolume { name: "pv-1", size: "10G", node: "node-a", ..DEFAULT_VOLUME },
-    StaticVolume { name: "pv-2", size: "12Gi", class: "", ..DEFAULT_VOLUME },
+    StaticVolume {
+        name: "pv-1",
+        size: "10G",
+        node: "node-a",
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-2",
+        size: "12Gi",
+        class: "",
+        ..DEFAULT_VOLUME
+    },
     StaticVolume {
         name: "pv-3",
         size: "15Gi",
         modes: &[AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany],
         ..DEFAULT_VOLUME
     },
-    StaticVolume { name: "pv-4", size: "20Gi", disk: "ssd", ..DEFAULT_VOLUME },
-    StaticVolume { name: "pv-5", size: "30Gi", claim: "db", ..DEFAULT_VOLUME },
+    StaticVolume {
+        name: "pv-4",
+        size: "20Gi",
+        disk: "ssd",
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-5",
+        size: "30Gi",
+        claim: "db",
+        ..DEFAULT_VOLUME
+    },
 ];
 
 /// A field that the reader can set, other than the size and access modes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
 pub enum Field {
     /// `metadata.name`
     #[strum(serialize = "name")]
@@ -199,7 +222,10 @@ impl Preference {
             }
             _ => "component-helpers storage/volume/pv_helpers.go, FindMatchingVolume",
         };
-        Source { document: "kubernetes", location: place }
+        Source {
+            document: "kubernetes",
+            location: place,
+        }
     }
 }
 
@@ -249,27 +275,53 @@ impl Request {
         };
         let spec = self.claim(size);
         if let Err(rule) = spec.validate() {
-            return MatchResult { outcome: Outcome::Invalid(rule), matches: not_checked, pod: Err(rule) };
+            return MatchResult {
+                outcome: Outcome::Invalid(rule),
+                matches: not_checked,
+                pod: Err(rule),
+            };
         }
-        let matcher = ClaimMatcher { id: CLAIM, spec: &spec };
-        let volumes: Vec<Volume> = VOLUMES.iter().map(|volume| Volume::new(volume.spec())).collect();
+        let matcher = ClaimMatcher {
+            id: CLAIM,
+            spec: &spec,
+        };
+        let volumes: Vec<Volume> = VOLUMES
+            .iter()
+            .map(|volume| Volume::new(volume.spec()))
+            .collect();
         let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
         let node = [Label::new(HOSTNAME, self.value_of(Field::Node))];
         let delayed = self.waits_for_consumer();
         let mut found = matcher.find_best_match(all_volumes(), delayed);
         let node_labels = (delayed && found.is_none()).then_some(&node[..]);
         if let Some(node) = node_labels {
-            found = matcher.find_match_on_node(all_volumes().filter(|(_, volume)| volume.spec.class == spec.class), node);
+            found = matcher.find_match_on_node(
+                all_volumes().filter(|(_, volume)| volume.spec.class == spec.class),
+                node,
+            );
         }
         let selected_options = found.map(|id| &volumes[id.index()]);
-        let matches = core::array::from_fn(|index| match (matcher.check_match(&volumes[index], node_labels), selected_options) {
-            (Err(rule), _) => VolumeMatch::Mismatch(rule),
-            (Ok(()), Some(selected_options)) if selected_options.spec.name == volumes[index].spec.name => VolumeMatch::Chosen,
-            (Ok(()), Some(selected_options)) if selected_options.is_reserved_for(matcher) => VolumeMatch::Outranked(Preference::Reserved),
-            (Ok(()), Some(selected_options)) if selected_options.spec.size > volumes[index].spec.size => {
-                VolumeMatch::Outranked(Preference::FewerModes)
+        let matches = core::array::from_fn(|index| {
+            match (
+                matcher.check_match(&volumes[index], node_labels),
+                selected_options,
+            ) {
+                (Err(rule), _) => VolumeMatch::Mismatch(rule),
+                (Ok(()), Some(selected_options))
+                    if selected_options.spec.name == volumes[index].spec.name =>
+                {
+                    VolumeMatch::Chosen
+                }
+                (Ok(()), Some(selected_options)) if selected_options.is_reserved_for(matcher) => {
+                    VolumeMatch::Outranked(Preference::Reserved)
+                }
+                (Ok(()), Some(selected_options))
+                    if selected_options.spec.size > volumes[index].spec.size =>
+                {
+                    VolumeMatch::Outranked(Preference::FewerModes)
+                }
+                (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
             }
-            (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
         });
         let outcome = match (found, self.value_of(Field::Class)) {
             (Some(id), _) => Outcome::Bound(id.index()),
@@ -277,16 +329,22 @@ impl Request {
             (None, "manual") => Outcome::Pending(Rule::NoProvisioner),
             (None, "\"\"") => Outcome::Pending(Rule::NoStorageClass),
             _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
-            _ => {
-                CsiDriver::disk(Name::new_unchecked("disk")).provisioning_error(&spec).map_or(Outcome::Provisioned, Outcome::Pending)
-            }
+            _ => CsiDriver::disk(Name::new_unchecked("disk"))
+                .provisioning_error(&spec)
+                .map_or(Outcome::Provisioned, Outcome::Pending),
         };
         let pod = match (outcome, selected_options) {
             (Outcome::Pending(rule), _) => Err(rule),
-            (_, Some(selected_options)) if !selected_options.spec.is_accessible_from(&node) => Err(Rule::VolumeNodeAffinityConflict),
+            (_, Some(selected_options)) if !selected_options.spec.is_accessible_from(&node) => {
+                Err(Rule::VolumeNodeAffinityConflict)
+            }
             _ => Ok(()),
         };
-        MatchResult { outcome, matches, pod }
+        MatchResult {
+            outcome,
+            matches,
+            pod,
+        }
     }
 
     /// Returns `true` if the PVC waits for its first consumer. A PVC without a StorageClass has no
@@ -316,14 +374,27 @@ impl Request {
             is_default: name == "standard",
             allowed_topologies: Vec::new(),
         };
-        let node = |name| NodeSpec { capacity: 100, ..NodeSpec::new(Name::new_unchecked(name)) };
+        let node = |name| NodeSpec {
+            capacity: 100,
+            ..NodeSpec::new(Name::new_unchecked(name))
+        };
         // Provisioned volumes are accessible from every node.
-        let disk = CsiDriver { topology_key: None, ..CsiDriver::disk(Name::new_unchecked("disk")) };
-        let no_provisioner = CsiDriver { has_provisioner: false, ..CsiDriver::disk(Name::new_unchecked(NO_PROVISIONER)) };
+        let disk = CsiDriver {
+            topology_key: None,
+            ..CsiDriver::disk(Name::new_unchecked("disk"))
+        };
+        let no_provisioner = CsiDriver {
+            has_provisioner: false,
+            ..CsiDriver::disk(Name::new_unchecked(NO_PROVISIONER))
+        };
         let initial_state = InitialState {
             drivers: [disk, no_provisioner].into(),
             classes: [class("manual", NO_PROVISIONER), class("standard", "disk")].into(),
-            nodes: Field::Node.options().iter().map(|name| node(name)).collect(),
+            nodes: Field::Node
+                .options()
+                .iter()
+                .map(|name| node(name))
+                .collect(),
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
             ..InitialState::default()
         };
@@ -337,7 +408,10 @@ impl Request {
         let selector = [Label::new(HOSTNAME, self.value_of(Field::Node))].into();
         PodSpec {
             node_selector: selector,
-            ..PodSpec::new(Name::new_unchecked("web"), [Name::new_unchecked(self.value_of(Field::Name))].into())
+            ..PodSpec::new(
+                Name::new_unchecked("web"),
+                [Name::new_unchecked(self.value_of(Field::Name))].into(),
+            )
         }
     }
 
@@ -360,7 +434,10 @@ impl Request {
             block: self.selected_options[Field::VolumeMode as usize] == 1,
             data_source: None,
             attributes_class: None,
-            selector: labeled.then(|| Requirement::from_label(Label::new("disk", "ssd"))).into_iter().collect(),
+            selector: labeled
+                .then(|| Requirement::from_label(Label::new("disk", "ssd")))
+                .into_iter()
+                .collect(),
             volume_name: None,
         }
     }
@@ -371,8 +448,12 @@ impl StaticVolume {
     #[must_use]
     pub fn spec(&self) -> VolumeSpec {
         let optional_name = |text: &str| (!text.is_empty()).then(|| Name::new_unchecked(text));
-        let labeled =
-            |key, text: &str| (!text.is_empty()).then(|| Label::new(key, text)).into_iter().collect();
+        let labeled = |key, text: &str| {
+            (!text.is_empty())
+                .then(|| Label::new(key, text))
+                .into_iter()
+                .collect()
+        };
         VolumeSpec {
             name: Name::new_unchecked(self.name),
             driver: Name::new_unchecked("disk"),
@@ -382,7 +463,10 @@ impl StaticVolume {
             access_modes: AccessModes::from_slice(self.modes),
             block: false,
             attributes_class: None,
-            claim_ref: optional_name(self.claim).map(|name| ClaimRef { namespace: Name::new_unchecked("default"), name }),
+            claim_ref: optional_name(self.claim).map(|name| ClaimRef {
+                namespace: Name::new_unchecked("default"),
+                name,
+            }),
             node_affinity: terms_for_any_label(labeled(HOSTNAME, self.node)),
             labels: labeled("disk", self.disk),
             reclaim_policy: ReclaimPolicy::Retain,

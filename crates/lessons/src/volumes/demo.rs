@@ -4,7 +4,8 @@
 use serde::{Deserialize, Serialize};
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, InitialState, Node, ReclaimPolicy, Volume, VolumeId, World,
+    AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
+    Volume, VolumeBindingMode, VolumeId, World,
 };
 use tsunagu_model::{Start, Timeline};
 
@@ -70,18 +71,36 @@ impl Settings {
     #[must_use]
     pub fn initial_state(self) -> InitialState {
         let zone = |text: &str| self.zones.then(|| Zone::new_unchecked(text));
-        let node = |name, zone| Node { name: Name::new_unchecked(name), zone };
-        let nodes = [node("node-a", zone("zone-a")), node("node-b", zone("zone-b"))];
-        let class = StorageClass { name: Name::new_unchecked("disk"), binding_mode: self.binding, reclaim_policy: self.reclaim };
+        let node = |name, zone| Node {
+            name: Name::new_unchecked(name),
+            zone,
+        };
+        let nodes = [
+            node("node-a", zone("zone-a")),
+            node("node-b", zone("zone-b")),
+        ];
+        let class = StorageClass {
+            name: Name::new_unchecked("disk"),
+            binding_mode: self.binding,
+            reclaim_policy: self.reclaim,
+        };
         let spec = ClaimSpec {
             name: Name::new_unchecked("data"),
             class: class.name.clone(),
             size_gib: 20,
             mode: self.mode,
-            zone: if self.binding == VolumeBindingMode::Immediate { zone("zone-a") } else { None },
+            zone: if self.binding == VolumeBindingMode::Immediate {
+                zone("zone-a")
+            } else {
+                None
+            },
         };
-        InitialState::new([class].into(), nodes.into(), [Command::CreateClaim(spec)].into())
-            .unwrap_or_else(|_| unreachable!("the node names differ"))
+        InitialState::new(
+            [class].into(),
+            nodes.into(),
+            [Command::CreateClaim(spec)].into(),
+        )
+        .unwrap_or_else(|_| unreachable!("the node names differ"))
     }
 
     /// The options of each setting: access mode, binding mode, zones and reclaim policy.
@@ -92,15 +111,26 @@ impl Settings {
             AccessMode::ALL[2].as_str(),
             AccessMode::ALL[3].as_str(),
         ],
-        &[VolumeBindingMode::ALL[0].as_str(), VolumeBindingMode::ALL[1].as_str()],
+        &[
+            VolumeBindingMode::ALL[0].as_str(),
+            VolumeBindingMode::ALL[1].as_str(),
+        ],
         &["off", "on"],
-        &[ReclaimPolicy::ALL[0].as_str(), ReclaimPolicy::ALL[1].as_str()],
+        &[
+            ReclaimPolicy::ALL[0].as_str(),
+            ReclaimPolicy::ALL[1].as_str(),
+        ],
     ];
 
     /// Returns the index of each selected option in [`CHOICES`](Settings::CHOICES).
     #[must_use]
     pub const fn selected_indices(self) -> [usize; 4] {
-        [self.mode as usize, self.binding as usize, self.zones as usize, self.reclaim as usize]
+        [
+            self.mode as usize,
+            self.binding as usize,
+            self.zones as usize,
+            self.reclaim as usize,
+        ]
     }
 
     /// Creates settings from option indices. Returns `None` if an index is out of range.
@@ -125,9 +155,17 @@ pub fn latest_claim(world: &World) -> ClaimId {
 /// not attached and a deleted PVC has left an attached volume behind.
 fn claim_to_detach(world: &World) -> ClaimId {
     let latest = latest_claim(world);
-    let is_attached = world.volume_of(latest).is_ok_and(|volume| !volume.attachments.is_empty());
-    let leftover = world.claim_ids().find(|&id| world.attached_leftover_volume(id).is_some());
-    if is_attached { latest } else { leftover.unwrap_or(latest) }
+    let is_attached = world
+        .volume_of(latest)
+        .is_ok_and(|volume| !volume.attachments.is_empty());
+    let leftover = world
+        .claim_ids()
+        .find(|&id| world.attached_leftover_volume(id).is_some());
+    if is_attached {
+        latest
+    } else {
+        leftover.unwrap_or(latest)
+    }
 }
 
 impl UserAction {
@@ -171,8 +209,12 @@ impl UserAction {
                 None => Command::DeleteClaim { claim },
             },
             UserAction::ClearClaimRef => {
-                let retained = world.volume_ids().find(|&id| world.volume(id).is_some_and(Volume::is_retained));
-                let volume = retained.or(world.volume_ids().last()).unwrap_or(VolumeId::from_index(0));
+                let retained = world
+                    .volume_ids()
+                    .find(|&id| world.volume(id).is_some_and(Volume::is_retained));
+                let volume = retained
+                    .or(world.volume_ids().last())
+                    .unwrap_or(VolumeId::from_index(0));
                 Command::ClearClaimRef { volume }
             }
         }
@@ -196,7 +238,10 @@ impl UserAction {
 
     /// Applies the actions in order and returns the timeline.
     #[must_use]
-    pub fn replay(settings: Settings, actions: impl IntoIterator<Item = UserAction>) -> Timeline<World, InitialState> {
+    pub fn replay(
+        settings: Settings,
+        actions: impl IntoIterator<Item = UserAction>,
+    ) -> Timeline<World, InitialState> {
         let mut timeline = Timeline::from_start(settings.initial_state());
         for action in actions {
             timeline.apply(action.command(timeline.now()));

@@ -1,6 +1,6 @@
 //! Permalinks of the `volumes` lesson.
 
-use super::demo::{UserAction, Settings};
+use super::demo::{Settings, UserAction};
 use super::script::Script;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
@@ -26,7 +26,11 @@ impl LinkState {
     /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
     pub fn read(body: &str) -> Result<LinkState, LinkError> {
         match permalink::read(body)? {
-            LinkState::Demo(_, actions) if actions.iter().any(|action| !UserAction::ALL.contains(action)) => {
+            LinkState::Demo(_, actions)
+                if actions
+                    .iter()
+                    .any(|action| !UserAction::ALL.contains(action)) =>
+            {
                 Err(LinkError::InvalidState)
             }
             state => Ok(state),
@@ -38,7 +42,10 @@ impl Settings {
     /// Returns a link to the demo with these settings, after `actions`.
     #[must_use]
     pub fn permalink(self, actions: impl IntoIterator<Item = UserAction>) -> String {
-        permalink::create(LESSON, &LinkState::Demo(self, actions.into_iter().collect()))
+        permalink::create(
+            LESSON,
+            &LinkState::Demo(self, actions.into_iter().collect()),
+        )
     }
 
     /// Decodes the body of a link to the demo.

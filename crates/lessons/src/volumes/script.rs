@@ -3,7 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::volume::{StorageClass, Command, InitialState, Node};
+use tsunagu_model::volume::{Command, InitialState, Node, StorageClass};
 
 /// A story of `volume`.
 ///
@@ -67,7 +67,8 @@ impl Script {
     /// Drops the expectations after `step`, for a reader who took different steps from there on.
     #[must_use]
     pub fn diverged_after(mut self, step: usize) -> Script {
-        self.expectations.retain(|expectation| expectation.step <= step);
+        self.expectations
+            .retain(|expectation| expectation.step <= step);
         self
     }
 }
@@ -77,7 +78,9 @@ impl Expectation {
     /// outcome.
     #[must_use]
     pub fn matches_outcome(&self, outcome: &str) -> Option<bool> {
-        self.text.strip_prefix(OUTCOME_PREFIX).map(|expected| expected == outcome)
+        self.text
+            .strip_prefix(OUTCOME_PREFIX)
+            .map(|expected| expected == outcome)
     }
 }
 
@@ -95,7 +98,14 @@ struct EncodedScript {
 }
 
 impl From<Script> for EncodedScript {
-    fn from(Script { title, initial_state, steps, expectations }: Script) -> EncodedScript {
+    fn from(
+        Script {
+            title,
+            initial_state,
+            steps,
+            expectations,
+        }: Script,
+    ) -> EncodedScript {
         EncodedScript {
             title_en: (title.en != title.ja).then_some(title.en),
             title_ja: title.ja,
@@ -112,12 +122,29 @@ impl TryFrom<EncodedScript> for Script {
     type Error = &'static str;
 
     fn try_from(encoded: EncodedScript) -> Result<Script, Self::Error> {
-        let EncodedScript { title_ja, title_en, classes, nodes, setup, steps, expectations } = encoded;
+        let EncodedScript {
+            title_ja,
+            title_en,
+            classes,
+            nodes,
+            setup,
+            steps,
+            expectations,
+        } = encoded;
         if classes.len().max(nodes.len()) > Script::MAX_OBJECTS {
             return Err("too many classes or nodes");
         }
-        let initial_state = InitialState::new(classes, nodes, setup).map_err(|_| "duplicate class or node name")?;
-        let title = Title { en: title_en.unwrap_or_else(|| title_ja.clone()), ja: title_ja };
-        Ok(Script { title, initial_state, steps, expectations })
+        let initial_state =
+            InitialState::new(classes, nodes, setup).map_err(|_| "duplicate class or node name")?;
+        let title = Title {
+            en: title_en.unwrap_or_else(|| title_ja.clone()),
+            ja: title_ja,
+        };
+        Ok(Script {
+            title,
+            initial_state,
+            steps,
+            expectations,
+        })
     }
 }

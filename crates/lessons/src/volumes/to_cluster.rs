@@ -7,8 +7,9 @@
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimRef, ClaimSpec, StorageClass, Command, CsiDriver, Event, InitialState, HOSTNAME, Label, MultiNodeSupport,
-    NodeSpec, PodId, PodSpec, Quantity, VolumeSpec, World, ZONE, terms_for_any_label,
+    ClaimId, ClaimRef, ClaimSpec, Command, CsiDriver, Event, HOSTNAME, InitialState, Label,
+    MultiNodeSupport, NodeSpec, PodId, PodSpec, Quantity, StorageClass, VolumeSpec, World, ZONE,
+    terms_for_any_label,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -25,7 +26,10 @@ const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
 #[must_use]
 pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
     let (start, current) = (lesson.start(), lesson.now());
-    let mut builder = ClusterBuilder { world: empty_cluster(start), events: Vec::new() };
+    let mut builder = ClusterBuilder {
+        world: empty_cluster(start),
+        events: Vec::new(),
+    };
     for id in current.claim_ids() {
         if let Some(claim) = current.claim(id) {
             builder.add_claim(current, id, claim);
@@ -33,11 +37,17 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World
     }
     let mut pods: BTreeMap<(NodeId, &Name), Vec<Name>> = BTreeMap::new();
     for volume in current.volumes() {
-        let VolumePhase::Bound { claim } = volume.phase else { continue };
-        let Some(claim) = current.claim(claim) else { continue };
+        let VolumePhase::Bound { claim } = volume.phase else {
+            continue;
+        };
+        let Some(claim) = current.claim(claim) else {
+            continue;
+        };
         for attachment in &volume.attachments {
             for pod in &attachment.pods {
-                pods.entry((attachment.node, pod)).or_default().push(claim.spec.name.clone());
+                pods.entry((attachment.node, pod))
+                    .or_default()
+                    .push(claim.spec.name.clone());
             }
         }
     }
@@ -47,8 +57,16 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World
     builder.apply(&Command::Settle(SETTLE_TIME));
     let terminating: Vec<ClaimId> = current
         .claim_ids()
-        .filter_map(|id| current.claim(id).filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. })))
-        .filter_map(|claim| builder.world.claim_named(&Name::new_unchecked("default"), &claim.spec.name))
+        .filter_map(|id| {
+            current
+                .claim(id)
+                .filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. }))
+        })
+        .filter_map(|claim| {
+            builder
+                .world
+                .claim_named(&Name::new_unchecked("default"), &claim.spec.name)
+        })
         .collect();
     for claim in terminating {
         builder.apply(&Command::DeleteClaim(claim));
@@ -64,8 +82,12 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World
     {
         let claims = || [lesson_claim.spec.name.clone()].into();
         // A node with an attached but unused volume must have had a pod until just now.
-        let attachment = current.volume_of(claim).ok().and_then(|volume| volume.attachments.first());
-        let stale = attachment.filter(|attachment| attachment.pods.is_empty() && attachment.node != node);
+        let attachment = current
+            .volume_of(claim)
+            .ok()
+            .and_then(|volume| volume.attachments.first());
+        let stale =
+            attachment.filter(|attachment| attachment.pods.is_empty() && attachment.node != node);
         if let Some(attachment) = stale
             && let Some(last) = builder.add_pod(current, attachment.node, &pod, claims())
         {
@@ -117,12 +139,18 @@ struct ClusterBuilder {
 impl ClusterBuilder {
     fn apply(&mut self, command: &Command) {
         // A rejected command changes nothing.
-        self.events.extend(self.world.apply(command).unwrap_or_default());
+        self.events
+            .extend(self.world.apply(command).unwrap_or_default());
     }
 
     /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
     /// PVC again.
-    fn add_claim(&mut self, current: &volume::World, id: volume::ClaimId, add_claim: &volume::Claim) {
+    fn add_claim(
+        &mut self,
+        current: &volume::World,
+        id: volume::ClaimId,
+        add_claim: &volume::Claim,
+    ) {
         let belongs_to_claim = |volume: &&volume::Volume| match volume.phase {
             VolumePhase::Bound { claim: add_claim } => add_claim == id,
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
@@ -133,9 +161,16 @@ impl ClusterBuilder {
             return;
         }
         let spec = &add_claim.spec;
-        let (namespace, size) = (Name::new_unchecked("default"), Quantity::from_gib(spec.size_gib));
+        let (namespace, size) = (
+            Name::new_unchecked("default"),
+            Quantity::from_gib(spec.size_gib),
+        );
         if let Some(volume) = lesson_volume {
-            let zone = volume.zone.iter().map(|zone| Label::new(ZONE, zone.as_str())).collect();
+            let zone = volume
+                .zone
+                .iter()
+                .map(|zone| Label::new(ZONE, zone.as_str()))
+                .collect();
             self.apply(&Command::CreateVolume(VolumeSpec {
                 name: volume.name.clone(),
                 driver: Name::new_unchecked("disk"),
@@ -145,7 +180,10 @@ impl ClusterBuilder {
                 access_modes: volume.mode.into(),
                 block: false,
                 attributes_class: None,
-                claim_ref: Some(ClaimRef { namespace: namespace.clone(), name: spec.name.clone() }),
+                claim_ref: Some(ClaimRef {
+                    namespace: namespace.clone(),
+                    name: spec.name.clone(),
+                }),
                 node_affinity: terms_for_any_label(zone),
                 labels: Vec::new(),
                 reclaim_policy: volume.reclaim,
@@ -166,11 +204,17 @@ impl ClusterBuilder {
             volume_name: lesson_volume.map(|volume| volume.name.clone()),
         }));
         self.apply(&Command::Settle(SETTLE_TIME));
-        if let Some(id) = self.world.claim_named(&namespace, &spec.name).filter(|_| !add_claim.phase.exists()) {
+        if let Some(id) = self
+            .world
+            .claim_named(&namespace, &spec.name)
+            .filter(|_| !add_claim.phase.exists())
+        {
             self.apply(&Command::DeleteClaim(id));
             self.apply(&Command::Settle(SETTLE_TIME));
-            let available = lesson_volume.filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
-            let find_volume = |name: &Name| self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
+            let available = lesson_volume
+                .filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
+            let find_volume =
+                |name: &Name| self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
             if let Some((id, _)) = available.and_then(|volume| find_volume(&volume.name)) {
                 self.apply(&Command::ClearClaimRef(id, false));
             }
@@ -179,13 +223,28 @@ impl ClusterBuilder {
 
     /// Creates a pod that is pinned to one node. It is renamed if necessary, because pod names are
     /// unique in a cluster.
-    fn add_pod(&mut self, current: &volume::World, node: NodeId, add_pod: &Name, claims: Vec<Name>) -> Option<PodId> {
+    fn add_pod(
+        &mut self,
+        current: &volume::World,
+        node: NodeId,
+        add_pod: &Name,
+        claims: Vec<Name>,
+    ) -> Option<PodId> {
         let is_taken = |name: &Name| self.world.pods().any(|(_, add_pod)| add_pod.name == *name);
-        let prefix = add_pod.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
-        let name = if is_taken(add_pod) { Name::first_unused(prefix, 1, is_taken) } else { add_pod.clone() };
+        let prefix = add_pod
+            .as_str()
+            .trim_end_matches(|c: char| c.is_ascii_digit());
+        let name = if is_taken(add_pod) {
+            Name::first_unused(prefix, 1, is_taken)
+        } else {
+            add_pod.clone()
+        };
         let node = current.node(node).map_or("", |node| node.name.as_str());
         let selector = [Label::new(HOSTNAME, node)].into();
-        self.apply(&Command::CreatePod(PodSpec { node_selector: selector, ..PodSpec::new(name, claims) }));
+        self.apply(&Command::CreatePod(PodSpec {
+            node_selector: selector,
+            ..PodSpec::new(name, claims)
+        }));
         self.world.pods().last().map(|(id, _)| id)
     }
 }

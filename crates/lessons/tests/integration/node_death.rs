@@ -3,7 +3,7 @@
 use tsunagu_lessons::node_death::LATEST;
 use tsunagu_lessons::node_death::history::{DURATION, WAIT_RULES, WaitReason, trace_outage};
 use tsunagu_model::cluster::Rule;
-use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
 
 /// Returns every configuration that a reader can select.
@@ -14,7 +14,10 @@ fn all_outages() -> impl Iterator<Item = Outage> {
         .flat_map(|(workload, failure)| Fix::ALL.map(|fix| Outage::new(workload, failure, fix)));
     let volumes = fixes.flat_map(|outage| [false, true].map(|shared| Outage { shared, ..outage }));
     volumes.flat_map(|outage| {
-        (0..=LATEST).map(move |minute| Outage { fix_delay: Millis::minutes(minute.into()), ..outage })
+        (0..=LATEST).map(move |minute| Outage {
+            fix_delay: Millis::minutes(minute.into()),
+            ..outage
+        })
     })
 }
 
@@ -23,13 +26,24 @@ fn diagram_recovery_time_matches_the_table() {
     let mut counts = [0, 0];
     for outage in all_outages() {
         let scenes = trace_outage(&outage);
-        let over = scenes.wait_reasons.iter().rfind(|(_, wait)| *wait == WaitReason::Ready);
-        let stays = scenes.wait_reasons.last().is_some_and(|(_, wait)| *wait == WaitReason::Ready);
+        let over = scenes
+            .wait_reasons
+            .iter()
+            .rfind(|(_, wait)| *wait == WaitReason::Ready);
+        let stays = scenes
+            .wait_reasons
+            .last()
+            .is_some_and(|(_, wait)| *wait == WaitReason::Ready);
         let outcome = outage.outcome();
         match outcome.recovery {
             // The outcome depends on a race, which the diagram does not show.
             Some(_) if !outcome.certain => {
-                assert_eq!(outage.fix, Fix::Repair, "{outage:?}: {:?}", scenes.wait_reasons);
+                assert_eq!(
+                    outage.fix,
+                    Fix::Repair,
+                    "{outage:?}: {:?}",
+                    scenes.wait_reasons
+                );
             }
             Some((from, to)) => {
                 // The diagram omits anything shorter than a second.
@@ -56,9 +70,14 @@ fn diagram_shows_two_pods_when_there_are_two_writers() {
     for outage in all_outages().filter(|outage| outage.fix_delay > Millis::ZERO) {
         let [first, second] = trace_outage(&outage).running;
         let runs = |history: &[(Millis, bool)], instant| {
-            history.iter().rfind(|(from, _)| *from <= instant).is_some_and(|(_, runs)| *runs)
+            history
+                .iter()
+                .rfind(|(from, _)| *from <= instant)
+                .is_some_and(|(_, runs)| *runs)
         };
-        let both = second.iter().any(|&(from, _)| runs(&first, from) && runs(&second, from));
+        let both = second
+            .iter()
+            .any(|&(from, _)| runs(&first, from) && runs(&second, from));
         assert_eq!(both, outage.outcome().writers > 1, "{outage:?}");
     }
 }
@@ -68,13 +87,25 @@ fn states_are_ordered_and_fit_the_diagram() {
     for outage in all_outages() {
         let scenes = trace_outage(&outage);
         let mut histories = vec![
-            scenes.wait_reasons.iter().map(|entry| entry.0).collect::<Vec<_>>(),
+            scenes
+                .wait_reasons
+                .iter()
+                .map(|entry| entry.0)
+                .collect::<Vec<_>>(),
             scenes.attached_to.iter().map(|entry| entry.0).collect(),
         ];
-        histories.extend(scenes.running.iter().map(|history| history.iter().map(|entry| entry.0).collect()));
+        histories.extend(
+            scenes
+                .running
+                .iter()
+                .map(|history| history.iter().map(|entry| entry.0).collect()),
+        );
         for times in histories {
             assert_eq!(times.first(), Some(&Millis::ZERO), "{outage:?}");
-            assert!(times.is_sorted_by(|a, b| a < b) && times.iter().all(|&time| time < DURATION), "{outage:?}");
+            assert!(
+                times.is_sorted_by(|a, b| a < b) && times.iter().all(|&time| time < DURATION),
+                "{outage:?}"
+            );
         }
     }
 }
@@ -85,8 +116,13 @@ fn states_are_ordered_and_fit_the_diagram() {
 fn waiting_alone_blocks_on_unconfirmed_termination() {
     for workload in [Workload::Deployment, Workload::StatefulSet] {
         for failure in Failure::ALL {
-            let last = trace_outage(&Outage::new(workload, failure, Fix::Wait)).wait_reasons.pop();
-            assert_eq!(last.map(|last| last.1), Some(WaitReason::Blocked(Rule::TerminationUnconfirmed)));
+            let last = trace_outage(&Outage::new(workload, failure, Fix::Wait))
+                .wait_reasons
+                .pop();
+            assert_eq!(
+                last.map(|last| last.1),
+                Some(WaitReason::Blocked(Rule::TerminationUnconfirmed))
+            );
         }
     }
 }
@@ -96,15 +132,28 @@ fn waiting_alone_blocks_on_unconfirmed_termination() {
 fn immediate_force_delete_never_recovers() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);
     assert!(outage.outcome().recovery.is_some());
-    assert_eq!(Outage { fix_delay: Millis::ZERO, ..outage }.outcome().recovery, None);
+    assert_eq!(
+        Outage {
+            fix_delay: Millis::ZERO,
+            ..outage
+        }
+        .outcome()
+        .recovery,
+        None
+    );
 }
 
 #[test]
 fn each_wait_is_explained_by_a_rule_of_the_lesson() {
     for outage in all_outages().filter(|outage| outage.fix_delay >= Millis::minutes(2)) {
         for (_, wait) in trace_outage(&outage).wait_reasons {
-            let WaitReason::Blocked(rule) = wait else { continue };
-            assert!(WAIT_RULES.contains(&rule) || rule == Rule::NodeDeleted, "{rule:?}");
+            let WaitReason::Blocked(rule) = wait else {
+                continue;
+            };
+            assert!(
+                WAIT_RULES.contains(&rule) || rule == Rule::NodeDeleted,
+                "{rule:?}"
+            );
         }
     }
 }

@@ -7,19 +7,29 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
-use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, UserAction, Settings};
+use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use tsunagu_model::volume::{
-    AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, InitialState, Node, ReclaimPolicy, World,
+    AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
+    VolumeBindingMode, World,
 };
 use tsunagu_model::{Model, Timeline};
 
 fn settings() -> impl Strategy<Value = Settings> {
-    let choices =
-        (select(&AccessMode::ALL[..]), select(&VolumeBindingMode::ALL[..]), any::<bool>(), select(&ReclaimPolicy::ALL[..]));
-    choices.prop_map(|(mode, binding, zones, reclaim)| Settings { mode, binding, zones, reclaim })
+    let choices = (
+        select(&AccessMode::ALL[..]),
+        select(&VolumeBindingMode::ALL[..]),
+        any::<bool>(),
+        select(&ReclaimPolicy::ALL[..]),
+    );
+    choices.prop_map(|(mode, binding, zones, reclaim)| Settings {
+        mode,
+        binding,
+        zones,
+        reclaim,
+    })
 }
 
 fn presses() -> impl Strategy<Value = Vec<UserAction>> {
@@ -128,7 +138,10 @@ fn an_action_on_an_unknown_node_is_rejected() {
 #[test]
 fn an_overlong_link_is_rejected_before_decoding() {
     let presses = vec![UserAction::Attach(NODE_A); permalink::MAX_LEN];
-    assert_eq!(read(&Settings::default().permalink(presses)), Err(LinkError::TooLong));
+    assert_eq!(
+        read(&Settings::default().permalink(presses)),
+        Err(LinkError::TooLong)
+    );
 }
 
 fn name() -> impl Strategy<Value = Name> {
@@ -141,8 +154,20 @@ fn zone() -> impl Strategy<Value = Option<Zone>> {
 }
 
 fn spec() -> impl Strategy<Value = ClaimSpec> {
-    (name(), name(), any::<u32>(), select(&AccessMode::ALL[..]), zone())
-        .prop_map(|(name, class, size_gib, mode, zone)| ClaimSpec { name, class, size_gib, mode, zone })
+    (
+        name(),
+        name(),
+        any::<u32>(),
+        select(&AccessMode::ALL[..]),
+        zone(),
+    )
+        .prop_map(|(name, class, size_gib, mode, zone)| ClaimSpec {
+            name,
+            class,
+            size_gib,
+            mode,
+            zone,
+        })
 }
 
 /// Commands that refer to three claims and `nodes` nodes.
@@ -166,8 +191,14 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
             node,
             pod
         }),
-        (claim.clone(), node, name()).prop_map(|(claim, node, pod)| Command::Unmount { claim, node, pod }),
-        claim.clone().prop_map(|claim| Command::UnmountAll { claim }),
+        (claim.clone(), node, name()).prop_map(|(claim, node, pod)| Command::Unmount {
+            claim,
+            node,
+            pod
+        }),
+        claim
+            .clone()
+            .prop_map(|claim| Command::UnmountAll { claim }),
         (claim.clone(), every.clone()).prop_map(|(claim, node)| Command::Detach { claim, node }),
         (claim.clone(), every).prop_map(|(claim, node)| Command::ForceDetach { claim, node }),
         claim.prop_map(|claim| Command::DeleteClaim { claim }),
@@ -178,11 +209,18 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
 
 fn class(name: &str) -> StorageClass {
     let name = Name::new(name).expect("a valid name");
-    StorageClass { name, binding_mode: VolumeBindingMode::Immediate, reclaim_policy: ReclaimPolicy::Delete }
+    StorageClass {
+        name,
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+    }
 }
 
 fn node(name: &str, zone: Option<Zone>) -> Node {
-    Node { name: Name::new(name).expect("a valid name"), zone }
+    Node {
+        name: Name::new(name).expect("a valid name"),
+        zone,
+    }
 }
 
 /// Keeps the first item for each key.
@@ -274,19 +312,40 @@ proptest! {
 fn example_story() -> Script {
     let name = |text: &str| Name::new(text).expect("a valid name");
     let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
-    let nodes = vec![node("node-a", Zone::new("zone-a").ok()), node("node-b", None)];
-    let given = InitialState::new(vec![class("disk")], nodes, vec![Command::CreateClaim(spec)]).expect("unique names");
-    let claim = Timeline::from_start(given.clone()).now().claim_named(&name("data")).expect("given");
+    let nodes = vec![
+        node("node-a", Zone::new("zone-a").ok()),
+        node("node-b", None),
+    ];
+    let given = InitialState::new(vec![class("disk")], nodes, vec![Command::CreateClaim(spec)])
+        .expect("unique names");
+    let claim = Timeline::from_start(given.clone())
+        .now()
+        .claim_named(&name("data"))
+        .expect("given");
     let steps = vec![
-        Command::Attach { claim, node: NODE_A },
-        Command::Mount { claim, node: NODE_A, pod: name("web-1") },
-        Command::Attach { claim, node: NODE_B },
+        Command::Attach {
+            claim,
+            node: NODE_A,
+        },
+        Command::Mount {
+            claim,
+            node: NODE_A,
+            pod: name("web-1"),
+        },
+        Command::Attach {
+            claim,
+            node: NODE_B,
+        },
         Command::Detach { claim, node: None },
     ];
-    let expected = |step, text: &str| Expectation { step, text: text.into() };
+    let expected = |step, text: &str| Expectation {
+        step,
+        text: text.into(),
+    };
     Script {
         title: Title {
-            ja: "二台目は断られる。".into(), en: "A second node is refused: pv-1 is held".into()
+            ja: "二台目は断られる。".into(),
+            en: "A second node is refused: pv-1 is held".into(),
         },
         initial_state: given,
         steps,
@@ -301,16 +360,28 @@ fn example_story() -> Script {
 fn a_truncated_story_body_is_rejected() {
     let (_, body) = permalink::decode(STORY).expect("a valid link");
     for length in 0..body.len() {
-        assert_eq!(Script::read(&body[..length]), Err(LinkError::InvalidState), "{length}");
+        assert_eq!(
+            Script::read(&body[..length]),
+            Err(LinkError::InvalidState),
+            "{length}"
+        );
     }
 }
 
 #[test]
 fn a_story_with_too_many_nodes_is_rejected() {
     let with_nodes = |count: usize| {
-        let nodes = (0..count).map(|index| node(&format!("n{index}"), None)).collect();
+        let nodes = (0..count)
+            .map(|index| node(&format!("n{index}"), None))
+            .collect();
         let given = InitialState::new(vec![], nodes, vec![]).expect("unique names");
-        read_script(&Script { initial_state: given, ..Script::default() }.permalink())
+        read_script(
+            &Script {
+                initial_state: given,
+                ..Script::default()
+            }
+            .permalink(),
+        )
     };
     assert!(with_nodes(12).is_ok());
     assert_eq!(with_nodes(13), Err(LinkError::InvalidState));
@@ -321,12 +392,20 @@ fn a_story_with_invalid_or_duplicate_names_is_rejected() {
     let (_, body) = permalink::decode(STORY).expect("a valid link");
     let replace = |old: &str, new: &str| {
         let mut bytes = URL_SAFE_NO_PAD.decode(body).expect("base64");
-        let start = bytes.windows(old.len()).position(|window| window == old.as_bytes()).expect(old);
+        let start = bytes
+            .windows(old.len())
+            .position(|window| window == old.as_bytes())
+            .expect(old);
         bytes.splice(start..start + old.len(), new.bytes());
         Script::read(&URL_SAFE_NO_PAD.encode(bytes))
     };
     assert!(replace("node-b", "node-c").is_ok());
-    for (old, new) in [("node-b", "node-a"), ("node-b", "Node_b"), ("zone-a", "zone a"), ("web-1", "web--")] {
+    for (old, new) in [
+        ("node-b", "node-a"),
+        ("node-b", "Node_b"),
+        ("zone-a", "zone a"),
+        ("web-1", "web--"),
+    ] {
         assert_eq!(replace(old, new), Err(LinkError::InvalidState), "{new}");
     }
 }
@@ -335,12 +414,25 @@ fn a_story_with_invalid_or_duplicate_names_is_rejected() {
 fn expectations_after_the_reader_diverged_are_dropped() {
     let story = example_story();
     let mut edited = story.clone();
-    edited.steps[3] = Command::Attach { claim: ClaimId::from_index(0), node: NODE_B };
+    edited.steps[3] = Command::Attach {
+        claim: ClaimId::from_index(0),
+        node: NODE_B,
+    };
     let link = edited.diverged_after(3).permalink();
     let again = read_script(&link).expect("a valid link");
-    assert_eq!((again.steps.len(), &again.steps[..3]), (4, &story.steps[..3]));
-    assert_eq!(again.expectations, story.expectations[..1], "step 4 was replaced");
-    assert_eq!(story.expectations[0].matches_outcome("attached-elsewhere"), Some(true));
+    assert_eq!(
+        (again.steps.len(), &again.steps[..3]),
+        (4, &story.steps[..3])
+    );
+    assert_eq!(
+        again.expectations,
+        story.expectations[..1],
+        "step 4 was replaced"
+    );
+    assert_eq!(
+        story.expectations[0].matches_outcome("attached-elsewhere"),
+        Some(true)
+    );
     assert_eq!(story.expectations[0].matches_outcome("ok"), Some(false));
     assert_eq!(story.expectations[1].matches_outcome("ok"), None);
 }
@@ -367,11 +459,25 @@ fn the_encoding_of_each_lesson_is_stable() {
     let links = [
         Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]),
         node_death::Saved::default().link(),
-        rule_book::permalink_for(&[rule_book::UserAction::SetSize("20G".into()), rule_book::UserAction::SetAccessMode(2)]),
-        reclaim::permalink_for(ReclaimPolicy::Retain, &[reclaim::UserAction::ToggleClaim, reclaim::UserAction::TogglePod]),
+        rule_book::permalink_for(&[
+            rule_book::UserAction::SetSize("20G".into()),
+            rule_book::UserAction::SetAccessMode(2),
+        ]),
+        reclaim::permalink_for(
+            ReclaimPolicy::Retain,
+            &[
+                reclaim::UserAction::ToggleClaim,
+                reclaim::UserAction::TogglePod,
+            ],
+        ),
         late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink(),
-        quorum::Plan::text(quorum::Preset::TwoSites).link(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        blackout::state::Saved { example: blackout::Example::ThreeSites, presses: outage }.link(1),
+        quorum::Plan::text(quorum::Preset::TwoSites)
+            .link(&[tsunagu_model::quorum::Command::Fail(vpn)]),
+        blackout::state::Saved {
+            example: blackout::Example::ThreeSites,
+            presses: outage,
+        }
+        .link(1),
     ];
     let expected = [
         "v1.volumes.AAAAAAACAAABAA.280c0b",

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Command, Domains, Event, DomainKind, MemberId, Members, Dependencies, WritePause, Placement, Rejection, Rule, Settings, ClusterFunction,
-    World,
+    ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members,
+    Placement, Rejection, Rule, Settings, World, WritePause,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
@@ -25,25 +25,40 @@ impl Fixture {
 
     fn with_settings(voters: usize, learners: &[u64], settings: Settings) -> Fixture {
         let placement = mesh(voters, &learners.iter().copied().collect(), 0);
-        Fixture { world: World::new(placement, settings, None).unwrap() }
+        Fixture {
+            world: World::new(placement, settings, None).unwrap(),
+        }
     }
 
     fn domains(&self, names: &[&str]) -> Domains {
-        names.iter().map(|name| self.world.domain_named(name).unwrap()).collect()
+        names
+            .iter()
+            .map(|name| self.world.domain_named(name).unwrap())
+            .collect()
     }
 
     #[track_caller]
     fn ok(&mut self, command: &Command) -> Vec<Event> {
-        let events = self.world.apply(command).unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
+        let events = self
+            .world
+            .apply(command)
+            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
         assert!(!events.is_empty(), "{command:?} emitted no event");
-        assert_eq!(self.world.violated_invariant(), None, "after {command:?}: {events:?}");
+        assert_eq!(
+            self.world.violated_invariant(),
+            None,
+            "after {command:?}: {events:?}"
+        );
         events
     }
 
     #[track_caller]
     fn rejected_by(&mut self, command: &Command) -> &'static str {
         let before = self.world.clone();
-        let rejection = self.world.apply(command).expect_err(&format!("{command:?}"));
+        let rejection = self
+            .world
+            .apply(command)
+            .expect_err(&format!("{command:?}"));
         assert_eq!(before, self.world, "a rejected command changed the state");
         World::slug(&rejection)
     }
@@ -62,16 +77,27 @@ impl Fixture {
 }
 
 fn write(number: usize) -> Command {
-    Command::Write { via: member(number), replicate_to: None }
+    Command::Write {
+        via: member(number),
+        replicate_to: None,
+    }
 }
 
 fn write_reaching(number: usize, reaches: &[usize]) -> Command {
     let reaches = Some(reaches.iter().map(|&index| member(index)).collect());
-    Command::Write { via: member(number), replicate_to: reaches }
+    Command::Write {
+        via: member(number),
+        replicate_to: reaches,
+    }
 }
 
 fn add(name: &str, learner: bool) -> Command {
-    Command::AddMember { name: name.into(), dependencies: Dependencies::default(), learner, links: Vec::new() }
+    Command::AddMember {
+        name: name.into(),
+        dependencies: Dependencies::default(),
+        learner,
+        links: Vec::new(),
+    }
 }
 
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
@@ -85,7 +111,9 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         Rule::TooManyMembers => {
             for _ in 3..64 {
                 fixture.ok(&add("next", true));
-                fixture.ok(&Command::RemoveMember(fixture.world.member_named("next").unwrap()));
+                fixture.ok(&Command::RemoveMember(
+                    fixture.world.member_named("next").unwrap(),
+                ));
             }
             (add("next", true), Some(Rule::MemberDown))
         }
@@ -116,14 +144,20 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         }
         Rule::LearnerNotReady => {
             fixture.ok(&add("m4", true));
-            (Command::PromoteMember(member(4)), Some(Rule::NotEnoughStartedMembers))
+            (
+                Command::PromoteMember(member(4)),
+                Some(Rule::NotEnoughStartedMembers),
+            )
         }
         Rule::NotEnoughStartedMembers => {
             // m3 is added but never started, so only one of the two remaining members would be
             // started.
             fixture = Fixture::new(2, &[]);
             fixture.ok(&add("m3", false));
-            (Command::RemoveMember(member(2)), Some(Rule::UnhealthyCluster))
+            (
+                Command::RemoveMember(member(2)),
+                Some(Rule::UnhealthyCluster),
+            )
         }
         Rule::UnhealthyCluster => {
             fixture.fail(&["m3"]);
@@ -140,16 +174,25 @@ fn every_rule_is_triggered_in_order_of_precedence() {
     while let Some(rule) = next {
         let (mut fixture, command, successor) = scenario(rule);
         let decided: Result<_, Rejection> = fixture.world.decide(&command);
-        assert_eq!(decided.map_err(|rejection| rejection.rule()), Err(rule), "{command:?}");
+        assert_eq!(
+            decided.map_err(|rejection| rejection.rule()),
+            Err(rule),
+            "{command:?}"
+        );
         assert_eq!(fixture.rejected_by(&command), rule.as_str());
         triggered.push(rule);
         next = successor;
     }
-    assert_eq!(triggered, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
+    assert_eq!(
+        triggered,
+        Rule::ALL,
+        "Rule::ALL lists every rule in order of precedence"
+    );
     assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
     let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     assert_eq!(slugs.len(), Rule::ALL.len());
-    let has_source = |rule: &Rule| !rule.source().document.is_empty() && !rule.source().location.is_empty();
+    let has_source =
+        |rule: &Rule| !rule.source().document.is_empty() && !rule.source().location.is_empty();
     assert!(Rule::ALL.iter().all(has_source));
 }
 
@@ -160,11 +203,20 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
     let mut fixture = Fixture::new(1, &[]);
     fixture.ok(&write(1));
     let events = fixture.ok(&add("m2", false));
-    assert!(matches!(events[1], Event::LeaderPartitioned(id) if id == member(1)), "{events:?}");
+    assert!(
+        matches!(events[1], Event::LeaderPartitioned(id) if id == member(1)),
+        "{events:?}"
+    );
     assert_eq!(fixture.rejected_by(&write(1)), "no-leader");
-    assert_eq!(fixture.rejected_by(&Command::RemoveMember(member(2))), "no-leader", "it cannot be undone");
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "no-leader",
+        "it cannot be undone"
+    );
     let events = fixture.ok(&Command::StartMember(member(2)));
-    assert!(matches!(events.last(), Some(Event::CaughtUp { member: caught_up, .. }) if *caught_up == member(2)));
+    assert!(
+        matches!(events.last(), Some(Event::CaughtUp { member: caught_up, .. }) if *caught_up == member(2))
+    );
     assert_eq!(fixture.leader(), Some(1));
     assert_eq!(fixture.world.committed_writes_on(member(2)), 1);
     fixture.ok(&write(2));
@@ -177,8 +229,16 @@ fn failed_member_must_be_removed_before_adding_another() {
     let mut fixture = Fixture::with_settings(3, &[], strict);
     fixture.fail(&["m3"]);
     assert_eq!(fixture.rejected_by(&add("m4", false)), "unhealthy-cluster");
-    assert_eq!(fixture.rejected_by(&add("m4", true)), "unhealthy-cluster", "a learner is rejected too");
-    assert_eq!(fixture.rejected_by(&Command::RemoveMember(member(2))), "unhealthy-cluster", "a healthy member cannot be removed");
+    assert_eq!(
+        fixture.rejected_by(&add("m4", true)),
+        "unhealthy-cluster",
+        "a learner is rejected too"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "unhealthy-cluster",
+        "a healthy member cannot be removed"
+    );
     fixture.ok(&Command::RemoveMember(member(3)));
     fixture.ok(&add("m3", false));
     assert_eq!(fixture.world.placement().voters().len(), 3);
@@ -188,11 +248,26 @@ fn failed_member_must_be_removed_before_adding_another() {
     assert_eq!(fixture.leader(), Some(1), "the new member counts");
 
     // Without the check, the unstarted member costs the quorum and cannot be removed again.
-    let mut fixture = Fixture::with_settings(3, &[], Settings { strict_reconfig: false, ..strict });
+    let mut fixture = Fixture::with_settings(
+        3,
+        &[],
+        Settings {
+            strict_reconfig: false,
+            ..strict
+        },
+    );
     fixture.fail(&["m3"]);
     let events = fixture.ok(&add("m4", false));
-    assert!(events.iter().any(|event| matches!(event, Event::NoQuorum { up: 2, quorum: 3 })), "{events:?}");
-    assert_eq!(fixture.rejected_by(&Command::RemoveMember(member(4))), "no-leader");
+    assert!(
+        events
+            .iter()
+            .any(|event| matches!(event, Event::NoQuorum { up: 2, quorum: 3 })),
+        "{events:?}"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(4))),
+        "no-leader"
+    );
 }
 
 /// kubeadm's procedure: add a learner, start it, promote it.
@@ -201,7 +276,10 @@ fn learner_does_not_affect_quorum_until_promoted() {
     let mut fixture = Fixture::new(2, &[]);
     fixture.ok(&add("m3", true));
     assert_eq!(fixture.leader(), Some(1), "a learner does not count");
-    assert_eq!(fixture.rejected_by(&Command::PromoteMember(member(3))), "learner-not-ready");
+    assert_eq!(
+        fixture.rejected_by(&Command::PromoteMember(member(3))),
+        "learner-not-ready"
+    );
     fixture.ok(&Command::StartMember(member(3)));
     fixture.ok(&Command::PromoteMember(member(3)));
     fixture.fail(&["m2"]);
@@ -217,11 +295,24 @@ fn members_must_be_removed_one_at_a_time() {
     fixture.ok(&write(1));
     fixture.ok(&Command::LoseDisk(member(2)));
     fixture.ok(&Command::LoseDisk(member(3)));
-    assert_eq!((fixture.leader(), fixture.rejected_by(&write(1))), (None, "no-leader"));
-    assert_eq!(fixture.rejected_by(&Command::RemoveMember(member(2))), "no-leader");
-    assert_eq!(fixture.rejected_by(&Command::StartMember(member(2))), "member-down", "it cannot restart with its old identity");
+    assert_eq!(
+        (fixture.leader(), fixture.rejected_by(&write(1))),
+        (None, "no-leader")
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "no-leader"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::StartMember(member(2))),
+        "member-down",
+        "it cannot restart with its old identity"
+    );
     let events = fixture.ok(&Command::ForceNewCluster(member(1)));
-    assert!(matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }));
+    assert!(matches!(
+        events[0],
+        Event::NewClusterForced { lost_writes: 0, .. }
+    ));
     fixture.ok(&add("m2", false));
 
     let mut fixture = Fixture::new(3, &[]);
@@ -231,7 +322,11 @@ fn members_must_be_removed_one_at_a_time() {
     fixture.ok(&Command::RemoveMember(member(2)));
     fixture.fail(&["m2"]);
     fixture.ok(&write(1));
-    assert_eq!(fixture.rejected_by(&Command::RemoveMember(member(1))), "not-enough-started", "the last member cannot be removed");
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(1))),
+        "not-enough-started",
+        "the last member cannot be removed"
+    );
     assert_eq!(fixture.rejected_by(&write(2)), "unknown-member");
 }
 
@@ -240,7 +335,16 @@ fn the_leader_may_remove_itself() {
     let mut fixture = Fixture::new(4, &[]);
     let events = fixture.ok(&Command::RemoveMember(member(1)));
     assert!(
-        matches!(events[..], [Event::MemberRemoved(_), Event::Elected { pause: WritePause::Election, .. }]),
+        matches!(
+            events[..],
+            [
+                Event::MemberRemoved(_),
+                Event::Elected {
+                    pause: WritePause::Election,
+                    ..
+                }
+            ]
+        ),
         "{events:?}"
     );
     assert_eq!(fixture.leader(), Some(2));
@@ -254,16 +358,28 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     fixture.ok(&write(1));
     fixture.ok(&write_reaching(1, &[2]));
     fixture.ok(&write_reaching(1, &[2]));
-    assert!(!fixture.world.have_all_writes(Members::singleton(member(3))), "both members that acknowledged are in A");
-    assert!(fixture.world.have_all_writes([member(1), member(2)].into_iter().collect()));
+    assert!(
+        !fixture.world.have_all_writes(Members::singleton(member(3))),
+        "both members that acknowledged are in A"
+    );
+    assert!(
+        fixture
+            .world
+            .have_all_writes([member(1), member(2)].into_iter().collect())
+    );
     fixture.ok(&Command::Fail(a(&fixture)));
     assert_eq!(fixture.rejected_by(&write(3)), "no-leader");
     let events = fixture.ok(&Command::ForceNewCluster(member(3)));
-    assert!(matches!(events[0], Event::NewClusterForced { lost_writes: 2, .. }), "{events:?}");
+    assert!(
+        matches!(events[0], Event::NewClusterForced { lost_writes: 2, .. }),
+        "{events:?}"
+    );
     assert_eq!(fixture.world.committed_writes(), 1);
     // When site A returns, its two members form a second cluster with the old membership.
     let events = fixture.repair(&["m1", "m2"]);
-    assert!(matches!(events.last(), Some(Event::SplitBrain { leaders }) if set(*leaders) == [1, 2].into()));
+    assert!(
+        matches!(events.last(), Some(Event::SplitBrain { leaders }) if set(*leaders) == [1, 2].into())
+    );
 
     let mut fixture = Fixture::new(3, &[]);
     fixture.ok(&Command::MoveLeader(member(3)));
@@ -271,7 +387,10 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
     fixture.ok(&Command::Fail(a(&fixture)));
     let events = fixture.ok(&Command::ForceNewCluster(member(3)));
-    assert!(matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }), "{events:?}");
+    assert!(
+        matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }),
+        "{events:?}"
+    );
 }
 
 #[test]
@@ -279,7 +398,10 @@ fn restore_loses_writes_after_the_snapshot() {
     let mut fixture = Fixture::new(3, &[]);
     fixture.ok(&write(1));
     let events = fixture.ok(&Command::SaveSnapshot(member(2)));
-    assert!(matches!(events[..], [Event::SnapshotTaken { writes: 1, .. }]));
+    assert!(matches!(
+        events[..],
+        [Event::SnapshotTaken { writes: 1, .. }]
+    ));
     fixture.ok(&write(1));
     fixture.ok(&write(1));
     for gone in [1, 2] {
@@ -291,10 +413,16 @@ fn restore_loses_writes_after_the_snapshot() {
         matches!(&events[0], Event::SnapshotRestored { members: onto, lost_writes: 2 } if set(*onto) == [1, 2].into()),
         "{events:?}"
     );
-    assert_eq!((fixture.leader(), fixture.world.committed_writes()), (Some(1), 1));
+    assert_eq!(
+        (fixture.leader(), fixture.world.committed_writes()),
+        (Some(1), 1)
+    );
     fixture.ok(&write(1));
     let events = fixture.repair(&["m3"]);
-    assert!(fixture.world.split_brain_leaders().is_empty(), "one member of three cannot elect a leader: {events:?}");
+    assert!(
+        fixture.world.split_brain_leaders().is_empty(),
+        "one member of three cannot elect a leader: {events:?}"
+    );
 }
 
 #[test]
@@ -308,19 +436,35 @@ fn restore_can_recover_writes_lost_by_force_new_cluster() {
     fixture.ok(&Command::ForceNewCluster(member(3)));
     assert_eq!(fixture.world.committed_writes(), 0);
     let events = fixture.ok(&Command::RestoreSnapshot);
-    assert!(matches!(events[0], Event::SnapshotRestored { lost_writes: 0, .. }), "{events:?}");
-    assert_eq!(fixture.world.committed_writes(), 1, "the write is recovered");
+    assert!(
+        matches!(events[0], Event::SnapshotRestored { lost_writes: 0, .. }),
+        "{events:?}"
+    );
+    assert_eq!(
+        fixture.world.committed_writes(),
+        1,
+        "the write is recovered"
+    );
 }
 
 #[test]
 fn rejoining_member_drops_uncommitted_entries() {
-    let mut fixture = Fixture::with_settings(3, &[], Settings { continuous_writes: true, ..Settings::default() });
+    let mut fixture = Fixture::with_settings(
+        3,
+        &[],
+        Settings {
+            continuous_writes: true,
+            ..Settings::default()
+        },
+    );
     let cut = ["1-2", "1-3"];
     let events = fixture.fail(&cut);
     assert!(events.iter().any(|event| matches!(event, Event::UncommittedAppended { replicas: holders } if holders.len() == 1)));
     assert_eq!(fixture.leader(), Some(2));
     let events = fixture.repair(&cut);
-    let dropped = events.iter().any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
+    let dropped = events
+        .iter()
+        .any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
     assert!(dropped, "{events:?}");
     assert_eq!(fixture.leader(), Some(2), "pre-vote prevents a disruption");
 }
@@ -331,7 +475,11 @@ fn rejoining_member_drops_uncommitted_entries() {
 fn api_server_is_available_if_one_of_its_endpoints_is() {
     let mut fixture = Fixture::new(3, &[]);
     fixture.fail(&["1-2"]);
-    let serves = |world: &World| (0..3).map(|index| world.api_server_status(index).serving).collect::<Vec<_>>();
+    let serves = |world: &World| {
+        (0..3)
+            .map(|index| world.api_server_status(index).serving)
+            .collect::<Vec<_>>()
+    };
     assert_eq!(serves(&fixture.world), [true, false, true]);
     let external: Vec<_> = fixture
         .world
@@ -340,28 +488,55 @@ fn api_server_is_available_if_one_of_its_endpoints_is() {
         .cloned()
         .map(|mut server| {
             server.dependencies = Dependencies::default();
-            server.etcd_endpoints = (1..=3).map(|index| (member(index), Dependencies::default())).collect();
+            server.etcd_endpoints = (1..=3)
+                .map(|index| (member(index), Dependencies::default()))
+                .collect();
             server
         })
         .collect();
-    assert_eq!(serves(&fixture.world.clone().with_api_servers(external)), [true; 3]);
+    assert_eq!(
+        serves(&fixture.world.clone().with_api_servers(external)),
+        [true; 3]
+    );
     fixture.fail(&["m3"]);
     assert_eq!(serves(&fixture.world), [false; 3]);
-    let on: Vec<ClusterFunction> = ClusterFunction::ALL.into_iter().filter(|&work| fixture.world.is_available(work)).collect();
-    assert_eq!(on, [ClusterFunction::RunningPods, ClusterFunction::ContainerRestarts, ClusterFunction::ExistingServices]);
+    let on: Vec<ClusterFunction> = ClusterFunction::ALL
+        .into_iter()
+        .filter(|&work| fixture.world.is_available(work))
+        .collect();
+    assert_eq!(
+        on,
+        [
+            ClusterFunction::RunningPods,
+            ClusterFunction::ContainerRestarts,
+            ClusterFunction::ExistingServices
+        ]
+    );
 }
 
 /// The leader's location determines the write latency.
 #[test]
 fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
     let placement = Preset::TwoSites.placement();
-    let [a, b] = ["site-a", "site-b"].map(|name| Domains::singleton(placement.domain_named(name).unwrap()));
+    let [a, b] =
+        ["site-a", "site-b"].map(|name| Domains::singleton(placement.domain_named(name).unwrap()));
     let cost = |leader, failed| placement.commit_latency(member(leader), failed);
-    assert_eq!(cost(1, Domains::EMPTY), Some(Millis::ZERO), "the other member in A is local");
-    assert_eq!(cost(3, Domains::EMPTY), Some(Millis(20)), "every write crosses the tunnel");
+    assert_eq!(
+        cost(1, Domains::EMPTY),
+        Some(Millis::ZERO),
+        "the other member in A is local"
+    );
+    assert_eq!(
+        cost(3, Domains::EMPTY),
+        Some(Millis(20)),
+        "every write crosses the tunnel"
+    );
     assert_eq!((cost(1, b), cost(3, a)), (Some(Millis::ZERO), None));
     let hub = Preset::HubAndSpoke.placement();
-    assert_eq!(hub.commit_latency(member(2), Domains::EMPTY), Some(Millis(20)));
+    assert_eq!(
+        hub.commit_latency(member(2), Domains::EMPTY),
+        Some(Millis(20))
+    );
 }
 
 #[test]
@@ -370,7 +545,9 @@ fn article_placements_have_the_expected_single_points_of_failure() {
         let placement = text.placement();
         let cuts = placement.minimal_cuts(Domains::EMPTY, 1);
         let names = cuts.iter().flat_map(|cut| cut.iter());
-        names.map(|id| placement.domain(id).unwrap().name.to_string()).collect::<Vec<_>>()
+        names
+            .map(|id| placement.domain(id).unwrap().name.to_string())
+            .collect::<Vec<_>>()
     };
     assert_eq!(points(Preset::TwoSites), ["site-a", "switch-a", "ups-a"]);
     assert_eq!(points(Preset::SharedHypervisor), ["site-a", "host-1"]);
@@ -380,11 +557,23 @@ fn article_placements_have_the_expected_single_points_of_failure() {
     let carrying = |text: Preset| {
         let placement: Placement = text.placement();
         let change = placement.recommend_change(DomainKind::Site).unwrap();
-        (change.moved + change.added + change.removed, change.transit_domains.len())
+        (
+            change.moved + change.added + change.removed,
+            change.transit_domains.len(),
+        )
     };
-    assert_eq!(carrying(Preset::HubAndSpoke), (0, 1), "its members are spread out, but its links are not");
+    assert_eq!(
+        carrying(Preset::HubAndSpoke),
+        (0, 1),
+        "its members are spread out, but its links are not"
+    );
     assert_eq!(carrying(Preset::TwoSites), (1, 0));
-    assert_eq!(Preset::ThreeSites.placement().recommend_change(DomainKind::Site), None);
+    assert_eq!(
+        Preset::ThreeSites
+            .placement()
+            .recommend_change(DomainKind::Site),
+        None
+    );
 }
 
 /// Applies 2000 random candidate commands under every combination of settings.
@@ -394,47 +583,80 @@ fn random_walks_preserve_invariants() {
     for (index, text) in Preset::ALL.into_iter().enumerate() {
         for bits in 0..8_u64 {
             let on = |bit: u64| bits >> bit & 1 == 1;
-            let settings =
-                Settings { strict_reconfig: on(0), pre_vote: on(1), continuous_writes: on(2), ..Settings::default() };
-            let mut fixture = Fixture { world: World::new(text.placement(), settings, None).unwrap() };
+            let settings = Settings {
+                strict_reconfig: on(0),
+                pre_vote: on(1),
+                continuous_writes: on(2),
+                ..Settings::default()
+            };
+            let mut fixture = Fixture {
+                world: World::new(text.placement(), settings, None).unwrap(),
+            };
             let mut rng = 1234 + 8 * index as u64 + bits;
             for step in 0..2000_u64 {
-                rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+                rng = rng
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
                 let mut commands = fixture.world.candidate_commands();
-                let members: Vec<MemberId> = fixture.world.placement().current_members().iter().collect();
+                let members: Vec<MemberId> =
+                    fixture.world.placement().current_members().iter().collect();
                 let chosen = members[(rng >> 40) as usize % members.len()];
-                let needs = fixture.world.placement().member(chosen).unwrap().dependencies.clone();
+                let needs = fixture
+                    .world
+                    .placement()
+                    .member(chosen)
+                    .unwrap()
+                    .dependencies
+                    .clone();
                 if members.len() < 6 {
                     let name = format!("n{step}").into();
-                    commands.push(Command::AddMember { name, dependencies: needs, learner: rng >> 50 & 1 == 0, links: Vec::new() });
+                    commands.push(Command::AddMember {
+                        name,
+                        dependencies: needs,
+                        learner: rng >> 50 & 1 == 0,
+                        links: Vec::new(),
+                    });
                 }
                 if step % 50 == 0 {
                     commands.push(Command::LoseDisk(chosen));
                 }
-                commands.push(Command::Write { via: chosen, replicate_to: Some(Members::singleton(chosen)) });
+                commands.push(Command::Write {
+                    via: chosen,
+                    replicate_to: Some(Members::singleton(chosen)),
+                });
                 let command = &commands[(rng >> 33) as usize % commands.len()];
                 let confirmed = fixture.world.committed_writes();
                 match fixture.world.apply(command) {
                     Ok(events) => {
                         assert!(!events.is_empty());
-                        let reinitialized =
-                            events.iter().any(|e| matches!(e, Event::NewClusterForced { .. } | Event::SnapshotRestored { .. }));
+                        let reinitialized = events.iter().any(|e| {
+                            matches!(
+                                e,
+                                Event::NewClusterForced { .. } | Event::SnapshotRestored { .. }
+                            )
+                        });
                         let disk = matches!(command, Command::LoseDisk(_));
                         assert!(
                             reinitialized || disk || fixture.world.committed_writes() >= confirmed,
                             "{command:?} lost committed writes: {events:?}"
                         );
-                        event_kinds.extend(
-                            events.iter().map(|event| {
-                                format!("{event:?}").split(['(', ' ']).next().unwrap().to_owned()
-                            }),
-                        );
+                        event_kinds.extend(events.iter().map(|event| {
+                            format!("{event:?}")
+                                .split(['(', ' '])
+                                .next()
+                                .unwrap()
+                                .to_owned()
+                        }));
                     }
                     Err(rejection) => {
                         rejections.insert(World::slug(&rejection));
                     }
                 }
-                assert_eq!(fixture.world.violated_invariant(), None, "{text:?} {settings:?}: step {step}, {command:?}");
+                assert_eq!(
+                    fixture.world.violated_invariant(),
+                    None,
+                    "{text:?} {settings:?}: step {step}, {command:?}"
+                );
             }
         }
     }
@@ -454,10 +676,14 @@ fn link_round_trips_the_history() {
         let mut rng = 5_u64;
         for _ in 0..40 {
             let commands = timeline.now().candidate_commands();
-            rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            rng = rng
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
             timeline.apply(commands[(rng >> 33) as usize % commands.len()].clone());
         }
-        let link = timeline.start().link(timeline.past().iter().map(|step| &step.command));
+        let link = timeline
+            .start()
+            .link(timeline.past().iter().map(|step| &step.command));
         let (lesson, body) = permalink::decode(&link).unwrap();
         let (decoded, commands) = Plan::read(body).unwrap();
         assert_eq!((lesson, decoded.picture()), (LESSON, Some(text)));

@@ -1,15 +1,20 @@
 //! Checks that the `rule-book` lesson binds a PVC to static PVs in the same way as the full cluster
 //! model.
 
-use tsunagu_lessons::rule_book::static_provisioning::{Field, VolumeMatch, Outcome, RULES, Request, VOLUMES};
+use tsunagu_lessons::rule_book::static_provisioning::{
+    Field, Outcome, RULES, Request, VOLUMES, VolumeMatch,
+};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::{ClaimId, Command, AccessModes, Rule};
+use tsunagu_model::cluster::{AccessModes, ClaimId, Command, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 
 /// Returns every possible request with the given size.
 fn requests(size: &str) -> Vec<Request> {
-    let mut all = vec![Request { size: size.into(), ..Request::default() }];
+    let mut all = vec![Request {
+        size: size.into(),
+        ..Request::default()
+    }];
     for field in Field::ALL {
         let options = 0..field.options().len();
         all = options
@@ -31,14 +36,23 @@ fn requests(size: &str) -> Vec<Request> {
     });
     let sets: Vec<AccessModes> = sets.map(|modes| AccessModes::from_slice(&modes)).collect();
     all.into_iter()
-        .flat_map(|request| sets.iter().map(move |&modes| Request { modes, ..request.clone() }))
+        .flat_map(|request| {
+            sets.iter().map(move |&modes| Request {
+                modes,
+                ..request.clone()
+            })
+        })
         .collect()
 }
 
 #[test]
 fn lesson_binding_matches_the_cluster_model() {
     let mut covered = Vec::new();
-    for (index, request) in ["10G", "10Gi", "13Gi", "60Gi", "0"].into_iter().flat_map(requests).enumerate() {
+    for (index, request) in ["10G", "10Gi", "13Gi", "60Gi", "0"]
+        .into_iter()
+        .flat_map(requests)
+        .enumerate()
+    {
         let answer = request.evaluate();
         let mismatches = answer.matches.iter().filter_map(|fit| match fit {
             VolumeMatch::Mismatch(rule) => Some(*rule),
@@ -76,19 +90,41 @@ fn lesson_binding_matches_the_cluster_model() {
         let claim = world.claim(ClaimId::from_index(0)).unwrap();
         let volume = claim.volume.filter(|_| claim.bound).map(|id| id.index());
         let (pod, web) = world.pods().last().unwrap();
-        assert_eq!(web.node_id().is_some(), answer.pod.is_ok(), "{request:?}: {answer:?}");
+        assert_eq!(
+            web.node_id().is_some(),
+            answer.pod.is_ok(),
+            "{request:?}: {answer:?}"
+        );
         match answer.outcome {
             Outcome::Bound(position) => assert_eq!(volume, Some(position), "{request:?}"),
             Outcome::Provisioned => assert_eq!(volume, Some(VOLUMES.len()), "{request:?}"),
             Outcome::Pending(_) => assert_eq!(volume, None, "{request:?}"),
-            Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => unreachable!("the PVC was created"),
+            Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => {
+                unreachable!("the PVC was created")
+            }
         }
         if let Err(rule) = answer.pod {
-            let blocks_pod = matches!(rule, Rule::NoVolumeToBind | Rule::VolumeNodeAffinityConflict);
-            let blockers = if blocks_pod { world.pod_blockers(pod) } else { world.claim_blockers(ClaimId::from_index(0)) };
-            assert!(blockers.iter().any(|blocker| blocker.rule == rule), "{request:?}: {rule:?}, {blockers:?}");
+            let blocks_pod = matches!(
+                rule,
+                Rule::NoVolumeToBind | Rule::VolumeNodeAffinityConflict
+            );
+            let blockers = if blocks_pod {
+                world.pod_blockers(pod)
+            } else {
+                world.claim_blockers(ClaimId::from_index(0))
+            };
+            assert!(
+                blockers.iter().any(|blocker| blocker.rule == rule),
+                "{request:?}: {rule:?}, {blockers:?}"
+            );
         }
     }
-    let missing: Vec<&Rule> = RULES.iter().filter(|rule| !covered.contains(rule)).collect();
-    assert!(missing.is_empty() && covered.len() == RULES.len(), "not covered: {missing:?}; covered: {covered:?}");
+    let missing: Vec<&Rule> = RULES
+        .iter()
+        .filter(|rule| !covered.contains(rule))
+        .collect();
+    assert!(
+        missing.is_empty() && covered.len() == RULES.len(),
+        "not covered: {missing:?}; covered: {covered:?}"
+    );
 }

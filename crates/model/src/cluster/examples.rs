@@ -4,16 +4,18 @@ use crate::Model;
 use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::id::PodId;
-use crate::cluster::api::object::{TaintEffect, Pod};
+use crate::cluster::api::object::{Pod, TaintEffect};
 use crate::cluster::api::quantity::Quantity;
-use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use crate::cluster::api::spec::{
+    ClaimSpec, CsiDriver, NodeSpec, PodSpec, StorageClass, WorkloadKind, WorkloadSpec,
+};
 use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::simulation::initial_state::InitialState;
 use crate::cluster::state::world::World;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
 use crate::variants::variants;
-use crate::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -230,8 +232,15 @@ pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: boo
 }
 
 fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detach: bool) -> World {
-    let driver = if shared { CsiDriver::file } else { CsiDriver::disk };
-    let node = |name: &str| NodeSpec { capacity: 10, ..NodeSpec::new(Name::new_unchecked(name)) };
+    let driver = if shared {
+        CsiDriver::file
+    } else {
+        CsiDriver::disk
+    };
+    let node = |name: &str| NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(Name::new_unchecked(name))
+    };
     let initial_state = InitialState {
         drivers: [driver(Name::new_unchecked("disk"))].into(),
         classes: [storage_class()].into(),
@@ -245,7 +254,11 @@ fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detac
         claim.access_modes = AccessModes::from(AccessMode::ReadWriteMany);
     }
     let controller = |kind, name, claim_template: Option<ClaimSpec>| {
-        let mounted = if claim_template.is_none() { Vec::from([Name::new_unchecked("data")]) } else { Vec::new() };
+        let mounted = if claim_template.is_none() {
+            Vec::from([Name::new_unchecked("data")])
+        } else {
+            Vec::new()
+        };
         let template = PodSpec::new(Name::new_unchecked(name), mounted);
         Command::CreateWorkload(WorkloadSpec {
             kind,
@@ -259,12 +272,21 @@ fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detac
     };
     let (shared, create_workload) = match workload {
         Workload::Deployment => {
-            let kind = WorkloadKind::RollingUpdate { max_surge: 1, max_unavailable: 0 };
+            let kind = WorkloadKind::RollingUpdate {
+                max_surge: 1,
+                max_unavailable: 0,
+            };
             (Some(claim), controller(kind, "web", None))
         }
-        Workload::StatefulSet => (None, controller(WorkloadKind::StatefulSet, "web", Some(claim))),
+        Workload::StatefulSet => (
+            None,
+            controller(WorkloadKind::StatefulSet, "web", Some(claim)),
+        ),
         Workload::Pod => {
-            let pod = PodSpec::new(Name::new_unchecked("web"), Vec::from([Name::new_unchecked("data")]));
+            let pod = PodSpec::new(
+                Name::new_unchecked("web"),
+                Vec::from([Name::new_unchecked("data")]),
+            );
             (Some(claim), Command::CreatePod(pod))
         }
     };
@@ -281,7 +303,13 @@ impl Outage {
     /// Creates an outage with a ReadWriteOnce disk and a fix after [`DEFAULT_FIX_DELAY`].
     #[must_use]
     pub const fn new(workload: Workload, failure: Failure, fix: Fix) -> Outage {
-        Outage { workload, shared: false, failure, fix, fix_delay: DEFAULT_FIX_DELAY }
+        Outage {
+            workload,
+            shared: false,
+            failure,
+            fix,
+            fix_delay: DEFAULT_FIX_DELAY,
+        }
     }
 
     /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
@@ -293,7 +321,11 @@ impl Outage {
     /// Returns the commands for the failure, the delay and the fix.
     #[must_use]
     pub fn commands(&self, world: &World) -> Vec<Command> {
-        let Some((pod, node)) = world.pods().next().and_then(|(id, pod)| Some((id, pod.node_id()?))) else {
+        let Some((pod, node)) = world
+            .pods()
+            .next()
+            .and_then(|(id, pod)| Some((id, pod.node_id()?)))
+        else {
             return Vec::new();
         };
         let (fail, restore) = match self.failure {
@@ -307,7 +339,10 @@ impl Outage {
             Fix::DeleteNode => Some(Command::DeleteNode(node)),
             Fix::Repair => Some(restore),
         };
-        [fail, Command::Advance(self.fix_delay)].into_iter().chain(fix_command).collect()
+        [fail, Command::Advance(self.fix_delay)]
+            .into_iter()
+            .chain(fix_command)
+            .collect()
     }
 
     /// Returns the result, combined over all timings.
@@ -315,7 +350,10 @@ impl Outage {
     pub fn outcome(&self) -> Outcome {
         let outcomes = Pace::ALL.map(|pace| self.outcome_at(pace));
         let recoveries = || outcomes.iter().filter_map(|run| run.recovery);
-        let recovery = recoveries().map(|recovery| recovery.0).min().zip(recoveries().map(|recovery| recovery.1).max());
+        let recovery = recoveries()
+            .map(|recovery| recovery.0)
+            .min()
+            .zip(recoveries().map(|recovery| recovery.1).max());
         Outcome {
             recovery,
             certain: matches!(recoveries().count(), 0 | 3),
@@ -334,14 +372,25 @@ impl Outage {
         // A pod that never stopped recovers when its node is reachable again.
         let ready_after = |(_, pod): (PodId, &Pod)| {
             let since = pod.running_since.filter(|_| pod.is_active() && pod.ready)?;
-            Some(if since > failed_at { since - failed_at } else { self.fix_delay })
+            Some(if since > failed_at {
+                since - failed_at
+            } else {
+                self.fix_delay
+            })
         };
         let recovery = world.pods().filter_map(ready_after).min();
         Outcome {
             recovery: recovery.map(|recovery| (recovery, recovery)),
             certain: true,
-            writers: world.volumes().map(|(_, volume)| volume.max_concurrent_writers()).max().unwrap_or(0),
-            damage: world.volumes().filter_map(|(_, volume)| volume.damage()).max(),
+            writers: world
+                .volumes()
+                .map(|(_, volume)| volume.max_concurrent_writers())
+                .max()
+                .unwrap_or(0),
+            damage: world
+                .volumes()
+                .filter_map(|(_, volume)| volume.damage())
+                .max(),
         }
     }
 }

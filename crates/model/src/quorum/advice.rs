@@ -1,7 +1,7 @@
 //! Finds the smallest change that lets the cluster tolerate the loss of any one site, host or power
 //! feed.
 
-use super::placement::{Domains, DomainKind, MemberId, Placement};
+use super::placement::{DomainKind, Domains, MemberId, Placement};
 use super::tally::fault_tolerance;
 use alloc::vec::Vec;
 
@@ -40,13 +40,33 @@ impl Placement {
         let voters: usize = counts.iter().sum();
         let max_per_domain = fault_tolerance(voters);
         if counts.iter().all(|&count| count <= max_per_domain) {
-            let unchanged = PlacementChange { voters, moved: 0, added: 0, removed: 0, new_domains: 0, transit_domains: cuts };
+            let unchanged = PlacementChange {
+                voters,
+                moved: 0,
+                added: 0,
+                removed: 0,
+                new_domains: 0,
+                transit_domains: cuts,
+            };
             return (!cuts.is_empty()).then_some(unchanged);
         }
-        let transit = cuts.iter().filter(|&candidate| self.voters_lost_with(Domains::EMPTY, candidate) <= max_per_domain).collect();
+        let transit = cuts
+            .iter()
+            .filter(|&candidate| self.voters_lost_with(Domains::EMPTY, candidate) <= max_per_domain)
+            .collect();
         let plans = (3..=voters + 3).filter_map(|target| plan_for_size(&counts, voters, target));
-        plans.min_by_key(|plan| (plan.moved + plan.added + plan.removed, plan.new_domains, plan.voters))
-            .map(|plan| PlacementChange { transit_domains: transit, ..plan })
+        plans
+            .min_by_key(|plan| {
+                (
+                    plan.moved + plan.added + plan.removed,
+                    plan.new_domains,
+                    plan.voters,
+                )
+            })
+            .map(|plan| PlacementChange {
+                transit_domains: transit,
+                ..plan
+            })
     }
 
     /// Returns the number of voting members in each domain of the kind, plus a 1 for each member
@@ -58,9 +78,17 @@ impl Placement {
             domains.iter().find(|&domain| needs.requires(domain))
         };
         let homes = self.voters().iter().map(home);
-        let per_domain = domains.iter().map(|candidate| homes.clone().filter(|home| *home == Some(candidate)).count());
+        let per_domain = domains.iter().map(|candidate| {
+            homes
+                .clone()
+                .filter(|home| *home == Some(candidate))
+                .count()
+        });
         let unbound = homes.clone().filter(Option::is_none).map(|_| 1);
-        per_domain.filter(|&count| count > 0).chain(unbound).collect()
+        per_domain
+            .filter(|&count| count > 0)
+            .chain(unbound)
+            .collect()
     }
 }
 
@@ -71,10 +99,16 @@ fn plan_for_size(counts: &[usize], voters: usize, target: usize) -> Option<Place
     if max_per_domain == 0 {
         return None;
     }
-    let excess: usize = counts.iter().map(|&count| count.saturating_sub(max_per_domain)).sum();
+    let excess: usize = counts
+        .iter()
+        .map(|&count| count.saturating_sub(max_per_domain))
+        .sum();
     let leaving = excess.max(voters.saturating_sub(target));
     let joining = target + leaving - voters;
-    let spare: usize = counts.iter().map(|&count| max_per_domain.saturating_sub(count)).sum();
+    let spare: usize = counts
+        .iter()
+        .map(|&count| max_per_domain.saturating_sub(count))
+        .sum();
     let moved = leaving.min(joining);
     Some(PlacementChange {
         voters: target,

@@ -14,15 +14,26 @@ impl Explorable for World {
         for domain in self.placement.domain_ids().iter() {
             let single = Domains::singleton(domain);
             let failed = self.failed.contains(domain);
-            list_candidate_commands.push(if failed { Command::Repair(single) } else { Command::Fail(single) });
+            list_candidate_commands.push(if failed {
+                Command::Repair(single)
+            } else {
+                Command::Fail(single)
+            });
         }
         let learners = self.placement.learners();
         for id in self.placement.current_members().iter() {
             if self.placement.members[id.index()].process == ProcessState::Unstarted {
                 list_candidate_commands.push(Command::StartMember(id));
             }
-            list_candidate_commands.push(Command::Write { via: id, replicate_to: None });
-            list_candidate_commands.push(if learners.contains(id) { Command::PromoteMember(id) } else { Command::MoveLeader(id) });
+            list_candidate_commands.push(Command::Write {
+                via: id,
+                replicate_to: None,
+            });
+            list_candidate_commands.push(if learners.contains(id) {
+                Command::PromoteMember(id)
+            } else {
+                Command::MoveLeader(id)
+            });
             list_candidate_commands.push(Command::RemoveMember(id));
             list_candidate_commands.push(Command::SaveSnapshot(id));
         }

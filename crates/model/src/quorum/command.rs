@@ -1,6 +1,6 @@
 //! The commands of the quorum model.
 
-use super::placement::{Domains, MemberId, Members, Dependencies};
+use super::placement::{Dependencies, Domains, MemberId, Members};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,6 +1,6 @@
 //! Finds the sets of failures that lose quorum: single points of failure, then pairs and triples.
 
-use super::placement::{DomainId, Domains, DomainKind, Placement};
+use super::placement::{DomainId, DomainKind, Domains, Placement};
 use alloc::vec::Vec;
 
 impl Placement {
@@ -24,12 +24,22 @@ impl Placement {
     #[must_use]
     pub fn smallest_cuts(&self, failed: Domains) -> Vec<Domains> {
         let cuts = |size| self.minimal_cuts(failed, size);
-        (0..=3).map(cuts).find(|cuts| !cuts.is_empty()).unwrap_or_default()
+        (0..=3)
+            .map(cuts)
+            .find(|cuts| !cuts.is_empty())
+            .unwrap_or_default()
     }
 
     /// Extends `cut` by `depth` more domains in ascending order, and collects the sets that lose
     /// quorum.
-    fn collect_cuts(&self, failed: Domains, remaining: Domains, cut: Domains, depth: usize, cuts: &mut Vec<Domains>) {
+    fn collect_cuts(
+        &self,
+        failed: Domains,
+        remaining: Domains,
+        cut: Domains,
+        depth: usize,
+        cuts: &mut Vec<Domains>,
+    ) {
         if cuts.iter().any(|known| known.is_subset(cut)) {
             return;
         }
@@ -50,8 +60,12 @@ impl Placement {
     /// a cut.
     fn used_domains(&self) -> Domains {
         let voters = self.voters();
-        let voter_dependencies = voters.iter().map(|id| &self.members[id.index()].dependencies);
-        let groups = voter_dependencies.chain(self.links.iter().map(|link| &link.dependencies)).flat_map(|needs| &needs.0);
+        let voter_dependencies = voters
+            .iter()
+            .map(|id| &self.members[id.index()].dependencies);
+        let groups = voter_dependencies
+            .chain(self.links.iter().map(|link| &link.dependencies))
+            .flat_map(|needs| &needs.0);
         groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 
@@ -65,7 +79,11 @@ impl Placement {
     /// Returns the domain of a kind whose failure takes down the most voting members, and their
     /// number. The first domain wins a tie.
     #[must_use]
-    pub fn most_critical_domain(&self, failed: Domains, kind: DomainKind) -> Option<(DomainId, usize)> {
+    pub fn most_critical_domain(
+        &self,
+        failed: Domains,
+        kind: DomainKind,
+    ) -> Option<(DomainId, usize)> {
         let mut best: Option<(DomainId, usize)> = None;
         for domain in self.of_kind(kind).difference(failed).iter() {
             let count = self.voters_lost_with(failed, domain);
@@ -80,6 +98,8 @@ impl Placement {
     #[must_use]
     pub fn tolerated_domains(&self, failed: Domains, kind: DomainKind) -> Domains {
         let live = self.of_kind(kind).difference(failed);
-        live.iter().filter(|&domain| !self.possible_leaders(failed.with(domain)).is_empty()).collect()
+        live.iter()
+            .filter(|&domain| !self.possible_leaders(failed.with(domain)).is_empty())
+            .collect()
     }
 }

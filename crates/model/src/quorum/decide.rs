@@ -7,7 +7,9 @@
 use super::command::Command;
 use super::election::WritePause;
 use super::event::Event;
-use super::placement::{DomainId, Domains, Member, MemberId, Members, Dependencies, ProcessState, Role};
+use super::placement::{
+    Dependencies, DomainId, Domains, Member, MemberId, Members, ProcessState, Role,
+};
 use super::rule::Rejection;
 use super::tally::quorum;
 use super::world::{World, common_prefix, count_writes};
@@ -25,7 +27,10 @@ type CheckResult = Result<(), Rejection>;
 
 impl World {
     pub(super) fn execute(&self, command: &Command) -> Result<(World, Vec<Event>), Rejection> {
-        let mut draft = Draft { world: self.clone(), events: Vec::new() };
+        let mut draft = Draft {
+            world: self.clone(),
+            events: Vec::new(),
+        };
         // The write pause describes only the current command.
         draft.world.pause = WritePause::LeaderKept;
         match command {
@@ -39,14 +44,22 @@ impl World {
                 draft.write(*via, *replicate_to)?;
                 return Ok((draft.world, draft.events));
             }
-            Command::AddMember { name, dependencies, learner, links } => draft.add_member(name, dependencies, *learner, links)?,
+            Command::AddMember {
+                name,
+                dependencies,
+                learner,
+                links,
+            } => draft.add_member(name, dependencies, *learner, links)?,
             Command::StartMember(member) => draft.start(*member)?,
             Command::PromoteMember(member) => draft.promote(*member)?,
             Command::RemoveMember(member) => draft.remove(*member)?,
             Command::MoveLeader(member) => draft.move_leader(*member)?,
             Command::SaveSnapshot(member) => {
                 self.require_serving_voter(*member)?;
-                draft.emit(Event::SnapshotTaken { member: *member, writes: self.committed_writes_on(*member) });
+                draft.emit(Event::SnapshotTaken {
+                    member: *member,
+                    writes: self.committed_writes_on(*member),
+                });
             }
             Command::ForceNewCluster(member) => draft.force_new_cluster(*member)?,
             Command::RestoreSnapshot => draft.restore()?,
@@ -57,9 +70,14 @@ impl World {
 
     /// Returns the member, unless it is unknown or has been removed.
     fn require_member(&self, id: MemberId) -> Result<&Member, Rejection> {
-        let member = self.placement.member(id).ok_or(Rejection::UnknownMember { name: None })?;
+        let member = self
+            .placement
+            .member(id)
+            .ok_or(Rejection::UnknownMember { name: None })?;
         match member.role {
-            Role::Removed => Err(Rejection::UnknownMember { name: Some(member.name.clone()) }),
+            Role::Removed => Err(Rejection::UnknownMember {
+                name: Some(member.name.clone()),
+            }),
             _ => Ok(member),
         }
     }
@@ -70,24 +88,34 @@ impl World {
         if !self.reachability().up.contains(id) {
             return Err(Rejection::MemberDown { member: id });
         }
-        if learner { Err(Rejection::LearnerOnlyReads { member: id }) } else { Ok(()) }
+        if learner {
+            Err(Rejection::LearnerOnlyReads { member: id })
+        } else {
+            Ok(())
+        }
     }
 
     /// Returns the leader, for operations that need a quorum.
     fn require_leader(&self) -> Result<MemberId, Rejection> {
         let voters = self.placement.voters();
         let up = self.reachability().up.intersection(voters).len() as u8;
-        self.leader.ok_or(Rejection::NoLeader { up, voters: voters.len() as u8 })
+        self.leader.ok_or(Rejection::NoLeader {
+            up,
+            voters: voters.len() as u8,
+        })
     }
 
     /// Returns the voting members that the leader cannot reach.
     fn unreachable_voters(&self, leader: MemberId) -> Members {
-        self.placement.voters().difference(self.reachability().reachable_from(leader))
+        self.placement
+            .voters()
+            .difference(self.reachability().reachable_from(leader))
     }
 
     /// Returns how many of these members have ever been started.
     fn started_count(&self, voters: Members) -> usize {
-        let is_started = |id: &MemberId| self.placement.members[id.index()].process != ProcessState::Unstarted;
+        let is_started =
+            |id: &MemberId| self.placement.members[id.index()].process != ProcessState::Unstarted;
         voters.iter().filter(is_started).count()
     }
 
@@ -96,14 +124,19 @@ impl World {
         let (quorum, too_few) = (quorum(voters), started_count < quorum(voters));
         // Raft itself refuses to remove the last voting member.
         if too_few && (self.settings.strict_reconfig || voters == 0) {
-            return Err(Rejection::NotEnoughStartedMembers { started: started_count as u8, quorum: quorum as u8 });
+            return Err(Rejection::NotEnoughStartedMembers {
+                started: started_count as u8,
+                quorum: quorum as u8,
+            });
         }
         Ok(())
     }
 
     fn require_healthy(&self, unreachable_voters: Members, unhealthy: bool) -> CheckResult {
         if unhealthy && self.settings.strict_reconfig {
-            return Err(Rejection::UnhealthyCluster { unreachable: unreachable_voters });
+            return Err(Rejection::UnhealthyCluster {
+                unreachable: unreachable_voters,
+            });
         }
         Ok(())
     }
@@ -115,7 +148,11 @@ impl Draft {
         self.events.push(event);
     }
 
-    fn emit_for_each_domain(&mut self, domains: Domains, event: impl Fn(bool, DomainId) -> Event) -> CheckResult {
+    fn emit_for_each_domain(
+        &mut self,
+        domains: Domains,
+        event: impl Fn(bool, DomainId) -> Event,
+    ) -> CheckResult {
         if domains.is_empty() || !domains.is_subset(self.world.placement.domain_ids()) {
             return Err(Rejection::UnknownDomain { name: None });
         }
@@ -127,11 +164,23 @@ impl Draft {
     }
 
     fn fail(&mut self, domains: Domains) -> CheckResult {
-        self.emit_for_each_domain(domains, |failed, id| if failed { Event::AlreadyFailed(id) } else { Event::DomainFailed(id) })
+        self.emit_for_each_domain(domains, |failed, id| {
+            if failed {
+                Event::AlreadyFailed(id)
+            } else {
+                Event::DomainFailed(id)
+            }
+        })
     }
 
     fn repair(&mut self, domains: Domains) -> CheckResult {
-        self.emit_for_each_domain(domains, |failed, id| if failed { Event::DomainRepaired(id) } else { Event::NotFailed(id) })
+        self.emit_for_each_domain(domains, |failed, id| {
+            if failed {
+                Event::DomainRepaired(id)
+            } else {
+                Event::NotFailed(id)
+            }
+        })
     }
 
     fn write(&mut self, via: MemberId, replicate_to: Option<Members>) -> CheckResult {
@@ -139,13 +188,22 @@ impl Draft {
         let leader = self.world.require_leader()?;
         let reach = self.world.reachability();
         if !reach.reachable_from(via).contains(leader) {
-            return Err(Rejection::LeaderUnreachable { member: via, leader });
+            return Err(Rejection::LeaderUnreachable {
+                member: via,
+                leader,
+            });
         }
         let reached = reach.reachable_from(leader);
-        let holders = replicate_to.map_or(reached, |targets| targets.intersection(reached)).with(leader);
+        let holders = replicate_to
+            .map_or(reached, |targets| targets.intersection(reached))
+            .with(leader);
         let voters = self.world.placement.voters();
         let committed = holders.intersection(voters).len() >= quorum(voters.len());
-        self.emit(if committed { Event::Committed { replicas: holders } } else { Event::ReplicatedUncommitted { replicas: holders } });
+        self.emit(if committed {
+            Event::Committed { replicas: holders }
+        } else {
+            Event::ReplicatedUncommitted { replicas: holders }
+        });
         Ok(())
     }
 
@@ -158,8 +216,17 @@ impl Draft {
     ) -> CheckResult {
         let placement = &self.world.placement;
         let domain_ids = placement.domain_ids();
-        let is_valid = |dependencies: &Dependencies| dependencies.0.iter().all(|group| !group.is_empty() && group.is_subset(domain_ids));
-        if !is_valid(dependencies) || !links.iter().all(|(_, dependencies, _)| is_valid(dependencies)) {
+        let is_valid = |dependencies: &Dependencies| {
+            dependencies
+                .0
+                .iter()
+                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
+        };
+        if !is_valid(dependencies)
+            || !links
+                .iter()
+                .all(|(_, dependencies, _)| is_valid(dependencies))
+        {
             return Err(Rejection::UnknownDomain { name: None });
         }
         for (to, ..) in links {
@@ -182,13 +249,21 @@ impl Draft {
         // A single-member cluster may always add a second member, which is how a cluster is
         // rebuilt.
         if !learner && (started, voters.len()) != (1, 1) {
-            self.world.require_enough_started(started, voters.len() + 1)?;
+            self.world
+                .require_enough_started(started, voters.len() + 1)?;
         }
         let unreachable = self.world.unreachable_voters(leader);
-        self.world.require_healthy(unreachable, !unreachable.is_empty())?;
+        self.world
+            .require_healthy(unreachable, !unreachable.is_empty())?;
         let member = MemberId(placement.members.len() as u8);
         let (name, dependencies, links) = (name.clone(), dependencies.clone(), links.to_vec());
-        self.emit(Event::MemberAdded { member, name, dependencies, learner, links });
+        self.emit(Event::MemberAdded {
+            member,
+            name,
+            dependencies,
+            learner,
+            links,
+        });
         Ok(())
     }
 
@@ -196,7 +271,9 @@ impl Draft {
         let member = self.world.require_member(id)?;
         let event = match member.process {
             ProcessState::DiskLost => return Err(Rejection::MemberDown { member: id }),
-            _ if !member.dependencies.is_satisfied(self.world.failed) => return Err(Rejection::MemberDown { member: id }),
+            _ if !member.dependencies.is_satisfied(self.world.failed) => {
+                return Err(Rejection::MemberDown { member: id });
+            }
             ProcessState::Unstarted => Event::MemberStarted(id),
             ProcessState::Started => Event::AlreadyStarted(id),
         };
@@ -216,7 +293,8 @@ impl Draft {
             return Err(Rejection::LearnerNotReady { member: id });
         }
         let voters = self.world.placement.voters();
-        self.world.require_enough_started(self.world.started_count(voters) + 1, voters.len() + 1)?;
+        self.world
+            .require_enough_started(self.world.started_count(voters) + 1, voters.len() + 1)?;
         self.emit(Event::MemberPromoted(id));
         Ok(())
     }
@@ -225,8 +303,13 @@ impl Draft {
         let voter = self.world.require_member(id)?.role == Role::Voter;
         let leader = self.world.require_leader()?;
         if voter {
-            let rest = self.world.placement.voters().difference(Members::singleton(id));
-            self.world.require_enough_started(self.world.started_count(rest), rest.len())?;
+            let rest = self
+                .world
+                .placement
+                .voters()
+                .difference(Members::singleton(id));
+            self.world
+                .require_enough_started(self.world.started_count(rest), rest.len())?;
             let unreachable = self.world.unreachable_voters(leader);
             // An unreachable member is not part of any quorum, so removing it is safe.
             let reachable = rest.len() + 1 - unreachable.len();
@@ -243,13 +326,22 @@ impl Draft {
             return Err(Rejection::MemberDown { member: id });
         }
         let leader = self.world.require_leader()?;
-        if !self.world.reachability().reachable_from(leader).contains(id) {
+        if !self
+            .world
+            .reachability()
+            .reachable_from(leader)
+            .contains(id)
+        {
             return Err(Rejection::LeaderUnreachable { member: id, leader });
         }
         if !voter {
             return Err(Rejection::NotAVoter { member: id });
         }
-        self.emit(if id == leader { Event::AlreadyLeader(id) } else { Event::LeaderTransferred(id) });
+        self.emit(if id == leader {
+            Event::AlreadyLeader(id)
+        } else {
+            Event::LeaderTransferred(id)
+        });
         Ok(())
     }
 
@@ -262,13 +354,20 @@ impl Draft {
             return Err(Rejection::NotAVoter { member: survivor });
         }
         let lost = self.world.committed_writes() - self.world.committed_writes_on(survivor);
-        self.emit(Event::NewClusterForced { survivor, lost_writes: lost });
+        self.emit(Event::NewClusterForced {
+            survivor,
+            lost_writes: lost,
+        });
         Ok(())
     }
 
     fn restore(&mut self) -> CheckResult {
         let placement = &self.world.placement;
-        let can_run = |id: &MemberId| placement.members[id.index()].dependencies.is_satisfied(self.world.failed);
+        let can_run = |id: &MemberId| {
+            placement.members[id.index()]
+                .dependencies
+                .is_satisfied(self.world.failed)
+        };
         let members: Members = placement.voters().iter().filter(can_run).collect();
         if let (true, Some(member)) = (members.is_empty(), placement.voters().lowest()) {
             return Err(Rejection::MemberDown { member });
@@ -276,7 +375,10 @@ impl Draft {
         let snapshot = self.world.snapshot.as_ref().ok_or(Rejection::NoSnapshot)?;
         // The snapshot may have additional writes that an earlier forced recovery discarded.
         let retained = count_writes(common_prefix(snapshot, &self.world.committed));
-        self.emit(Event::SnapshotRestored { members, lost_writes: self.world.committed_writes() - retained });
+        self.emit(Event::SnapshotRestored {
+            members,
+            lost_writes: self.world.committed_writes() - retained,
+        });
         Ok(())
     }
 }

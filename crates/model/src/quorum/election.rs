@@ -22,7 +22,10 @@ pub struct Timers {
 impl Default for Timers {
     /// Returns etcd's defaults of 100 ms and 1000 ms.
     fn default() -> Timers {
-        Timers { heartbeat: Millis(100), election: Millis(1000) }
+        Timers {
+            heartbeat: Millis(100),
+            election: Millis(1000),
+        }
     }
 }
 
@@ -85,7 +88,11 @@ impl Timers {
     #[must_use]
     pub const fn step_down(self) -> Timing {
         let (heartbeat, timeout) = (self.heartbeat.0, self.election.0);
-        range(timeout.saturating_sub(heartbeat), timeout + timeout / 2, 2 * timeout)
+        range(
+            timeout.saturating_sub(heartbeat),
+            timeout + timeout / 2,
+            2 * timeout,
+        )
     }
 }
 
@@ -125,10 +132,16 @@ impl WritePause {
         let (heartbeat, timeout) = (timers.heartbeat.0, timers.election.0);
         match self {
             WritePause::LeaderKept => range(0, 0, 0),
-            WritePause::Election => range(timeout.saturating_sub(2 * heartbeat), timeout + timeout / 5, 4 * timeout),
-            WritePause::LeaseBlocked => {
-                range((2 * timeout).saturating_sub(2 * heartbeat), 2 * timeout + 3 * timeout / 4, 6 * timeout)
-            }
+            WritePause::Election => range(
+                timeout.saturating_sub(2 * heartbeat),
+                timeout + timeout / 5,
+                4 * timeout,
+            ),
+            WritePause::LeaseBlocked => range(
+                (2 * timeout).saturating_sub(2 * heartbeat),
+                2 * timeout + 3 * timeout / 4,
+                6 * timeout,
+            ),
             WritePause::QuorumRestored => range(0, timeout + timeout / 2, 5 * timeout),
             WritePause::Disrupted => range(0, 2 * timeout + timeout / 2, 5 * timeout),
         }
@@ -136,7 +149,11 @@ impl WritePause {
 }
 
 const fn range(earliest: u64, typical: u64, latest: u64) -> Timing {
-    Timing { earliest: Millis(earliest), typical: Millis(typical), latest: Millis(latest) }
+    Timing {
+        earliest: Millis(earliest),
+        typical: Millis(typical),
+        latest: Millis(latest),
+    }
 }
 
 impl Placement {
@@ -151,8 +168,13 @@ impl Placement {
     /// Returns the round-trip time between two members, summed over all links between them.
     #[must_use]
     pub fn round_trip(&self, a: MemberId, b: MemberId) -> Millis {
-        let paths = self.member_links.iter().filter(|path| (path.a, path.b) == (a, b) || (path.b, path.a) == (a, b));
-        paths.fold(Millis::ZERO, |sum, path| sum + self.links[usize::from(path.link)].round_trip)
+        let paths = self
+            .member_links
+            .iter()
+            .filter(|path| (path.a, path.b) == (a, b) || (path.b, path.a) == (a, b));
+        paths.fold(Millis::ZERO, |sum, path| {
+            sum + self.links[usize::from(path.link)].round_trip
+        })
     }
 
     /// Returns the network latency of a write at the leader: the round trip to the member that
@@ -167,16 +189,28 @@ impl Placement {
         if !reach.has_quorum(leader) {
             return None;
         }
-        let others = reach.reachable_from(leader).intersection(self.voters()).iter().filter(|&id| id != leader);
+        let others = reach
+            .reachable_from(leader)
+            .intersection(self.voters())
+            .iter()
+            .filter(|&id| id != leader);
         let mut round_trips: Vec<Millis> = others.map(|id| self.round_trip(leader, id)).collect();
         round_trips.sort_unstable();
         let needed = quorum(self.voters().len()).checked_sub(2);
-        Some(needed.and_then(|index| round_trips.get(index).copied()).unwrap_or_default())
+        Some(
+            needed
+                .and_then(|index| round_trips.get(index).copied())
+                .unwrap_or_default(),
+        )
     }
 }
 
 /// Returns the effect on the leader, given the members that can be elected.
-pub(super) fn classify_pause(reach: &Reachability, leader: MemberId, electable: super::placement::Members) -> Option<WritePause> {
+pub(super) fn classify_pause(
+    reach: &Reachability,
+    leader: MemberId,
+    electable: super::placement::Members,
+) -> Option<WritePause> {
     if reach.has_quorum(leader) {
         Some(WritePause::LeaderKept)
     } else if electable.is_empty() {

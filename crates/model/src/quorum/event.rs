@@ -1,7 +1,7 @@
 //! The events of the quorum model.
 
 use super::election::WritePause;
-use super::placement::{DomainId, MemberId, Members, Dependencies};
+use super::placement::{Dependencies, DomainId, MemberId, Members};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

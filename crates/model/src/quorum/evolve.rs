@@ -2,7 +2,7 @@
 
 use super::election::WritePause;
 use super::event::Event;
-use super::placement::{Domains, LinkEnds, Link, Member, MemberId, Members, ProcessState, Role};
+use super::placement::{Domains, Link, LinkEnds, Member, MemberId, Members, ProcessState, Role};
 use super::tally::quorum;
 use super::world::{LogEntry, World, common_prefix};
 use alloc::vec;
@@ -19,9 +19,14 @@ impl World {
                 self.member_mut(*member_mut).process = ProcessState::DiskLost;
                 self.logs[member_mut.index()].clear();
             }
-            Event::LeaderDown(_) | Event::LeaderPartitioned(_) | Event::LeaderDisrupted { .. } => self.leader = None,
+            Event::LeaderDown(_) | Event::LeaderPartitioned(_) | Event::LeaderDisrupted { .. } => {
+                self.leader = None
+            }
             Event::UncommittedAppended { replicas } => {
-                let entry = LogEntry { term: self.term, is_client_write: true };
+                let entry = LogEntry {
+                    term: self.term,
+                    is_client_write: true,
+                };
                 for id in replicas.iter() {
                     self.logs[id.index()].push(entry);
                 }
@@ -29,13 +34,26 @@ impl World {
             Event::Elected { leader, pause } => {
                 self.term += 1;
                 (self.leader, self.pause) = (Some(*leader), *pause);
-                self.logs[leader.index()].push(LogEntry { term: self.term, is_client_write: false });
+                self.logs[leader.index()].push(LogEntry {
+                    term: self.term,
+                    is_client_write: false,
+                });
                 let reached = self.reachability().reachable_from(*leader);
                 self.replicate(reached);
             }
-            Event::CaughtUp { member: member_mut, .. } => self.replicate(Members::singleton(*member_mut)),
-            Event::Committed { replicas } | Event::ReplicatedUncommitted { replicas } => self.write(*replicas),
-            Event::MemberAdded { member: member_mut, name, dependencies, learner, links } => {
+            Event::CaughtUp {
+                member: member_mut, ..
+            } => self.replicate(Members::singleton(*member_mut)),
+            Event::Committed { replicas } | Event::ReplicatedUncommitted { replicas } => {
+                self.write(*replicas)
+            }
+            Event::MemberAdded {
+                member: member_mut,
+                name,
+                dependencies,
+                learner,
+                links,
+            } => {
                 let role = if *learner { Role::Learner } else { Role::Voter };
                 let (name, dependencies) = (name.clone(), dependencies.clone());
                 // A member that is added under an old name must have been wiped first.
@@ -45,16 +63,27 @@ impl World {
                         old.process = ProcessState::DiskLost;
                     }
                 }
-                self.placement.members.push(Member { name, dependencies, role, process: ProcessState::Unstarted });
+                self.placement.members.push(Member {
+                    name,
+                    dependencies,
+                    role,
+                    process: ProcessState::Unstarted,
+                });
                 for (to, dependencies, round_trip) in links {
                     let ends = LinkEnds::Members(*member_mut, *to);
                     let (dependencies, round_trip) = (dependencies.clone(), *round_trip);
-                    self.placement.links.push(Link { ends, dependencies, round_trip });
+                    self.placement.links.push(Link {
+                        ends,
+                        dependencies,
+                        round_trip,
+                    });
                 }
                 self.placement.resolve_member_links();
                 self.logs.push(Vec::new());
             }
-            Event::MemberStarted(member_mut) => self.member_mut(*member_mut).process = ProcessState::Started,
+            Event::MemberStarted(member_mut) => {
+                self.member_mut(*member_mut).process = ProcessState::Started
+            }
             Event::MemberPromoted(member_mut) => self.member_mut(*member_mut).role = Role::Voter,
             Event::MemberRemoved(member_mut) => self.member_mut(*member_mut).role = Role::Removed,
             Event::LeaderTransferred(member_mut) => {
@@ -62,7 +91,10 @@ impl World {
                 self.leader = Some(*member_mut);
                 let old = self.committed.clone();
                 self.logs[member_mut.index()] = old;
-                self.logs[member_mut.index()].push(LogEntry { term: self.term, is_client_write: false });
+                self.logs[member_mut.index()].push(LogEntry {
+                    term: self.term,
+                    is_client_write: false,
+                });
                 let reached = self.reachability().reachable_from(*member_mut);
                 self.replicate(reached);
             }
@@ -74,7 +106,9 @@ impl World {
                 let data = self.snapshot.clone().unwrap_or_default();
                 self.start_new_cluster(*members, data);
             }
-            Event::SnapshotTaken { member: member_mut, .. } => {
+            Event::SnapshotTaken {
+                member: member_mut, ..
+            } => {
                 let data = common_prefix(&self.logs[member_mut.index()], &self.committed);
                 self.snapshot = Some(data.into());
             }
@@ -102,7 +136,10 @@ impl World {
             self.logs[id.index()].clone_from(&log);
         }
         let voters = self.placement.voters();
-        let up_to_date = voters.iter().filter(|id| self.logs[id.index()] == log).count();
+        let up_to_date = voters
+            .iter()
+            .filter(|id| self.logs[id.index()] == log)
+            .count();
         if up_to_date >= quorum(voters.len()) {
             self.committed = log;
         }
@@ -110,7 +147,10 @@ impl World {
 
     fn write(&mut self, replicas: Members) {
         if let Some(leader) = self.leader {
-            self.logs[leader.index()].push(LogEntry { term: self.term, is_client_write: true });
+            self.logs[leader.index()].push(LogEntry {
+                term: self.term,
+                is_client_write: true,
+            });
             self.replicate(replicas);
         }
     }
@@ -130,7 +170,10 @@ impl World {
         self.old_cluster = Some(old_cluster);
         self.term += 1;
         (self.leader, self.pause) = (members.lowest(), WritePause::QuorumRestored);
-        let first_entry = LogEntry { term: self.term, is_client_write: false };
+        let first_entry = LogEntry {
+            term: self.term,
+            is_client_write: false,
+        };
         self.committed = [data, vec![first_entry]].concat();
         for id in members.iter() {
             self.logs[id.index()].push(first_entry);

@@ -1,7 +1,7 @@
 //! The members of an etcd cluster, and the failure domains that each member and network link
 //! depends on.
 
-use super::set::{Numbered, BitSet};
+use super::set::{BitSet, Numbered};
 use crate::time::Millis;
 use crate::variants::variants;
 use alloc::sync::Arc;
@@ -200,13 +200,21 @@ impl Member {
     /// Creates a started voting member.
     #[must_use]
     pub fn voter(name: &str, dependencies: Dependencies) -> Member {
-        Member { name: name.into(), dependencies, role: Role::Voter, process: ProcessState::Started }
+        Member {
+            name: name.into(),
+            dependencies,
+            role: Role::Voter,
+            process: ProcessState::Started,
+        }
     }
 
     /// Creates a started learner.
     #[must_use]
     pub fn learner(name: &str, dependencies: Dependencies) -> Member {
-        Member { role: Role::Learner, ..Member::voter(name, dependencies) }
+        Member {
+            role: Role::Learner,
+            ..Member::voter(name, dependencies)
+        }
     }
 }
 
@@ -273,25 +281,45 @@ impl Placement {
         members: Vec<Member>,
         links: Vec<Link>,
     ) -> Result<Placement, InvalidPlacement> {
-        if domains.len() > Domains::CAPACITY || members.len() > Members::CAPACITY || links.len() > 4096 {
+        if domains.len() > Domains::CAPACITY
+            || members.len() > Members::CAPACITY
+            || links.len() > 4096
+        {
             return Err(InvalidPlacement::TooMany);
         }
         check_unique(domains.iter().map(|domain| &domain.name))?;
         check_unique(members.iter().map(|member| &member.name))?;
-        let (domain_ids, member_ids) = (Domains::first_n(domains.len()), Members::first_n(members.len()));
-        let is_valid = |dependencies: &Dependencies| dependencies.0.iter().all(|group| !group.is_empty() && group.is_subset(domain_ids));
+        let (domain_ids, member_ids) = (
+            Domains::first_n(domains.len()),
+            Members::first_n(members.len()),
+        );
+        let is_valid = |dependencies: &Dependencies| {
+            dependencies
+                .0
+                .iter()
+                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
+        };
         let has_valid_ends = |ends: LinkEnds| match ends {
             LinkEnds::Members(a, b) => a != b && member_ids.contains(a) && member_ids.contains(b),
             LinkEnds::Domains(a, b) => a != b && domain_ids.contains(a) && domain_ids.contains(b),
         };
         let members_valid = members.iter().all(|member| is_valid(&member.dependencies));
-        if !members_valid || !links.iter().all(|link| is_valid(&link.dependencies) && has_valid_ends(link.ends)) {
+        if !members_valid
+            || !links
+                .iter()
+                .all(|link| is_valid(&link.dependencies) && has_valid_ends(link.ends))
+        {
             return Err(InvalidPlacement::InvalidReference);
         }
         if !members.iter().any(|member| member.role == Role::Voter) {
             return Err(InvalidPlacement::NoVoter);
         }
-        let mut placement = Placement { domains, members, links, member_links: Vec::new() };
+        let mut placement = Placement {
+            domains,
+            members,
+            links,
+            member_links: Vec::new(),
+        };
         placement.resolve_member_links();
         Ok(placement)
     }
@@ -302,13 +330,24 @@ impl Placement {
         for (number, link) in self.links.iter().enumerate() {
             let link_number = number as u16;
             match link.ends {
-                LinkEnds::Members(a, b) => self.member_links.push(MemberLink { a, b, link: link_number }),
+                LinkEnds::Members(a, b) => self.member_links.push(MemberLink {
+                    a,
+                    b,
+                    link: link_number,
+                }),
                 LinkEnds::Domains(first, second) => {
                     for (a, b) in pairs(self.members.len()) {
-                        let bound =
-                            |member: MemberId, domain| self.members[member.index()].dependencies.requires(domain);
-                        if (bound(a, first) && bound(b, second)) || (bound(b, first) && bound(a, second)) {
-                            self.member_links.push(MemberLink { a, b, link: link_number });
+                        let bound = |member: MemberId, domain| {
+                            self.members[member.index()].dependencies.requires(domain)
+                        };
+                        if (bound(a, first) && bound(b, second))
+                            || (bound(b, first) && bound(a, second))
+                        {
+                            self.member_links.push(MemberLink {
+                                a,
+                                b,
+                                link: link_number,
+                            });
                         }
                     }
                 }
@@ -349,7 +388,9 @@ impl Placement {
     /// Returns the domain with this name.
     #[must_use]
     pub fn domain_named(&self, name: &str) -> Option<DomainId> {
-        self.domain_ids().iter().find(|id| &*self.domains[id.index()].name == name)
+        self.domain_ids()
+            .iter()
+            .find(|id| &*self.domains[id.index()].name == name)
     }
 
     /// Returns the current member with this name.
@@ -368,7 +409,10 @@ impl Placement {
     /// Returns the domains of a kind.
     #[must_use]
     pub fn of_kind(&self, kind: DomainKind) -> Domains {
-        self.domain_ids().iter().filter(|id| self.domains[id.index()].kind == kind).collect()
+        self.domain_ids()
+            .iter()
+            .filter(|id| self.domains[id.index()].kind == kind)
+            .collect()
     }
 
     /// Returns the voting members, whether or not they are running.
@@ -390,7 +434,10 @@ impl Placement {
     }
 
     fn of_role(&self, role: Role) -> Members {
-        Members::first_n(self.members.len()).iter().filter(|id| self.members[id.index()].role == role).collect()
+        Members::first_n(self.members.len())
+            .iter()
+            .filter(|id| self.members[id.index()].role == role)
+            .collect()
     }
 }
 
@@ -401,9 +448,15 @@ pub(super) fn pairs(members: usize) -> impl Iterator<Item = (MemberId, MemberId)
 }
 
 /// Checks for duplicate names. Quadratic time is fine, because this runs once per placement.
-fn check_unique<'a>(names: impl Iterator<Item = &'a Arc<str>> + Clone) -> Result<(), InvalidPlacement> {
+fn check_unique<'a>(
+    names: impl Iterator<Item = &'a Arc<str>> + Clone,
+) -> Result<(), InvalidPlacement> {
     for (index, name) in names.clone().enumerate() {
-        if names.clone().take(index).any(|other_name| other_name == name) {
+        if names
+            .clone()
+            .take(index)
+            .any(|other_name| other_name == name)
+        {
             return Err(InvalidPlacement::DuplicateName(name.clone()));
         }
     }

@@ -26,7 +26,10 @@ impl Placement {
             let running = member.process == ProcessState::Started && member.role != Role::Removed;
             running && member.dependencies.is_satisfied(failed)
         };
-        Members::first_n(self.members.len()).iter().filter(is_up).collect()
+        Members::first_n(self.members.len())
+            .iter()
+            .filter(is_up)
+            .collect()
     }
 
     /// Returns which members can reach each other while these domains are down.
@@ -38,14 +41,24 @@ impl Placement {
             reached[id.index()] = up;
         }
         for member_link in &self.member_links {
-            if !self.links[usize::from(member_link.link)].dependencies.is_satisfied(failed) {
-                for (from, to) in [(member_link.a, member_link.b), (member_link.b, member_link.a)] {
+            if !self.links[usize::from(member_link.link)]
+                .dependencies
+                .is_satisfied(failed)
+            {
+                for (from, to) in [
+                    (member_link.a, member_link.b),
+                    (member_link.b, member_link.a),
+                ] {
                     let row = &mut reached[from.index()];
                     *row = row.difference(Members::singleton(to));
                 }
             }
         }
-        Reachability { up, voters: self.voters(), reached }
+        Reachability {
+            up,
+            voters: self.voters(),
+            reached,
+        }
     }
 
     /// Returns the members that can become leader while these domains are down: the running voting
@@ -80,9 +93,22 @@ impl World {
         let (reach, voters) = (self.reachability(), self.placement().voters());
         let up = reach.up.intersection(voters);
         let reachable_voters = |id| reach.reachable_from(id).intersection(voters);
-        let largest_group = || up.iter().map(reachable_voters).max_by_key(|votes| votes.len());
-        let connected = self.leader().map(reachable_voters).or_else(largest_group).unwrap_or_default();
-        VoteCount { total: voters.len(), needed: quorum(voters.len()), connected, isolated: up.difference(connected) }
+        let largest_group = || {
+            up.iter()
+                .map(reachable_voters)
+                .max_by_key(|votes| votes.len())
+        };
+        let connected = self
+            .leader()
+            .map(reachable_voters)
+            .or_else(largest_group)
+            .unwrap_or_default();
+        VoteCount {
+            total: voters.len(),
+            needed: quorum(voters.len()),
+            connected,
+            isolated: up.difference(connected),
+        }
     }
 }
 
@@ -97,13 +123,18 @@ impl Reachability {
     /// Returns `true` if the member is a voting member that can reach a quorum.
     #[must_use]
     pub fn has_quorum(&self, id: MemberId) -> bool {
-        self.voters.contains(id) && self.reachable_from(id).intersection(self.voters).len() >= quorum(self.voters.len())
+        self.voters.contains(id)
+            && self.reachable_from(id).intersection(self.voters).len() >= quorum(self.voters.len())
     }
 
     /// See [`Placement::possible_leaders`].
     #[must_use]
     pub fn possible_leaders(&self) -> Members {
-        self.voters.intersection(self.up).iter().filter(|&id| self.has_quorum(id)).collect()
+        self.voters
+            .intersection(self.up)
+            .iter()
+            .filter(|&id| self.has_quorum(id))
+            .collect()
     }
 
     /// Returns the possible leaders that would win an election. A member never votes for a
@@ -111,10 +142,18 @@ impl Reachability {
     /// is not ahead of that of `v`.
     #[must_use]
     pub fn electable(&self, is_not_ahead: impl Fn(MemberId, MemberId) -> bool) -> Members {
-        let votes =
-            |id: MemberId| self.reachable_from(id).intersection(self.voters).iter().filter(|&voter| is_not_ahead(voter, id)).count();
+        let votes = |id: MemberId| {
+            self.reachable_from(id)
+                .intersection(self.voters)
+                .iter()
+                .filter(|&voter| is_not_ahead(voter, id))
+                .count()
+        };
         let needed = quorum(self.voters.len());
-        self.possible_leaders().iter().filter(|&id| votes(id) >= needed).collect()
+        self.possible_leaders()
+            .iter()
+            .filter(|&id| votes(id) >= needed)
+            .collect()
     }
 
     /// Returns `true` if some electable member has a quorum in which nobody still hears from the
@@ -122,9 +161,12 @@ impl Reachability {
     #[must_use]
     pub fn can_elect_without(&self, old: MemberId, electable: Members) -> bool {
         let leased = self.reachable_from(old);
-        electable
-            .difference(leased)
-            .iter()
-            .any(|id| self.reachable_from(id).intersection(self.voters).difference(leased).len() >= quorum(self.voters.len()))
+        electable.difference(leased).iter().any(|id| {
+            self.reachable_from(id)
+                .intersection(self.voters)
+                .difference(leased)
+                .len()
+                >= quorum(self.voters.len())
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! Which requests each member and API server can serve, and which Kubernetes functions keep
 //! working.
 
-use super::placement::{MemberId, Dependencies, Role};
+use super::placement::{Dependencies, MemberId, Role};
 use super::world::World;
 use crate::time::Timing;
 use crate::variants::variants;
@@ -81,7 +81,12 @@ impl ClusterFunction {
     /// Kubernetes documentation on operating etcd clusters.
     #[must_use]
     pub const fn works_without_writes(self) -> bool {
-        matches!(self, ClusterFunction::RunningPods | ClusterFunction::ContainerRestarts | ClusterFunction::ExistingServices)
+        matches!(
+            self,
+            ClusterFunction::RunningPods
+                | ClusterFunction::ContainerRestarts
+                | ClusterFunction::ExistingServices
+        )
     }
 }
 
@@ -90,11 +95,16 @@ impl World {
     #[must_use]
     pub fn endpoint(&self, id: MemberId) -> EndpointStatus {
         let reach = self.reachability();
-        let role = self.placement.member(id).map_or(Role::Removed, |member| member.role);
+        let role = self
+            .placement
+            .member(id)
+            .map_or(Role::Removed, |member| member.role);
         if !reach.up.contains(id) || role == Role::Removed {
             return EndpointStatus::default();
         }
-        let reaches_leader = self.leader.is_some_and(|leader| reach.reachable_from(id).contains(leader));
+        let reaches_leader = self
+            .leader
+            .is_some_and(|leader| reach.reachable_from(id).contains(leader));
         let is_voter = role == Role::Voter;
         EndpointStatus {
             up: true,
@@ -108,16 +118,24 @@ impl World {
     /// Returns the status of the API server with this index in [`World::api_servers`].
     #[must_use]
     pub fn api_server_status(&self, server: usize) -> ApiServerStatus {
-        let Some(server) = self.api_servers.get(server) else { return ApiServerStatus::default() };
+        let Some(server) = self.api_servers.get(server) else {
+            return ApiServerStatus::default();
+        };
         let up = server.dependencies.is_satisfied(self.failed);
-        let reaches = |(id, path): &(MemberId, Dependencies)| path.is_satisfied(self.failed) && self.endpoint(*id).writes;
-        ApiServerStatus { up, serving: up && server.etcd_endpoints.iter().any(reaches) }
+        let reaches = |(id, path): &(MemberId, Dependencies)| {
+            path.is_satisfied(self.failed) && self.endpoint(*id).writes
+        };
+        ApiServerStatus {
+            up,
+            serving: up && server.etcd_endpoints.iter().any(reaches),
+        }
     }
 
     /// Returns `true` if the function is available. All functions are while some API server can
     /// write.
     #[must_use]
     pub fn is_available(&self, function: ClusterFunction) -> bool {
-        function.works_without_writes() || (0..self.api_servers.len()).any(|server| self.api_server_status(server).serving)
+        function.works_without_writes()
+            || (0..self.api_servers.len()).any(|server| self.api_server_status(server).serving)
     }
 }

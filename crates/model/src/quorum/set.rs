@@ -29,13 +29,20 @@ impl<T> BitSet<T> {
     pub const EMPTY: BitSet<T> = BitSet::from_bits(0);
 
     const fn from_bits(bits: u64) -> BitSet<T> {
-        BitSet { bits, marker: PhantomData }
+        BitSet {
+            bits,
+            marker: PhantomData,
+        }
     }
 
     /// Returns the set of the first `count` items.
     #[must_use]
     pub const fn first_n(count: usize) -> BitSet<T> {
-        BitSet::from_bits(if count >= BitSet::<T>::CAPACITY { u64::MAX } else { (1 << count) - 1 })
+        BitSet::from_bits(if count >= BitSet::<T>::CAPACITY {
+            u64::MAX
+        } else {
+            (1 << count) - 1
+        })
     }
 
     /// Returns the number of items in the set.
@@ -98,7 +105,9 @@ impl<T: Numbered> BitSet<T> {
     #[must_use]
     pub fn remove_and_renumber(self, removed: T) -> BitSet<T> {
         let before = BitSet::first_n(usize::from(removed.number()));
-        self.intersection(before).union(BitSet::from_bits(self.difference(before).bits >> 1 & !before.bits))
+        self.intersection(before).union(BitSet::from_bits(
+            self.difference(before).bits >> 1 & !before.bits,
+        ))
     }
 
     /// Returns the item with the lowest number.
@@ -132,7 +141,9 @@ impl<T: Numbered> FromIterator<T> for BitSet<T> {
 
 impl<T: Numbered> fmt::Debug for BitSet<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set().entries(self.iter().map(Numbered::number)).finish()
+        f.debug_set()
+            .entries(self.iter().map(Numbered::number))
+            .finish()
     }
 }
 
@@ -156,10 +167,22 @@ mod tests {
         assert_eq!((set.len(), set.lowest()), (2, Some(0)));
         assert_eq!(set.iter().collect::<Vec<_>>(), [0, 63]);
         assert_eq!(BitSet::<u8>::first_n(64).len(), 64);
-        assert_eq!(BitSet::<u8>::first_n(3).difference(BitSet::singleton(1)).iter().collect::<Vec<_>>(), [0, 2]);
+        assert_eq!(
+            BitSet::<u8>::first_n(3)
+                .difference(BitSet::singleton(1))
+                .iter()
+                .collect::<Vec<_>>(),
+            [0, 2]
+        );
         assert_eq!(BitSet::<u8>::EMPTY.iter().next(), None);
         assert_eq!(set.remove_and_renumber(0).iter().collect::<Vec<_>>(), [62]);
         assert_eq!(set.remove_and_renumber(63).iter().collect::<Vec<_>>(), [0]);
-        assert_eq!(BitSet::<u8>::first_n(4).remove_and_renumber(1).iter().collect::<Vec<_>>(), [0, 1, 2]);
+        assert_eq!(
+            BitSet::<u8>::first_n(4)
+                .remove_and_renumber(1)
+                .iter()
+                .collect::<Vec<_>>(),
+            [0, 1, 2]
+        );
     }
 }

@@ -14,14 +14,21 @@ impl Draft {
     pub(super) fn settle(&mut self, before: &World) {
         let (previous, reach) = (before.reachability(), self.world.reachability());
         let members = self.world.placement.current_members();
-        for id in previous.up.difference(reach.up).intersection(members).iter() {
+        for id in previous
+            .up
+            .difference(reach.up)
+            .intersection(members)
+            .iter()
+        {
             self.emit(Event::MemberDown(id));
         }
         for id in reach.up.difference(previous.up).iter() {
             self.emit(Event::MemberUp(id));
         }
         match self.world.leader {
-            Some(leader) if reach.has_quorum(leader) => self.keep_leader(before, &previous, &reach, leader),
+            Some(leader) if reach.has_quorum(leader) => {
+                self.keep_leader(before, &previous, &reach, leader)
+            }
             Some(leader) => self.lose_leader(&reach, leader),
             None => {
                 let electable = self.world.electable(&reach);
@@ -29,25 +36,40 @@ impl Draft {
             }
         }
         let leaders = self.world.split_brain_leaders();
-        let newly_split = self.world.old_cluster.is_some() && before.split_brain_leaders().is_empty();
+        let newly_split =
+            self.world.old_cluster.is_some() && before.split_brain_leaders().is_empty();
         if newly_split && !leaders.is_empty() {
             self.emit(Event::SplitBrain { leaders });
         }
     }
 
-    fn keep_leader(&mut self, before: &World, previous: &Reachability, reach: &Reachability, leader: MemberId) {
+    fn keep_leader(
+        &mut self,
+        before: &World,
+        previous: &Reachability,
+        reach: &Reachability,
+        leader: MemberId,
+    ) {
         // Members that were running without a leader have been campaigning the whole time.
         let voters = before.placement.voters();
-        let followers = before.leader.map_or(Members::EMPTY, |old| previous.reachable_from(old));
+        let followers = before
+            .leader
+            .map_or(Members::EMPTY, |old| previous.reachable_from(old));
         let partitioned = previous.up.intersection(voters).difference(followers);
-        let by = partitioned.intersection(reach.reachable_from(leader)).lowest().filter(|_| before.leader == Some(leader));
+        let by = partitioned
+            .intersection(reach.reachable_from(leader))
+            .lowest()
+            .filter(|_| before.leader == Some(leader));
         if let Some(by) = by.filter(|_| !self.world.settings.pre_vote) {
             self.emit(Event::LeaderDisrupted { by });
             let electable = self.world.electable(reach);
             return self.elect(reach, electable, Some(WritePause::Disrupted));
         }
         for member in reach.reachable_from(leader).iter() {
-            let (member_log, log) = (&self.world.logs[member.index()], &self.world.logs[leader.index()]);
+            let (member_log, log) = (
+                &self.world.logs[member.index()],
+                &self.world.logs[leader.index()],
+            );
             if member_log != log {
                 let dropped = (member_log.len() - common_prefix(member_log, log).len()) as u32;
                 self.emit(Event::CaughtUp { member, dropped });
@@ -65,7 +87,9 @@ impl Draft {
         } else {
             self.emit(Event::LeaderPartitioned(leader));
             if self.world.settings.continuous_writes {
-                self.emit(Event::UncommittedAppended { replicas: reach.reachable_from(leader) });
+                self.emit(Event::UncommittedAppended {
+                    replicas: reach.reachable_from(leader),
+                });
             }
         }
         let electable = self.world.electable(reach);
@@ -85,7 +109,10 @@ impl Draft {
             self.emit(Event::ElectionBlockedByLogs { candidates });
         } else {
             let voters = self.world.placement.voters();
-            let (up, quorum) = (reach.up.intersection(voters).len() as u8, quorum(voters.len()) as u8);
+            let (up, quorum) = (
+                reach.up.intersection(voters).len() as u8,
+                quorum(voters.len()) as u8,
+            );
             self.emit(Event::NoQuorum { up, quorum });
         }
     }
@@ -98,7 +125,10 @@ impl Draft {
         for member in reach.reachable_from(leader).iter() {
             let member_log = &self.world.logs[member.index()];
             if member_log != log {
-                lagging.push((member, (member_log.len() - common_prefix(member_log, log).len()) as u32));
+                lagging.push((
+                    member,
+                    (member_log.len() - common_prefix(member_log, log).len()) as u32,
+                ));
             }
         }
         lagging

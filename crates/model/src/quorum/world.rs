@@ -1,9 +1,11 @@
 //! The state of an etcd cluster: its placement, failed domains, leader and logs.
 
 use super::command::Command;
-use super::election::{WritePause, Timers};
+use super::election::{Timers, WritePause};
 use super::event::Event;
-use super::placement::{DomainId, Domains, MemberId, Members, Dependencies, Placement, ProcessState, Role};
+use super::placement::{
+    Dependencies, DomainId, Domains, MemberId, Members, Placement, ProcessState, Role,
+};
 use super::reach::Reachability;
 use super::rule::Rejection;
 use crate::Model;
@@ -87,11 +89,17 @@ impl World {
     ///
     /// # Errors
     /// Fails if the requested leader does not exist or cannot lead.
-    pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<World, Rejection> {
+    pub fn new(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> Result<World, Rejection> {
         let reachability = placement.reachability(Domains::EMPTY);
         let possible = reachability.possible_leaders();
         if let Some(member) = leader {
-            let requested = placement.member(member).ok_or(Rejection::UnknownMember { name: None })?;
+            let requested = placement
+                .member(member)
+                .ok_or(Rejection::UnknownMember { name: None })?;
             if requested.role != Role::Voter || !possible.contains(member) {
                 return Err(Rejection::NotAVoter { member });
             }
@@ -100,12 +108,28 @@ impl World {
     }
 
     /// Creates a cluster without checking that `leader` can lead.
-    pub(super) fn new_unchecked(placement: Placement, settings: Settings, leader: Option<MemberId>) -> World {
+    pub(super) fn new_unchecked(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> World {
         let reachability = placement.reachability(Domains::EMPTY);
         let leader = leader.or(reachability.possible_leaders().lowest());
-        let first_entry = LogEntry { term: 1, is_client_write: false };
-        let log = |id: MemberId| if reachability.up.contains(id) { vec![first_entry] } else { Vec::new() };
-        let logs = Members::first_n(placement.members.len()).iter().map(log).collect();
+        let first_entry = LogEntry {
+            term: 1,
+            is_client_write: false,
+        };
+        let log = |id: MemberId| {
+            if reachability.up.contains(id) {
+                vec![first_entry]
+            } else {
+                Vec::new()
+            }
+        };
+        let logs = Members::first_n(placement.members.len())
+            .iter()
+            .map(log)
+            .collect();
         let api_servers = stacked_api_servers(&placement);
         World {
             placement,
@@ -191,7 +215,9 @@ impl World {
     /// Returns how many of the acknowledged writes a member has.
     #[must_use]
     pub fn committed_writes_on(&self, id: MemberId) -> u32 {
-        self.logs.get(id.index()).map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
+        self.logs
+            .get(id.index())
+            .map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
     }
 
     /// Returns the number of acknowledged writes in the snapshot, or `None` if there is no
@@ -208,13 +234,18 @@ impl World {
     pub fn have_all_writes(&self, survivors: Members) -> bool {
         let voters = self.placement.voters();
         let others = voters.difference(survivors).len();
-        self.leader.is_some_and(|leader| survivors.contains(leader)) || others < super::tally::quorum(voters.len())
+        self.leader.is_some_and(|leader| survivors.contains(leader))
+            || others < super::tally::quorum(voters.len())
     }
 
     /// Returns the members that could lead the cluster that was left behind.
     #[must_use]
     pub fn split_brain_leaders(&self) -> Members {
-        self.old_cluster.as_ref().map_or(Members::EMPTY, |old_cluster| old_cluster.possible_leaders(self.failed))
+        self.old_cluster
+            .as_ref()
+            .map_or(Members::EMPTY, |old_cluster| {
+                old_cluster.possible_leaders(self.failed)
+            })
     }
 
     /// Returns the failure domain with the given name.
@@ -222,7 +253,9 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
-        let missing = || Rejection::UnknownDomain { name: Some(name.into()) };
+        let missing = || Rejection::UnknownDomain {
+            name: Some(name.into()),
+        };
         self.placement.domain_named(name).ok_or_else(missing)
     }
 
@@ -231,18 +264,27 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownMember`] if there is no such member.
     pub fn member_named(&self, name: &str) -> Result<MemberId, Rejection> {
-        let missing = || Rejection::UnknownMember { name: Some(name.into()) };
+        let missing = || Rejection::UnknownMember {
+            name: Some(name.into()),
+        };
         self.placement.member_named(name).ok_or_else(missing)
     }
 
     fn check_invariants(&self) -> Option<&'static str> {
         let reachability = self.reachability();
         match self.leader {
-            Some(leader) if !reachability.has_quorum(leader) => return Some("the leader has no quorum"),
-            Some(leader) if common_prefix(&self.logs[leader.index()], &self.committed) != &self.committed[..] => {
+            Some(leader) if !reachability.has_quorum(leader) => {
+                return Some("the leader has no quorum");
+            }
+            Some(leader)
+                if common_prefix(&self.logs[leader.index()], &self.committed)
+                    != &self.committed[..] =>
+            {
                 return Some("the leader is missing committed entries");
             }
-            None if !self.electable(&reachability).is_empty() => return Some("there is no leader although a member is electable"),
+            None if !self.electable(&reachability).is_empty() => {
+                return Some("there is no leader although a member is electable");
+            }
             _ => {}
         }
         if self.logs.len() != self.placement.members.len() {
@@ -252,7 +294,9 @@ impl World {
             self.placement.members[id.index()].process != ProcessState::Started
                 && !self.logs[id.index()].is_empty()
         };
-        let any = Members::first_n(self.logs.len()).iter().any(|id| has_unexpected_log(&id));
+        let any = Members::first_n(self.logs.len())
+            .iter()
+            .any(|id| has_unexpected_log(&id));
         any.then_some("a member without data has a log")
     }
 }
@@ -262,7 +306,11 @@ fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
     let api_server_for = |id: MemberId| {
         let member = &placement.members[id.index()];
         let (name, dependencies) = (member.name.clone(), member.dependencies.clone());
-        ApiServer { name, dependencies, etcd_endpoints: vec![(id, Dependencies::default())] }
+        ApiServer {
+            name,
+            dependencies,
+            etcd_endpoints: vec![(id, Dependencies::default())],
+        }
     };
     placement.voters().iter().map(api_server_for).collect()
 }

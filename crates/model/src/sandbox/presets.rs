@@ -1,10 +1,10 @@
 //! The article's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
 
 use super::api::command::Command;
-use super::api::object::{Agent, ContainerState, Node, Pool, FileServer, VolumePhase};
+use super::api::object::{Agent, ContainerState, FileServer, Node, Pool, VolumePhase};
 use super::api::spec::{
-    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, PodId, SandboxId, UpdateStrategy, MountTarget, Template, VolumeId,
-    VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, MountMethod, MountMode, MountTarget, PodId, ReadyLocation,
+    SandboxId, Template, UpdateStrategy, VolumeId, VolumeSpec,
 };
 use super::state::world::{Setup, World};
 use crate::Model;
@@ -23,10 +23,23 @@ pub const POD: PodId = PodId(0);
 #[must_use]
 pub fn setup() -> Setup {
     Setup {
-        nodes: [Node::new(Name::new_unchecked("node-a")), Node::new(Name::new_unchecked("node-b"))].into(),
+        nodes: [
+            Node::new(Name::new_unchecked("node-a")),
+            Node::new(Name::new_unchecked("node-b")),
+        ]
+        .into(),
         template: Template::LATE_BINDING,
-        pool: Pool { name: Name::new_unchecked("warm"), replicas: 2, strategy: UpdateStrategy::OnReplenish, exists: true },
-        storage: FileServer { up: true, root_squash: false, mount_method: MountMethod::Nfs },
+        pool: Pool {
+            name: Name::new_unchecked("warm"),
+            replicas: 2,
+            strategy: UpdateStrategy::OnReplenish,
+            exists: true,
+        },
+        storage: FileServer {
+            up: true,
+            root_squash: false,
+            mount_method: MountMethod::Nfs,
+        },
     }
 }
 
@@ -42,14 +55,18 @@ pub fn warm_world() -> World {
 /// article.
 #[must_use]
 pub fn claim(session: usize) -> Command {
-    Command::CreateClaim { spec: ClaimSpec::new(Name::numbered("session-", session)) }
+    Command::CreateClaim {
+        spec: ClaimSpec::new(Name::numbered("session-", session)),
+    }
 }
 
 /// Returns the command that provisions a session's volume. It is named `data-1` here, and
 /// `session-1-pvc` in the article.
 #[must_use]
 pub fn volume(session: usize) -> Command {
-    Command::CreateVolume { spec: VolumeSpec::new(Name::numbered("data-", session)) }
+    Command::CreateVolume {
+        spec: VolumeSpec::new(Name::numbered("data-", session)),
+    }
 }
 
 impl World {
@@ -64,7 +81,10 @@ impl World {
     /// it is done.
     #[must_use]
     pub fn next_start_step(&self, claim: ClaimId, volume: VolumeId) -> Option<Command> {
-        let claim_object = self.claims.get(claim.index()).filter(|claim| !claim.removed && claim.deletion.is_none())?;
+        let claim_object = self
+            .claims
+            .get(claim.index())
+            .filter(|claim| !claim.removed && claim.deletion.is_none())?;
         if claim_object.volume.is_none() {
             return Some(Command::SelectVolume { claim, volume });
         }
@@ -76,10 +96,16 @@ impl World {
         }
         Some(match () {
             () if !pod.finalizer => Command::AddFinalizer { pod: id },
-            () if pod.mounts.is_empty() => {
-                Command::BindMount { pod: id, volume, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory }
-            }
-            () if !pod.signaled => Command::SignalReady { pod: id, mark: ReadyLocation::Directory },
+            () if pod.mounts.is_empty() => Command::BindMount {
+                pod: id,
+                volume,
+                mode: MountMode::ReadWrite,
+                target: MountTarget::Subdirectory,
+            },
+            () if !pod.signaled => Command::SignalReady {
+                pod: id,
+                mark: ReadyLocation::Directory,
+            },
             () => return None,
         })
     }
@@ -89,14 +115,22 @@ impl World {
     /// work left.
     #[must_use]
     pub fn next_pause_step(&self, claim: ClaimId) -> Option<Command> {
-        let object = self.claims.get(claim.index()).filter(|claim| !claim.removed)?;
+        let object = self
+            .claims
+            .get(claim.index())
+            .filter(|claim| !claim.removed)?;
         if object.deletion.is_none() {
-            return Some(Command::DeleteClaim { claim, cascade: Cascade::Background });
+            return Some(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            });
         }
         let pod = self.pod_of(claim).filter(|&pod| !self.pod(pod).removed);
         let needs_stop = |&pod: &PodId| {
             let object = self.pod(pod);
-            object.containers == ContainerState::Running && object.agent != Agent::Exited && self.has_mounts(pod)
+            object.containers == ContainerState::Running
+                && object.agent != Agent::Exited
+                && self.has_mounts(pod)
         };
         if let Some(pod) = pod.filter(needs_stop) {
             return Some(Command::StopAgent { pod });

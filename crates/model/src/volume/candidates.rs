@@ -29,7 +29,9 @@ impl Explorable for World {
                 commands.push(Command::ForceDetach { claim, node: None });
             }
         }
-        let retained = self.volume_ids().filter(|&id| self.volume_at(id).is_retained());
+        let retained = self
+            .volume_ids()
+            .filter(|&id| self.volume_at(id).is_retained());
         commands.extend(retained.map(|volume| Command::ClearClaimRef { volume }));
         commands
     }

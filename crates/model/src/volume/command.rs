@@ -112,13 +112,15 @@ impl Command {
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::CreateClaim(_) | Command::DeleteClaim { .. } | Command::ClearClaimRef { .. } => {
-                Actor::User
-            }
+            Command::CreateClaim(_)
+            | Command::DeleteClaim { .. }
+            | Command::ClearClaimRef { .. } => Actor::User,
             Command::Attach { .. } | Command::Detach { .. } | Command::ForceDetach { .. } => {
                 Actor::AttachDetachController
             }
-            Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => Actor::Kubelet,
+            Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => {
+                Actor::Kubelet
+            }
         }
     }
 }

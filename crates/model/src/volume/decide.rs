@@ -6,7 +6,9 @@ use super::event::Event;
 use super::invariants::check_invariants;
 use super::persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
 use super::rule::Rejection;
-use super::spec::{AccessMode, VolumeBindingMode, ClaimId, ClaimPhase, ClaimSpec, ClassId, ReclaimPolicy};
+use super::spec::{
+    AccessMode, ClaimId, ClaimPhase, ClaimSpec, ClassId, ReclaimPolicy, VolumeBindingMode,
+};
 use super::world::World;
 use crate::Model;
 use crate::place::{Name, NodeId, Zone};
@@ -73,19 +75,32 @@ impl World {
     }
 
     fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
-        let position = self.classes.iter().position(|class| class.name == spec.class);
-        let index = position.ok_or_else(|| Rejection::UnknownStorageClass { class: spec.class.clone() })?;
+        let position = self
+            .classes
+            .iter()
+            .position(|class| class.name == spec.class);
+        let index = position.ok_or_else(|| Rejection::UnknownStorageClass {
+            class: spec.class.clone(),
+        })?;
         if spec.size_gib == 0 {
-            return Err(Rejection::InvalidSize { claim: spec.name.clone() });
+            return Err(Rejection::InvalidSize {
+                claim: spec.name.clone(),
+            });
         }
         if let Some(claim) = self.find_claim(&spec.name) {
             return Err(Rejection::ClaimExists { claim });
         }
         let class = ClassId(index as u32);
         let claim = ClaimId(self.claims.len() as u32);
-        events.emit(Event::ClaimCreated { claim, spec: spec.clone(), class });
+        events.emit(Event::ClaimCreated {
+            claim,
+            spec: spec.clone(),
+            class,
+        });
         match self.classes[index].binding_mode {
-            VolumeBindingMode::WaitForFirstConsumer => events.emit(Event::WaitForFirstConsumer { claim }),
+            VolumeBindingMode::WaitForFirstConsumer => {
+                events.emit(Event::WaitForFirstConsumer { claim })
+            }
             VolumeBindingMode::Immediate => {
                 // No node is known yet, so available PVs in any zone are eligible.
                 self.bind(claim, spec, class, [None, spec.zone.as_ref()], events);
@@ -128,7 +143,11 @@ impl World {
         if let Some(attachment) = pv.attachments.first()
             && !pv.mode.is_multi_attach_allowed()
         {
-            return Err(Rejection::AttachedElsewhere { volume, attached_node: attachment.node, node });
+            return Err(Rejection::AttachedElsewhere {
+                volume,
+                attached_node: attachment.node,
+                node,
+            });
         }
         events.emit(Event::Attached { volume, node });
         Ok(())
@@ -141,7 +160,11 @@ impl World {
         let pv = self.volume_at(volume);
         let attachment = pv.attachment_on(node);
         if attachment.is_some_and(|attachment| attachment.pods.contains(pod)) {
-            events.emit(Event::AlreadyMounted { volume, node, pod: pod.clone() });
+            events.emit(Event::AlreadyMounted {
+                volume,
+                node,
+                pod: pod.clone(),
+            });
             return Ok(());
         }
         if matches!(claim.phase, ClaimPhase::Terminating { .. }) {
@@ -149,20 +172,40 @@ impl World {
         }
         let Some(attachment) = attachment else {
             let holder = pv.attachments.first().map(|attachment| attachment.node);
-            return Err(Rejection::NotAttachedToNode { volume, node, attached_node: holder });
+            return Err(Rejection::NotAttachedToNode {
+                volume,
+                node,
+                attached_node: holder,
+            });
         };
         if pv.mode == AccessMode::ReadWriteOncePod
             && let Some(user) = attachment.pods.first()
         {
-            return Err(Rejection::ReadWriteOncePodConflict { volume, user: user.clone(), pod: pod.clone() });
+            return Err(Rejection::ReadWriteOncePodConflict {
+                volume,
+                user: user.clone(),
+                pod: pod.clone(),
+            });
         }
         confirm_pod(pv, volume, node, pod, events);
         let other_pods = attachment.pods.len() as u32;
-        events.emit(Event::Mounted { volume, node, pod: pod.clone(), other_pods });
+        events.emit(Event::Mounted {
+            volume,
+            node,
+            pod: pod.clone(),
+            other_pods,
+        });
         let is_same_pod = |other: &&PodRef| other.node == node && other.pod == *pod;
-        let conflicts = pv.conflicting_pods(node).filter(|other| !is_same_pod(other)).count() as u32;
+        let conflicts = pv
+            .conflicting_pods(node)
+            .filter(|other| !is_same_pod(other))
+            .count() as u32;
         if conflicts > 0 {
-            events.emit(Event::ConcurrentWritersPossible { volume, pod: pod.clone(), conflicts });
+            events.emit(Event::ConcurrentWritersPossible {
+                volume,
+                pod: pod.clone(),
+                conflicts,
+            });
         }
         Ok(())
     }
@@ -180,12 +223,18 @@ impl World {
         };
         let pv = self.volume_at(volume);
         let was_unconfirmed = confirm_pod(pv, volume, node, pod, events);
-        let mounted = pv.attachment_on(node).is_some_and(|attachment| attachment.pods.contains(pod));
+        let mounted = pv
+            .attachment_on(node)
+            .is_some_and(|attachment| attachment.pods.contains(pod));
         if !mounted && !was_unconfirmed {
             events.emit(Event::NothingMounted { claim: id });
             return Ok(());
         }
-        events.emit(Event::Unmounted { volume, node, pod: pod.clone() });
+        events.emit(Event::Unmounted {
+            volume,
+            node,
+            pod: pod.clone(),
+        });
         if mounted && pv.mount_count() == 1 {
             self.finish_claim_deletion(id, pv.attachments.len(), events);
         }
@@ -198,7 +247,11 @@ impl World {
             let pv = self.volume_at(volume);
             for Attachment { node, pods } in &pv.attachments {
                 for pod in pods {
-                    events.emit(Event::Unmounted { volume, node: *node, pod: pod.clone() });
+                    events.emit(Event::Unmounted {
+                        volume,
+                        node: *node,
+                        pod: pod.clone(),
+                    });
                 }
             }
             if pv.mount_count() > 0 {
@@ -212,12 +265,21 @@ impl World {
 
     fn detach(&self, id: ClaimId, node: Option<NodeId>, events: &mut Events) -> CheckResult {
         let (volume, detaching) = self.attachments_to_detach(id, node)?;
-        let pods: usize = detaching.iter().map(|attachment| attachment.pods.len()).sum();
+        let pods: usize = detaching
+            .iter()
+            .map(|attachment| attachment.pods.len())
+            .sum();
         if pods > 0 {
-            return Err(Rejection::StillMounted { volume, pods: pods as u32 });
+            return Err(Rejection::StillMounted {
+                volume,
+                pods: pods as u32,
+            });
         }
         for attachment in detaching {
-            events.emit(Event::Detached { volume, node: attachment.node });
+            events.emit(Event::Detached {
+                volume,
+                node: attachment.node,
+            });
         }
         self.reclaim_after_detach(volume, detaching.len(), events);
         Ok(())
@@ -229,12 +291,19 @@ impl World {
         let mut remaining = pv.mount_count();
         for Attachment { node, pods } in detaching {
             for pod in pods {
-                events.emit(Event::PodUnconfirmed { volume, node: *node, pod: pod.clone() });
+                events.emit(Event::PodUnconfirmed {
+                    volume,
+                    node: *node,
+                    pod: pod.clone(),
+                });
                 remaining -= 1;
             }
         }
         for attachment in detaching {
-            events.emit(Event::ForceDetached { volume, node: attachment.node });
+            events.emit(Event::ForceDetached {
+                volume,
+                node: attachment.node,
+            });
         }
         if remaining == 0 && !detaching.is_empty() {
             self.finish_claim_deletion(id, pv.attachments.len() - detaching.len(), events);
@@ -287,7 +356,11 @@ impl World {
             }
             None => {
                 let volume = VolumeId(self.volumes.len() as u32);
-                events.emit(Event::Provisioned { volume, claim, zone: zone.cloned() });
+                events.emit(Event::Provisioned {
+                    volume,
+                    claim,
+                    zone: zone.cloned(),
+                });
                 volume
             }
         }
@@ -298,12 +371,27 @@ impl World {
     /// Source: Kubernetes `pkg/controller/volume/persistentvolume/index.go`, which also scans
     /// linearly. Real PVs and PVCs have multiple access modes and labels. Here a PV matches if it
     /// has the same StorageClass and access mode, is large enough, and is accessible from the zone.
-    fn smallest_available(&self, spec: &ClaimSpec, class: ClassId, required_zone: Option<&Zone>) -> Option<VolumeId> {
+    fn smallest_available(
+        &self,
+        spec: &ClaimSpec,
+        class: ClassId,
+        required_zone: Option<&Zone>,
+    ) -> Option<VolumeId> {
         let mut best: Option<(u32, VolumeId)> = None;
         for &id in &self.available {
-            let Volume { zone, size_gib, mode, class: volume_class, .. } = self.volume_at(id);
-            let accessible = zone.is_none() || required_zone.is_none() || zone.as_ref() == required_zone;
-            let fits = *volume_class == class && *mode == spec.mode && *size_gib >= spec.size_gib && accessible;
+            let Volume {
+                zone,
+                size_gib,
+                mode,
+                class: volume_class,
+                ..
+            } = self.volume_at(id);
+            let accessible =
+                zone.is_none() || required_zone.is_none() || zone.as_ref() == required_zone;
+            let fits = *volume_class == class
+                && *mode == spec.mode
+                && *size_gib >= spec.size_gib
+                && accessible;
             if fits && best.is_none_or(|(best_size, _)| *size_gib < best_size) {
                 best = Some((*size_gib, id));
             }
@@ -313,7 +401,11 @@ impl World {
 
     /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
     /// PVC still refers to its volume while that is attached.
-    fn attachments_to_detach(&self, id: ClaimId, node: Option<NodeId>) -> Result<(VolumeId, &[Attachment]), Rejection> {
+    fn attachments_to_detach(
+        &self,
+        id: ClaimId,
+        node: Option<NodeId>,
+    ) -> Result<(VolumeId, &[Attachment]), Rejection> {
         let leftover = self.attached_leftover_volume(id);
         if leftover.is_none() {
             self.require_claim(id)?;
@@ -323,21 +415,34 @@ impl World {
         }
         let volume = leftover.map_or_else(|| self.bound_volume(id), Ok)?;
         let attachments = &self.volume_at(volume).attachments[..];
-        let Some(node) = node else { return Ok((volume, attachments)) };
-        let position = attachments.iter().position(|attachment| attachment.node == node);
-        Ok((volume, position.map_or(&[], |index| &attachments[index..=index])))
+        let Some(node) = node else {
+            return Ok((volume, attachments));
+        };
+        let position = attachments
+            .iter()
+            .position(|attachment| attachment.node == node);
+        Ok((
+            volume,
+            position.map_or(&[], |index| &attachments[index..=index]),
+        ))
     }
 
     /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
     /// it.
     #[must_use]
     pub fn attached_leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
-        self.leftover_volume(id).filter(|&volume| !self.volume_at(volume).attachments.is_empty())
+        self.leftover_volume(id)
+            .filter(|&volume| !self.volume_at(volume).attachments.is_empty())
     }
 
     /// Returns the volume that a deleted PVC left behind, unless another PVC has bound it.
     fn leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
-        let ClaimPhase::Deleted { leftover_volume: left } = self.claim(id)?.phase else { return None };
+        let ClaimPhase::Deleted {
+            leftover_volume: left,
+        } = self.claim(id)?.phase
+        else {
+            return None;
+        };
         left.filter(|&volume| match self.volume_at(volume).phase {
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
             VolumePhase::Bound { .. } | VolumePhase::Deleted => false,
@@ -346,7 +451,9 @@ impl World {
 
     /// Returns the zone of a node, or a rejection if the node does not exist.
     fn require_node_zone(&self, node: NodeId) -> Result<Option<&Zone>, Rejection> {
-        self.node(node).map(|node| node.zone.as_ref()).ok_or(Rejection::UnknownNode { node: None })
+        self.node(node)
+            .map(|node| node.zone.as_ref())
+            .ok_or(Rejection::UnknownNode { node: None })
     }
 
     /// Removes a Terminating PVC after its last pod is gone (`kubernetes.io/pvc-protection`).
@@ -356,7 +463,13 @@ impl World {
         }
     }
 
-    fn emit_claim_deletion(&self, claim: ClaimId, volume: VolumeId, attached: usize, events: &mut Events) {
+    fn emit_claim_deletion(
+        &self,
+        claim: ClaimId,
+        volume: VolumeId,
+        attached: usize,
+        events: &mut Events,
+    ) {
         events.emit(Event::ClaimDeleted { claim });
         events.emit(Event::Released { volume });
         if attached == 0 && self.volume_at(volume).reclaim == ReclaimPolicy::Delete {
@@ -380,10 +493,23 @@ impl World {
 }
 
 /// Emits the confirmation for an unconfirmed pod. Returns `false` if the pod was not unconfirmed.
-fn confirm_pod(pv: &Volume, volume: VolumeId, node: NodeId, pod: &Name, events: &mut Events) -> bool {
-    let was_unconfirmed = pv.unconfirmed.iter().any(|other| other.node == node && other.pod == *pod);
+fn confirm_pod(
+    pv: &Volume,
+    volume: VolumeId,
+    node: NodeId,
+    pod: &Name,
+    events: &mut Events,
+) -> bool {
+    let was_unconfirmed = pv
+        .unconfirmed
+        .iter()
+        .any(|other| other.node == node && other.pod == *pod);
     if was_unconfirmed {
-        events.emit(Event::PodConfirmed { volume, node, pod: pod.clone() });
+        events.emit(Event::PodConfirmed {
+            volume,
+            node,
+            pod: pod.clone(),
+        });
     }
     was_unconfirmed
 }

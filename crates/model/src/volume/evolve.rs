@@ -11,10 +11,18 @@ impl World {
     pub(super) fn evolve(&mut self, event: &Event) {
         match event {
             Event::ClaimCreated { claim, spec, class } => {
-                self.claims.push(Claim { spec: spec.clone(), class: *class, phase: ClaimPhase::Pending });
+                self.claims.push(Claim {
+                    spec: spec.clone(),
+                    class: *class,
+                    phase: ClaimPhase::Pending,
+                });
                 self.claims_by_name.insert(spec.name.clone(), *claim);
             }
-            Event::Provisioned { volume, claim, zone } => {
+            Event::Provisioned {
+                volume,
+                claim,
+                zone,
+            } => {
                 let Claim { spec, class, phase } = &mut self.claims[claim.0 as usize];
                 *phase = ClaimPhase::Bound { volume: *volume };
                 self.volumes.push(Volume {
@@ -37,9 +45,17 @@ impl World {
             Event::Attached { volume, node } => {
                 let attachments = &mut self.volume_mut(*volume).attachments;
                 let index = attachments.partition_point(|other| other.node < *node);
-                attachments.insert(index, Attachment { node: *node, pods: Vec::new() });
+                attachments.insert(
+                    index,
+                    Attachment {
+                        node: *node,
+                        pods: Vec::new(),
+                    },
+                );
             }
-            Event::Mounted { volume, node, pod, .. } => {
+            Event::Mounted {
+                volume, node, pod, ..
+            } => {
                 for attachment in &mut self.volume_mut(*volume).attachments {
                     if attachment.node == *node {
                         let index = attachment.pods.partition_point(|other| other < pod);
@@ -56,16 +72,23 @@ impl World {
             }
             Event::PodConfirmed { volume, node, pod } => {
                 let unconfirmed = &mut self.volume_mut(*volume).unconfirmed;
-                remove_first(unconfirmed, |other| other.node == *node && other.pod == *pod);
+                remove_first(unconfirmed, |other| {
+                    other.node == *node && other.pod == *pod
+                });
             }
             Event::PodUnconfirmed { volume, node, pod } => {
-                let pod = PodRef { node: *node, pod: pod.clone() };
+                let pod = PodRef {
+                    node: *node,
+                    pod: pod.clone(),
+                };
                 let unconfirmed = &mut self.volume_mut(*volume).unconfirmed;
                 let index = unconfirmed.partition_point(|other| *other < pod);
                 unconfirmed.insert(index, pod);
             }
             Event::Detached { volume, node } | Event::ForceDetached { volume, node } => {
-                remove_first(&mut self.volume_mut(*volume).attachments, |other| other.node == *node);
+                remove_first(&mut self.volume_mut(*volume).attachments, |other| {
+                    other.node == *node
+                });
             }
             Event::ClaimTerminating { claim, .. } => {
                 let phase = &mut self.claim_mut(*claim).phase;
@@ -76,7 +99,9 @@ impl World {
             Event::ClaimDeleted { claim } => {
                 let deleted = self.claim_mut(*claim);
                 let left = deleted.phase.volume();
-                deleted.phase = ClaimPhase::Deleted { leftover_volume: left };
+                deleted.phase = ClaimPhase::Deleted {
+                    leftover_volume: left,
+                };
             }
             Event::Released { volume } => {
                 let phase = &mut self.volume_mut(*volume).phase;

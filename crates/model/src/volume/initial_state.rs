@@ -2,7 +2,7 @@
 
 use super::command::Command;
 use super::event::Event;
-use super::spec::{StorageClass, Node};
+use super::spec::{Node, StorageClass};
 use super::world::{DuplicateName, World};
 use crate::{Model, Start};
 use alloc::vec::Vec;
@@ -22,9 +22,17 @@ impl InitialState {
     ///
     /// # Errors
     /// Fails if two StorageClasses or two nodes have the same name.
-    pub fn new(classes: Vec<StorageClass>, nodes: Vec<Node>, commands: Vec<Command>) -> Result<InitialState, DuplicateName> {
+    pub fn new(
+        classes: Vec<StorageClass>,
+        nodes: Vec<Node>,
+        commands: Vec<Command>,
+    ) -> Result<InitialState, DuplicateName> {
         super::world::check_unique_names(&classes, &nodes)?;
-        Ok(InitialState { classes, nodes, commands })
+        Ok(InitialState {
+            classes,
+            nodes,
+            commands,
+        })
     }
 
     /// Returns the StorageClasses.

@@ -6,15 +6,21 @@ use super::spec::{AccessMode, Claim, ClaimPhase, ReclaimPolicy};
 use super::world::World;
 
 pub(super) fn check_invariants(world: &World) -> Option<&'static str> {
-    let volume_violation = world.volumes.iter().find_map(|volume| world.check_volume(volume));
+    let volume_violation = world
+        .volumes
+        .iter()
+        .find_map(|volume| world.check_volume(volume));
     let claim_violation = || {
-        world.claim_ids().zip(&world.claims).find_map(|(id, claim)| {
-            world.check_claim(claim).or_else(|| {
-                let exists = claim.phase.exists();
-                let listed = world.find_claim(&claim.spec.name) == Some(id);
-                (exists != listed).then_some("the index of existing PVCs is inconsistent")
+        world
+            .claim_ids()
+            .zip(&world.claims)
+            .find_map(|(id, claim)| {
+                world.check_claim(claim).or_else(|| {
+                    let exists = claim.phase.exists();
+                    let listed = world.find_claim(&claim.spec.name) == Some(id);
+                    (exists != listed).then_some("the index of existing PVCs is inconsistent")
+                })
             })
-        })
     };
     volume_violation.or_else(claim_violation)
 }
@@ -28,8 +34,16 @@ impl World {
         if volume.mode == AccessMode::ReadWriteOncePod && volume.mount_count() > 1 {
             return Some("a ReadWriteOncePod volume is mounted by two pods");
         }
-        let outside = |zone| volume.zone.as_ref().is_some_and(|volume_zone| volume_zone != zone);
-        let zones = volume.attachments.iter().filter_map(|attachment| self.nodes.get(attachment.node.index())?.zone.as_ref());
+        let outside = |zone| {
+            volume
+                .zone
+                .as_ref()
+                .is_some_and(|volume_zone| volume_zone != zone)
+        };
+        let zones = volume
+            .attachments
+            .iter()
+            .filter_map(|attachment| self.nodes.get(attachment.node.index())?.zone.as_ref());
         if zones.into_iter().any(outside) {
             return Some("a volume is attached outside its zone");
         }
@@ -37,19 +51,25 @@ impl World {
             VolumePhase::Bound { claim } => {
                 let phase = self.claims.get(claim.0 as usize).map(|claim| claim.phase);
                 let bound = match phase {
-                    Some(ClaimPhase::Bound { volume: id } | ClaimPhase::Terminating { volume: id }) => {
-                        core::ptr::eq(self.volume_at(id), volume)
-                    }
+                    Some(
+                        ClaimPhase::Bound { volume: id } | ClaimPhase::Terminating { volume: id },
+                    ) => core::ptr::eq(self.volume_at(id), volume),
                     _ => false,
                 };
                 (!bound).then_some("a PV is bound to a PVC that does not refer back to it")
             }
-            VolumePhase::Released { .. } if volume.reclaim == ReclaimPolicy::Delete && attached == 0 => {
+            VolumePhase::Released { .. }
+                if volume.reclaim == ReclaimPolicy::Delete && attached == 0 =>
+            {
                 Some("a Released, detached volume with the Delete policy was not deleted")
             }
-            VolumePhase::Available { .. } if volume.mount_count() > 0 => Some("an available volume is in use"),
+            VolumePhase::Available { .. } if volume.mount_count() > 0 => {
+                Some("an available volume is in use")
+            }
             VolumePhase::Deleted if attached > 0 => Some("a deleted volume is attached"),
-            VolumePhase::Deleted if volume.reclaim == ReclaimPolicy::Retain => Some("a Retain volume was deleted"),
+            VolumePhase::Deleted if volume.reclaim == ReclaimPolicy::Retain => {
+                Some("a Retain volume was deleted")
+            }
             _ => None,
         }
     }

@@ -96,14 +96,19 @@ impl Volume {
     /// Returns the attachment to a node.
     #[must_use]
     pub fn attachment_on(&self, node: NodeId) -> Option<&Attachment> {
-        self.attachments.iter().find(|attachment| attachment.node == node)
+        self.attachments
+            .iter()
+            .find(|attachment| attachment.node == node)
     }
 
     /// Returns the number of pods that have the volume mounted, across all nodes. Unconfirmed pods
     /// are not counted.
     #[must_use]
     pub fn mount_count(&self) -> usize {
-        self.attachments.iter().map(|attachment| attachment.pods.len()).sum()
+        self.attachments
+            .iter()
+            .map(|attachment| attachment.pods.len())
+            .sum()
     }
 
     /// Returns the unconfirmed pods that the access mode forbids from writing at the same time as a
@@ -124,7 +129,12 @@ impl Volume {
     /// Returns `true` if two pods may be writing now, although the access mode forbids it.
     #[must_use]
     pub fn may_have_concurrent_writers(&self) -> bool {
-        let mounted = self.attachments.iter().filter(|attachment| !attachment.pods.is_empty());
-        mounted.into_iter().any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
+        let mounted = self
+            .attachments
+            .iter()
+            .filter(|attachment| !attachment.pods.is_empty());
+        mounted
+            .into_iter()
+            .any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
 }

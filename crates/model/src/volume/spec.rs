@@ -175,7 +175,13 @@ impl ClaimSpec {
     /// Creates a PVC without a zone.
     #[must_use]
     pub const fn new(name: Name, class: Name, size_gib: u32, mode: AccessMode) -> ClaimSpec {
-        ClaimSpec { name, class, size_gib, mode, zone: None }
+        ClaimSpec {
+            name,
+            class,
+            size_gib,
+            mode,
+            zone: None,
+        }
     }
 }
 

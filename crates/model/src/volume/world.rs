@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::persistent::{Volume, VolumeId};
 use super::rule::Rejection;
-use super::spec::{Claim, ClaimId, StorageClass, ClassId, Node};
+use super::spec::{Claim, ClaimId, ClassId, Node, StorageClass};
 use crate::place::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -63,7 +63,9 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownClaim`] if there is none, or if it has been removed.
     pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Rejection> {
-        let missing = || Rejection::UnknownClaim { claim: Some(name.clone()) };
+        let missing = || Rejection::UnknownClaim {
+            claim: Some(name.clone()),
+        };
         self.find_claim(name).ok_or_else(missing)
     }
 
@@ -72,8 +74,12 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownNode`] if there is none.
     pub fn node_named(&self, name: &Name) -> Result<NodeId, Rejection> {
-        let missing = || Rejection::UnknownNode { node: Some(name.clone()) };
-        self.node_ids().find(|&id| self.nodes[id.index()].name == *name).ok_or_else(missing)
+        let missing = || Rejection::UnknownNode {
+            node: Some(name.clone()),
+        };
+        self.node_ids()
+            .find(|&id| self.nodes[id.index()].name == *name)
+            .ok_or_else(missing)
     }
 
     /// Returns the PV to which an existing PVC is bound.
@@ -135,15 +141,29 @@ impl World {
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {
-            let unconfirmed = volume.unconfirmed.iter().filter(|other| other.node == node).count();
-            unconfirmed + volume.attachment_on(node).map_or(0, |attachment| attachment.pods.len())
+            let unconfirmed = volume
+                .unconfirmed
+                .iter()
+                .filter(|other| other.node == node)
+                .count();
+            unconfirmed
+                + volume
+                    .attachment_on(node)
+                    .map_or(0, |attachment| attachment.pods.len())
         });
-        Command::Mount { claim, node, pod: Name::numbered("web-", pods + 1) }
+        Command::Mount {
+            claim,
+            node,
+            pod: Name::numbered("web-", pods + 1),
+        }
     }
 
     /// Returns the ID of the PV to which an existing PVC is bound.
     pub(super) fn bound_volume(&self, id: ClaimId) -> Result<VolumeId, Rejection> {
-        self.require_claim(id)?.phase.volume().ok_or(Rejection::NotProvisioned { claim: id })
+        self.require_claim(id)?
+            .phase
+            .volume()
+            .ok_or(Rejection::NotProvisioned { claim: id })
     }
 
     pub(super) fn find_claim(&self, name: &Name) -> Option<ClaimId> {
@@ -154,7 +174,9 @@ impl World {
     pub(super) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
         match self.claim(id) {
             Some(claim) if claim.phase.exists() => Ok(claim),
-            deleted => Err(Rejection::UnknownClaim { claim: deleted.map(|claim| claim.spec.name.clone()) }),
+            deleted => Err(Rejection::UnknownClaim {
+                claim: deleted.map(|claim| claim.spec.name.clone()),
+            }),
         }
     }
 
@@ -169,7 +191,10 @@ fn ids<T>(count: usize, id: fn(u32) -> T) -> impl Iterator<Item = T> + use<T> {
 }
 
 /// Checks that the names of the StorageClasses and of the nodes are unique.
-pub(super) fn check_unique_names(classes: &[StorageClass], nodes: &[Node]) -> Result<(), DuplicateName> {
+pub(super) fn check_unique_names(
+    classes: &[StorageClass],
+    nodes: &[Node],
+) -> Result<(), DuplicateName> {
     check_unique(classes.iter().map(|class| &class.name))?;
     check_unique(nodes.iter().map(|node| &node.name))
 }

@@ -6,8 +6,9 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Numbered, Placement,
-    VoteResult, blocking_failures, joint_vote_result, quorum, vote_result, fault_tolerance,
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
+    Numbered, Placement, VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum,
+    vote_result,
 };
 use tsunagu_model::time::Millis;
 
@@ -25,18 +26,35 @@ struct Plan {
 fn plans() -> impl Strategy<Value = Plan> {
     (1..=7_usize, 1..=8_u8, 0..=1_usize).prop_flat_map(|(voters, domains, learners)| {
         let groups = || vec(btree_set(0..domains, 1..=2), 0..=3);
-        let link = (0..voters + learners, 0..voters + learners, vec(btree_set(0..domains, 1..=2), 1..=2));
-        (vec(groups(), voters), vec(groups(), learners), vec(link, 0..=8)).prop_map(
-            move |(voters, learners, links)| {
-                let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
-                Plan { domains, voters, learners, links }
-            },
+        let link = (
+            0..voters + learners,
+            0..voters + learners,
+            vec(btree_set(0..domains, 1..=2), 1..=2),
+        );
+        (
+            vec(groups(), voters),
+            vec(groups(), learners),
+            vec(link, 0..=8),
         )
+            .prop_map(move |(voters, learners, links)| {
+                let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
+                Plan {
+                    domains,
+                    voters,
+                    learners,
+                    links,
+                }
+            })
     })
 }
 
 fn needs(groups: &Groups) -> Dependencies {
-    Dependencies(groups.iter().map(|group| group.iter().map(|&item| DomainId::numbered(item)).collect()).collect())
+    Dependencies(
+        groups
+            .iter()
+            .map(|group| group.iter().map(|&item| DomainId::numbered(item)).collect())
+            .collect(),
+    )
 }
 
 impl Plan {
@@ -57,9 +75,17 @@ impl Plan {
             dependencies: needs(groups),
             round_trip: Millis::ZERO,
         });
-        let domain = |index| Domain { name: format!("d{index}").into(), kind: DomainKind::Host };
+        let domain = |index| Domain {
+            name: format!("d{index}").into(),
+            kind: DomainKind::Host,
+        };
         let members = members.into_iter().flatten().collect();
-        Placement::new((0..self.domains).map(domain).collect(), members, links.collect()).expect("sound")
+        Placement::new(
+            (0..self.domains).map(domain).collect(),
+            members,
+            links.collect(),
+        )
+        .expect("sound")
     }
 
     fn default_placement(&self) -> Placement {
@@ -68,7 +94,11 @@ impl Plan {
 
     /// The oracle for the members that can lead when these domains are lost.
     fn leaders(&self, lost: &BTreeSet<u8>) -> BTreeSet<usize> {
-        let is_up = |groups: &Groups| groups.iter().all(|group| group.iter().any(|item| !lost.contains(item)));
+        let is_up = |groups: &Groups| {
+            groups
+                .iter()
+                .all(|group| group.iter().any(|item| !lost.contains(item)))
+        };
         let all = self.voters.len();
         let mut leaders = BTreeSet::new();
         for candidate in 0..all {
@@ -77,7 +107,11 @@ impl Plan {
                 let between = |(a, b, _): &&(usize, usize, Groups)| {
                     BTreeSet::from([*a, *b]) == BTreeSet::from([candidate, voter])
                 };
-                let connected = self.links.iter().filter(between).all(|(_, _, groups)| is_up(groups));
+                let connected = self
+                    .links
+                    .iter()
+                    .filter(between)
+                    .all(|(_, _, groups)| is_up(groups));
                 if is_up(&self.voters[candidate]) && is_up(&self.voters[voter]) && connected {
                     votes += 1;
                 }
@@ -92,11 +126,25 @@ impl Plan {
     /// The oracle for the minimal sets of at most three domains whose loss leaves no possible
     /// leader.
     fn cuts(&self) -> BTreeSet<BTreeSet<u8>> {
-        let subsets = (0_u32..1 << self.domains)
-            .map(|bits| (0..self.domains).filter(|index| bits >> index & 1 == 1).collect::<BTreeSet<u8>>());
-        let fatal: Vec<BTreeSet<u8>> = subsets.filter(|lost| self.leaders(lost).is_empty()).collect();
-        let minimal = |cut: &&BTreeSet<u8>| !fatal.iter().any(|other| other != *cut && other.is_subset(cut));
-        fatal.iter().filter(minimal).filter(|cut| cut.len() <= 3).cloned().collect()
+        let subsets = (0_u32..1 << self.domains).map(|bits| {
+            (0..self.domains)
+                .filter(|index| bits >> index & 1 == 1)
+                .collect::<BTreeSet<u8>>()
+        });
+        let fatal: Vec<BTreeSet<u8>> = subsets
+            .filter(|lost| self.leaders(lost).is_empty())
+            .collect();
+        let minimal = |cut: &&BTreeSet<u8>| {
+            !fatal
+                .iter()
+                .any(|other| other != *cut && other.is_subset(cut))
+        };
+        fatal
+            .iter()
+            .filter(minimal)
+            .filter(|cut| cut.len() <= 3)
+            .cloned()
+            .collect()
     }
 }
 
@@ -109,13 +157,24 @@ fn numbers<T: Numbered>(set: tsunagu_model::quorum::BitSet<T>) -> BTreeSet<u8> {
 }
 
 fn members(bits: u8) -> Members {
-    (0..8).filter(|index| bits >> index & 1 == 1).map(MemberId::numbered).collect()
+    (0..8)
+        .filter(|index| bits >> index & 1 == 1)
+        .map(MemberId::numbered)
+        .collect()
 }
 
 /// Runs `full_cases` cases in a full run, and a tenth of them otherwise.
 fn config(full_cases: u32) -> ProptestConfig {
-    let cases = if tsunagu_tests::is_full_run() { full_cases } else { full_cases / 10 };
-    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
+    let cases = if tsunagu_tests::is_full_run() {
+        full_cases
+    } else {
+        full_cases / 10
+    };
+    ProptestConfig {
+        cases,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
 }
 
 proptest! {
@@ -216,20 +275,44 @@ proptest! {
 
 #[test]
 fn quorum_sizes_match_raft() {
-    let table =
-        [(1, 1, 0, 1), (2, 2, 0, 1), (3, 2, 1, 2), (4, 3, 1, 2), (5, 3, 2, 3), (6, 4, 2, 3), (7, 4, 3, 4)];
+    let table = [
+        (1, 1, 0, 1),
+        (2, 2, 0, 1),
+        (3, 2, 1, 2),
+        (4, 3, 1, 2),
+        (5, 3, 2, 3),
+        (6, 4, 2, 3),
+        (7, 4, 3, 4),
+    ];
     for (voters, needed, tolerated, blocking_count) in table {
-        assert_eq!((quorum(voters), fault_tolerance(voters), blocking_failures(voters)), (needed, tolerated, blocking_count), "{voters}");
+        assert_eq!(
+            (
+                quorum(voters),
+                fault_tolerance(voters),
+                blocking_failures(voters)
+            ),
+            (needed, tolerated, blocking_count),
+            "{voters}"
+        );
     }
     // {1,2,3} becomes {3,4,5}: 1, 2, 4 and 5 commit; 1, 2 and 3 do not.
     let (old, new) = (members(0b0_0111), members(0b1_1100));
-    assert_eq!(joint_vote_result(old, new, members(0b1_1011), Members::EMPTY), VoteResult::Won);
-    assert_eq!(joint_vote_result(old, new, members(0b0_0111), Members::EMPTY), VoteResult::Pending);
+    assert_eq!(
+        joint_vote_result(old, new, members(0b1_1011), Members::EMPTY),
+        VoteResult::Won
+    );
+    assert_eq!(
+        joint_vote_result(old, new, members(0b0_0111), Members::EMPTY),
+        VoteResult::Pending
+    );
 }
 
 /// Builds a placement with `counts[i]` voting members in site `i`, with all sites connected.
 fn sites(counts: &[usize]) -> Placement {
-    let domain = |index| Domain { name: format!("s{index}").into(), kind: DomainKind::Site };
+    let domain = |index| Domain {
+        name: format!("s{index}").into(),
+        kind: DomainKind::Site,
+    };
     let mut members = Vec::new();
     for (site, &count) in counts.iter().enumerate() {
         for index in 0..count {
@@ -247,7 +330,8 @@ fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
     }
     let with = |first| {
         let rest: Vec<Vec<usize>> = all_counts(voters - first, sites - 1);
-        rest.into_iter().map(move |rest| [vec![first], rest].concat())
+        rest.into_iter()
+            .map(move |rest| [vec![first], rest].concat())
     };
     (0..=voters).flat_map(with).collect()
 }
@@ -255,11 +339,14 @@ fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
 /// Tries every redistribution to check that none is smaller than the recommended change.
 #[test]
 fn recommended_change_is_minimal() {
-    for counts in (1..=6).flat_map(|voters| (1..=4).flat_map(move |sites| all_counts(voters, sites))) {
+    for counts in
+        (1..=6).flat_map(|voters| (1..=4).flat_map(move |sites| all_counts(voters, sites)))
+    {
         let placement = sites(&counts);
         let survives = |counts: &[usize]| {
             let placement = sites(counts);
-            placement.tolerated_domains(Domains::EMPTY, DomainKind::Site) == placement.of_kind(DomainKind::Site)
+            placement.tolerated_domains(Domains::EMPTY, DomainKind::Site)
+                == placement.of_kind(DomainKind::Site)
         };
         let change = placement.recommend_change(DomainKind::Site);
         if survives(&counts) {
@@ -272,18 +359,29 @@ fn recommended_change_is_minimal() {
         let mut best = None;
         for target in (1..=9).flat_map(|voters| all_counts(voters, slots)) {
             let from = |index: usize| used.get(index).copied().unwrap_or_default();
-            let removed: usize = (0..slots).map(|index| from(index).saturating_sub(target[index])).sum();
-            let added: usize = (0..slots).map(|index| target[index].saturating_sub(from(index))).sum();
-            let new = (used.len()..slots).filter(|&index| target[index] > 0).count();
+            let removed: usize = (0..slots)
+                .map(|index| from(index).saturating_sub(target[index]))
+                .sum();
+            let added: usize = (0..slots)
+                .map(|index| target[index].saturating_sub(from(index)))
+                .sum();
+            let new = (used.len()..slots)
+                .filter(|&index| target[index] > 0)
+                .count();
             let cost = (removed.max(added), new, target.iter().sum::<usize>());
             if best.is_none_or(|best| cost < best) && target.iter().any(|&count| count > 0) {
-                let filled: Vec<usize> = target.iter().copied().filter(|&count| count > 0).collect();
+                let filled: Vec<usize> =
+                    target.iter().copied().filter(|&count| count > 0).collect();
                 if survives(&filled) {
                     best = Some(cost);
                 }
             }
         }
-        let cost = (change.moved + change.added + change.removed, change.new_domains, change.voters);
+        let cost = (
+            change.moved + change.added + change.removed,
+            change.new_domains,
+            change.voters,
+        );
         assert_eq!(Some(cost), best, "{counts:?}: {change:?}");
     }
 }
@@ -293,8 +391,15 @@ fn recommended_change_is_minimal() {
 #[test]
 fn recommended_changes_for_known_placements() {
     let change = |counts: &[usize]| {
-        let change = sites(counts).recommend_change(DomainKind::Site).expect("a change is recommended");
-        (change.moved, change.added, change.removed, change.new_domains)
+        let change = sites(counts)
+            .recommend_change(DomainKind::Site)
+            .expect("a change is recommended");
+        (
+            change.moved,
+            change.added,
+            change.removed,
+            change.new_domains,
+        )
     };
     assert_eq!(change(&[2, 1]), (1, 0, 0, 1));
     assert_eq!(change(&[2, 1, 1]), (0, 0, 1, 0));

@@ -27,17 +27,24 @@ fn commands() -> Vec<Command> {
             lines.push(format!("request logs {class} {mode} 10 zone-b"));
         }
     }
-    let mut commands: Vec<Command> = lines.iter().filter_map(|line| fixture.command(line).ok()).collect();
+    let mut commands: Vec<Command> = lines
+        .iter()
+        .filter_map(|line| fixture.command(line).ok())
+        .collect();
     for name in ["one", "two", "three"] {
         fixture.ok(&format!("request {name} now"));
         let mut lines = vec![];
         for node in ["node-a", "node-b"] {
-            lines.extend(["attach", "detach", "force-detach"].map(|text| format!("{text} {name} {node}")));
+            lines.extend(
+                ["attach", "detach", "force-detach"].map(|text| format!("{text} {name} {node}")),
+            );
             for pod in ["web-1", "web-2"] {
-                lines.extend(["mount", "unmount"].map(|text| format!("{text} {name} {node} {pod}")));
+                lines
+                    .extend(["mount", "unmount"].map(|text| format!("{text} {name} {node} {pod}")));
             }
         }
-        lines.extend(["unmount-all", "delete-claim", "detach"].map(|text| format!("{text} {name}")));
+        lines
+            .extend(["unmount-all", "delete-claim", "detach"].map(|text| format!("{text} {name}")));
         commands.extend(lines.iter().filter_map(|line| fixture.command(line).ok()));
     }
     let volumes = fixture.world.volume_ids();
@@ -171,12 +178,21 @@ fn random_histories_cover_accepted_and_rejected_commands() {
     let mut runner = TestRunner::deterministic();
     let mut slugs = std::collections::BTreeSet::new();
     for _ in 0..256 {
-        let history = history().new_tree(&mut runner).expect("the strategy always yields a value").current();
+        let history = history()
+            .new_tree(&mut runner)
+            .expect("the strategy always yields a value")
+            .current();
         let timeline = Timeline::replay(start(), history);
         slugs.extend(timeline.past().iter().map(|step| step.slug()));
     }
-    for slug in ["ok", "unknown-class", "claim-exists", "unknown-claim", "zone-mismatch", "not-attached-here"]
-    {
+    for slug in [
+        "ok",
+        "unknown-class",
+        "claim-exists",
+        "unknown-claim",
+        "zone-mismatch",
+        "not-attached-here",
+    ] {
         assert!(slugs.contains(slug), "{slug} never occurred: {slugs:?}");
     }
 }

@@ -10,7 +10,12 @@ fn output_matches_snapshots() {
         ("chapter", "force-detach-leaves-a-writer"),
     ] {
         for lang in ["en", "ja"] {
-            let output = run(&["explain", &format!("tests/stories/{directory}/{name}.yaml"), "--lang", lang]);
+            let output = run(&[
+                "explain",
+                &format!("tests/stories/{directory}/{name}.yaml"),
+                "--lang",
+                lang,
+            ]);
             output.assert_success();
             insta::assert_snapshot!(format!("{name}.{lang}"), output.stdout);
         }
@@ -21,15 +26,27 @@ fn output_matches_snapshots() {
 fn failed_expectation_is_shown_but_exits_with_0() {
     let output = run_with_stdin(&["explain", "-"], &failing());
     output.assert_success();
-    assert!(output.stdout.contains("expected  ✗ outcome: ok, but it was attached-elsewhere\n"), "{output:?}");
-    assert!(output.stdout.ends_with("\nExpectations: 1 held, 1 failed.\n"), "{output:?}");
+    assert!(
+        output
+            .stdout
+            .contains("expected  ✗ outcome: ok, but it was attached-elsewhere\n"),
+        "{output:?}"
+    );
+    assert!(
+        output
+            .stdout
+            .ends_with("\nExpectations: 1 held, 1 failed.\n"),
+        "{output:?}"
+    );
 }
 
 #[test]
 fn because_is_omitted_if_it_names_the_rejecting_rule() {
     let because_lines = |reason: &str| {
-        let story = PASSING
-            .replace(": attached-elsewhere}", &format!(": attached-elsewhere}}\n    because: {reason}"));
+        let story = PASSING.replace(
+            ": attached-elsewhere}",
+            &format!(": attached-elsewhere}}\n    because: {reason}"),
+        );
         let output = run_with_stdin(&["explain", "-"], &story);
         output.assert_success();
         output
@@ -48,15 +65,35 @@ fn language_comes_from_the_flag_or_the_locale() {
     const JAPANESE: &str = "二台目は断られる";
     const ENGLISH: &str = "A second node is rejected";
     let title = |args: &[&str], env: &[(&str, &str)]| {
-        run_with_env(args, PASSING, env).stdout.lines().next().unwrap().to_owned()
+        run_with_env(args, PASSING, env)
+            .stdout
+            .lines()
+            .next()
+            .unwrap()
+            .to_owned()
     };
     let args = &["explain", "-"];
     assert_eq!(title(args, &[]), ENGLISH);
     assert_eq!(title(args, &[("LANG", "ja_JP.UTF-8")]), JAPANESE);
     assert_eq!(title(args, &[("LANG", "de_DE.UTF-8")]), ENGLISH);
-    assert_eq!(title(args, &[("LANG", "ja_JP.UTF-8"), ("LC_ALL", "C")]), ENGLISH);
-    assert_eq!(title(args, &[("LANG", "C"), ("LC_MESSAGES", "ja_JP"), ("LC_ALL", "")]), JAPANESE);
-    assert_eq!(title(&["explain", "-", "--lang", "en"], &[("LANG", "ja_JP.UTF-8")]), ENGLISH);
+    assert_eq!(
+        title(args, &[("LANG", "ja_JP.UTF-8"), ("LC_ALL", "C")]),
+        ENGLISH
+    );
+    assert_eq!(
+        title(
+            args,
+            &[("LANG", "C"), ("LC_MESSAGES", "ja_JP"), ("LC_ALL", "")]
+        ),
+        JAPANESE
+    );
+    assert_eq!(
+        title(
+            &["explain", "-", "--lang", "en"],
+            &[("LANG", "ja_JP.UTF-8")]
+        ),
+        ENGLISH
+    );
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 use crate::support::run;
 use serde_json::json;
-use tsunagu_model::volume::Rule;
 use tsunagu_i18n::Lang;
+use tsunagu_model::volume::Rule;
 
 #[test]
 fn every_rule_is_listed_with_its_source() {
@@ -14,8 +14,16 @@ fn every_rule_is_listed_with_its_source() {
     assert_eq!(entries.len(), Rule::ALL.len());
     for ((precedence, rule), entry) in (1..).zip(Rule::ALL).zip(entries) {
         let source = rule.source();
-        assert!(output.stdout.contains(&format!("\n{precedence:>3}. {}\n", rule.as_str())), "{output:?}");
-        assert!(output.stdout.contains(&format!("\n     {}, {}\n", source.document, source.location)));
+        assert!(
+            output
+                .stdout
+                .contains(&format!("\n{precedence:>3}. {}\n", rule.as_str())),
+            "{output:?}"
+        );
+        assert!(output.stdout.contains(&format!(
+            "\n     {}, {}\n",
+            source.document, source.location
+        )));
         let expected = json!({
             "model": "volume",
             "slug": rule.as_str(),

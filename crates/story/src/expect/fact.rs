@@ -38,7 +38,8 @@ impl Fact {
 
     /// A time, or [`Fact::Never`] for `None`.
     pub(crate) fn time(time: impl Into<Option<Millis>>) -> Fact {
-        time.into().map_or(Fact::Never, |time| Fact::Number(Unit::Milliseconds, time.0))
+        time.into()
+            .map_or(Fact::Never, |time| Fact::Number(Unit::Milliseconds, time.0))
     }
 
     pub(crate) fn texts(items: impl IntoIterator<Item = impl fmt::Display>) -> Fact {
@@ -46,7 +47,12 @@ impl Fact {
     }
 
     pub(crate) fn record<K: Into<String>>(fields: impl IntoIterator<Item = (K, Fact)>) -> Fact {
-        Fact::Record(fields.into_iter().map(|(key, fact)| (key.into(), fact)).collect())
+        Fact::Record(
+            fields
+                .into_iter()
+                .map(|(key, fact)| (key.into(), fact))
+                .collect(),
+        )
     }
 
     /// A record of objects, sorted by name. If a name was reused, the last object replaces the
@@ -82,7 +88,9 @@ impl fmt::Display for Fact {
             Fact::Number(unit, value) => f.write_str(&unit.format(*value)),
             Fact::Never => f.write_str("never"),
             Fact::Interval(unit, min, max) if min == max => f.write_str(&unit.format(*min)),
-            Fact::Interval(unit, min, max) => write!(f, "{} to {}", unit.format(*min), unit.format(*max)),
+            Fact::Interval(unit, min, max) => {
+                write!(f, "{} to {}", unit.format(*min), unit.format(*max))
+            }
             Fact::List(items) => {
                 let items: Vec<String> = items.iter().map(Fact::to_string).collect();
                 write!(f, "[{}]", items.join(", "))

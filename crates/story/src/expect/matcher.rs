@@ -64,7 +64,10 @@ pub(crate) struct FieldMatcher {
 impl Matcher {
     /// Compares the fields of a record with `facts`, and returns one check for each leaf value.
     pub(crate) fn check(&self, facts: &Fact, step: Option<usize>) -> Vec<Check> {
-        let mut comparison = Comparison { step, checks: Vec::new() };
+        let mut comparison = Comparison {
+            step,
+            checks: Vec::new(),
+        };
         if let Matcher::Record(fields) = self {
             comparison.compare_fields(fields, facts, "", None);
         }
@@ -85,17 +88,26 @@ impl Matcher {
             (Matcher::Text(expected), Fact::Text(actual)) => expected == actual,
             (Matcher::Bool(expected), Fact::Bool(actual)) => expected == actual,
             (&Matcher::Number(unit, value), _) => bounds == Some((unit, value, value)),
-            (&Matcher::Range(unit, from, to), _) => bounds.is_some_and(|(actual_unit, min, max)| {
-                unit == actual_unit && from.is_none_or(|from| from <= min) && to.is_none_or(|to| max <= to)
-            }),
+            (&Matcher::Range(unit, from, to), _) => {
+                bounds.is_some_and(|(actual_unit, min, max)| {
+                    unit == actual_unit
+                        && from.is_none_or(|from| from <= min)
+                        && to.is_none_or(|to| max <= to)
+                })
+            }
             (Matcher::List(expected), Fact::List(actual)) => {
                 expected.len() == actual.len()
-                    && expected.iter().zip(actual).all(|(item, fact)| item.matches(fact))
+                    && expected
+                        .iter()
+                        .zip(actual)
+                        .all(|(item, fact)| item.matches(fact))
             }
             // A set has no duplicates, so equal lengths and one inclusion imply equality.
             (Matcher::Set(expected), Fact::List(actual)) => {
                 expected.len() == actual.len()
-                    && expected.iter().all(|item| actual.iter().any(|fact| item.matches(fact)))
+                    && expected
+                        .iter()
+                        .all(|item| actual.iter().any(|fact| item.matches(fact)))
             }
             _ => false,
         }
@@ -113,7 +125,9 @@ impl fmt::Display for Matcher {
                 write!(f, "{} to {}", unit.format(*from), unit.format(*to))
             }
             Matcher::Range(unit, Some(from), None) => write!(f, "{} or more", unit.format(*from)),
-            Matcher::Range(unit, None, to) => write!(f, "{} or less", unit.format(to.unwrap_or_default())),
+            Matcher::Range(unit, None, to) => {
+                write!(f, "{} or less", unit.format(to.unwrap_or_default()))
+            }
             Matcher::Never => f.write_str("never"),
             Matcher::List(items) | Matcher::Set(items) => {
                 let items: Vec<String> = items.iter().map(Matcher::to_string).collect();
@@ -133,14 +147,36 @@ struct Comparison {
 impl Comparison {
     /// `missing` is the path of an enclosing object that does not exist. Every expectation about
     /// its fields fails, even `absent`.
-    fn compare_fields(&mut self, fields: &[FieldMatcher], record: &Fact, path: &str, missing: Option<&str>) {
+    fn compare_fields(
+        &mut self,
+        fields: &[FieldMatcher],
+        record: &Fact,
+        path: &str,
+        missing: Option<&str>,
+    ) {
         let missing = missing.or((!matches!(record, Fact::Record(_))).then_some(path));
-        for FieldMatcher { key, location, matcher } in fields {
-            let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
+        for FieldMatcher {
+            key,
+            location,
+            matcher,
+        } in fields
+        {
+            let path = if path.is_empty() {
+                key.clone()
+            } else {
+                format!("{path}.{key}")
+            };
             // A missing set is empty: for example, the pods on a node that lacks the volume.
-            let default = if let Matcher::Set(_) = matcher { Fact::List(Vec::new()) } else { Fact::Absent };
-            let fact =
-                record.fields().iter().find(|(name, _)| name == key).map_or(&default, |(_, fact)| fact);
+            let default = if let Matcher::Set(_) = matcher {
+                Fact::List(Vec::new())
+            } else {
+                Fact::Absent
+            };
+            let fact = record
+                .fields()
+                .iter()
+                .find(|(name, _)| name == key)
+                .map_or(&default, |(_, fact)| fact);
             match matcher {
                 Matcher::Record(fields) if !fields.is_empty() => {
                     self.compare_fields(fields, fact, &path, missing)

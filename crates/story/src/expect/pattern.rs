@@ -71,11 +71,18 @@ pub(crate) fn compile_field(
     value: &Spanned<impl Pattern>,
     scope: &Scope<'_>,
 ) -> Result<FieldMatcher> {
-    Ok(FieldMatcher { key, location: value.location, matcher: value.compile(value.location, scope)? })
+    Ok(FieldMatcher {
+        key,
+        location: value.location,
+        matcher: value.compile(value.location, scope)?,
+    })
 }
 
 fn compile_items(items: &[Spanned<impl Pattern>], scope: &Scope<'_>) -> Result<Vec<Matcher>> {
-    items.iter().map(|item| item.compile(item.location, scope)).collect()
+    items
+        .iter()
+        .map(|item| item.compile(item.location, scope))
+        .collect()
 }
 
 /// A pattern, or the word `absent`.
@@ -106,7 +113,9 @@ pub(crate) struct Is<T>(String, PhantomData<T>);
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Is<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        T::deserialize(IntoDeserializer::<D::Error>::into_deserializer(text.as_str()))?;
+        T::deserialize(IntoDeserializer::<D::Error>::into_deserializer(
+            text.as_str(),
+        ))?;
         Ok(Is(text, PhantomData))
     }
 }
@@ -222,7 +231,9 @@ impl<T: Numeric> Pattern for Number<T> {
             Number::Exact(number) => Ok(Matcher::Number(T::UNIT, number.value())),
             Number::Range { from, to } => match (from.map(T::value), to.map(T::value)) {
                 (None, None) => Err(location.error("a range needs `from`, `to` or both")),
-                (Some(from), Some(to)) if from > to => Err(location.error("`from` is greater than `to`")),
+                (Some(from), Some(to)) if from > to => {
+                    Err(location.error("`from` is greater than `to`"))
+                }
                 (from, to) => Ok(Matcher::Range(T::UNIT, from, to)),
             },
         }
@@ -351,23 +362,52 @@ mod tests {
         ]);
         let root = yaml::parse(text.as_bytes()).expect("valid YAML");
         let pattern: Facts = yaml::from_node(&root).expect("valid facts");
-        let scope = Scope { names: &Names::default(), outcome: None };
-        let checks = pattern.compile(root.location, &scope).expect("a valid pattern").check(&facts, None);
-        let [check] = &checks[..] else { panic!("expected one check: {checks:?}") };
-        if check.passed { Ok(()) } else { Err(format!("{check}, got {}", check.actual)) }
+        let scope = Scope {
+            names: &Names::default(),
+            outcome: None,
+        };
+        let checks = pattern
+            .compile(root.location, &scope)
+            .expect("a valid pattern")
+            .check(&facts, None);
+        let [check] = &checks[..] else {
+            panic!("expected one check: {checks:?}")
+        };
+        if check.passed {
+            Ok(())
+        } else {
+            Err(format!("{check}, got {}", check.actual))
+        }
     }
 
     #[test]
     fn times_match_exactly_or_by_range_or_never() {
-        for value in ["6m30s", "{from: 6m, to: 7m}", "{from: 6m30s}", "{to: 6m30s}"] {
+        for value in [
+            "6m30s",
+            "{from: 6m, to: 7m}",
+            "{from: 6m30s}",
+            "{to: 6m30s}",
+        ] {
             assert_eq!(check(&format!("detached: {value}")), Ok(()));
         }
         assert_eq!(check("freed: never"), Ok(()));
         assert_eq!(check("detached: 6m"), Err("detached: 6m, got 6m30s".into()));
-        assert_eq!(check("detached: {from: 7m, to: 8m}"), Err("detached: 7m to 8m, got 6m30s".into()));
-        assert_eq!(check("detached: {to: 6m}"), Err("detached: 6m or less, got 6m30s".into()));
-        assert_eq!(check("detached: never"), Err("detached: never, got 6m30s".into()));
-        assert_eq!(check("freed: {from: 1s}"), Err("freed: 1s or more, got never".into()));
+        assert_eq!(
+            check("detached: {from: 7m, to: 8m}"),
+            Err("detached: 7m to 8m, got 6m30s".into())
+        );
+        assert_eq!(
+            check("detached: {to: 6m}"),
+            Err("detached: 6m or less, got 6m30s".into())
+        );
+        assert_eq!(
+            check("detached: never"),
+            Err("detached: never, got 6m30s".into())
+        );
+        assert_eq!(
+            check("freed: {from: 1s}"),
+            Err("freed: 1s or more, got never".into())
+        );
     }
 
     #[test]
@@ -392,7 +432,10 @@ mod tests {
         assert!(check("missing: absent").is_ok());
         assert!(check("existing: {}").is_ok());
         assert!(check("existing: absent").is_err());
-        assert_eq!(check("missing: {}"), Err("missing: present, got absent".into()));
+        assert_eq!(
+            check("missing: {}"),
+            Err("missing: present, got absent".into())
+        );
         assert_eq!(
             check("missing: {ready: absent}"),
             Err("missing.ready: absent, got nothing (missing does not exist)".into())

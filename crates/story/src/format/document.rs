@@ -83,7 +83,10 @@ impl Title {
 impl From<TitleField> for Title {
     fn from(field: TitleField) -> Title {
         match field {
-            TitleField::Single(Text(text)) => Title { ja: text.clone(), en: text },
+            TitleField::Single(Text(text)) => Title {
+                ja: text.clone(),
+                en: text,
+            },
             TitleField::Translated(Translations { ja, en }) => Title { ja: ja.0, en: en.0 },
         }
     }

@@ -16,7 +16,10 @@ pub(crate) struct Names {
 impl Names {
     /// Declares a name. An object may be deleted and recreated, so it can be declared repeatedly.
     pub(crate) fn declare(&mut self, kind: &'static str, name: &NameRef) {
-        self.by_kind.entry(kind).or_default().insert(name.as_str().to_owned());
+        self.by_kind
+            .entry(kind)
+            .or_default()
+            .insert(name.as_str().to_owned());
     }
 
     /// Declares the names in one list of `given`, and fails if it has duplicates.
@@ -28,7 +31,10 @@ impl Names {
         let mut lines = BTreeMap::new();
         for name in names {
             if let Some(line) = lines.insert(name.as_str(), name.location.line) {
-                let message = format!("{kind} `{}` is already defined on line {line}", name.as_str());
+                let message = format!(
+                    "{kind} `{}` is already defined on line {line}",
+                    name.as_str()
+                );
                 return Err(name.location.error(message));
             }
             self.declare(kind, name);
@@ -40,12 +46,20 @@ impl Names {
     pub(crate) fn declare_alias(&mut self, kind: &'static str, alias: &NameRef) -> Result<()> {
         let text = alias.as_str();
         if let Some(first) = self.aliases.insert(text.to_owned(), alias.location) {
+            return Err(alias.location.error(format!(
+                "alias `{text}` is already defined on line {}",
+                first.line
+            )));
+        }
+        if !self
+            .by_kind
+            .entry(kind)
+            .or_default()
+            .insert(text.to_owned())
+        {
             return Err(alias
                 .location
-                .error(format!("alias `{text}` is already defined on line {}", first.line)));
-        }
-        if !self.by_kind.entry(kind).or_default().insert(text.to_owned()) {
-            return Err(alias.location.error(format!("alias `{text}` is already the name of a {kind}")));
+                .error(format!("alias `{text}` is already the name of a {kind}")));
         }
         Ok(())
     }
@@ -56,6 +70,10 @@ impl Names {
         if declared.is_some_and(|names| names.contains(name)) {
             return Ok(());
         }
-        Err(location.error(unknown(kind, name, declared.into_iter().flatten().map(String::as_str))))
+        Err(location.error(unknown(
+            kind,
+            name,
+            declared.into_iter().flatten().map(String::as_str),
+        )))
     }
 }

@@ -71,7 +71,9 @@ impl TryFrom<String> for Name {
 
     fn try_from(text: String) -> Result<Name, String> {
         let allowed = "lowercase letters, digits, `-` and `.`";
-        place::Name::new(&text).map(Name).map_err(|error| invalid_name("name", &text, error, allowed))
+        place::Name::new(&text)
+            .map(Name)
+            .map_err(|error| invalid_name("name", &text, error, allowed))
     }
 }
 
@@ -90,7 +92,11 @@ impl TryFrom<String> for NameOrEmpty {
     type Error = String;
 
     fn try_from(text: String) -> Result<NameOrEmpty, String> {
-        Ok(NameOrEmpty(if text.is_empty() { None } else { Some(Name::try_from(text)?.0) }))
+        Ok(NameOrEmpty(if text.is_empty() {
+            None
+        } else {
+            Some(Name::try_from(text)?.0)
+        }))
     }
 }
 
@@ -112,7 +118,9 @@ impl TryFrom<String> for Zone {
 
     fn try_from(text: String) -> Result<Zone, String> {
         let allowed = "letters, digits, `-`, `_` and `.`";
-        place::Zone::new(&text).map(Zone).map_err(|error| invalid_name("zone", &text, error, allowed))
+        place::Zone::new(&text)
+            .map(Zone)
+            .map_err(|error| invalid_name("zone", &text, error, allowed))
     }
 }
 
@@ -150,10 +158,14 @@ impl<const MAX: usize> TryFrom<String> for Text<MAX> {
         }
         // A block scalar ends with a newline.
         let line = text.strip_suffix('\n').unwrap_or(&text);
-        match line.chars().find(|c| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')) {
-            Some(c) => {
-                Err(format!("the text must be one printable line, but contains `{}`", c.escape_default()))
-            }
+        match line
+            .chars()
+            .find(|c| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}'))
+        {
+            Some(c) => Err(format!(
+                "the text must be one printable line, but contains `{}`",
+                c.escape_default()
+            )),
             None => Ok(Text(line.to_owned())),
         }
     }
@@ -325,7 +337,11 @@ impl<'de, T: Vocabulary> Deserialize<'de> for Keyword<T> {
         let text = String::deserialize(deserializer)?;
         match T::keywords().into_iter().find(|(name, _)| *name == text) {
             Some((_, value)) => Ok(Keyword(value)),
-            None => Err(de::Error::custom(unknown("value", &text, keyword_names::<T>()))),
+            None => Err(de::Error::custom(unknown(
+                "value",
+                &text,
+                keyword_names::<T>(),
+            ))),
         }
     }
 }

@@ -12,14 +12,14 @@ use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
+use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::cluster::{
-    self as model, Actor, InvalidInitialState, ClaimId, ClassId, Command, TaintEffect, Event, ControllerAction, PodId, Rule, SnapshotId,
-    VolumeId, EventKind, WorkloadId, World,
+    self as model, Actor, ClaimId, ClassId, Command, ControllerAction, Event, EventKind,
+    InvalidInitialState, PodId, Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_i18n::{Lang, cluster as messages};
 
 /// The pace of each variant in [`ModelAdapter::VARIANTS`].
 pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
@@ -39,7 +39,10 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "cluster";
     const ACTORS: &'static [&'static str] = &["person", "nature", "clock"];
-    const CREATES: Option<Creates> = Some(Creates { action: "create-pod", kind: "pod" });
+    const CREATES: Option<Creates> = Some(Creates {
+        action: "create-pod",
+        kind: "pod",
+    });
     const SETUP_KEYS: &'static [&'static str] = &["claims", "pods", "deployments", "statefulSets"];
     const VARIANTS: &'static [&'static str] = &["usual", "earliest", "latest"];
     const NARRATOR: Narrator<World> = Narrator {
@@ -62,11 +65,27 @@ impl ModelAdapter for Adapter {
 
     fn initial_world(given: &Spanned<Given>, variant: usize) -> Result<World> {
         let world = World::new(model::InitialState {
-            drivers: given.drivers.iter().map(objects::CsiDriver::to_model).collect(),
-            classes: given.classes.iter().map(objects::StorageClass::to_model).collect(),
+            drivers: given
+                .drivers
+                .iter()
+                .map(objects::CsiDriver::to_model)
+                .collect(),
+            classes: given
+                .classes
+                .iter()
+                .map(objects::StorageClass::to_model)
+                .collect(),
             nodes: given.nodes.iter().map(objects::Node::to_model).collect(),
-            volumes: given.volumes.iter().map(objects::Volume::to_model).collect(),
-            snapshot_classes: given.snapshot_classes.iter().map(objects::SnapshotClass::to_model).collect(),
+            volumes: given
+                .volumes
+                .iter()
+                .map(objects::Volume::to_model)
+                .collect(),
+            snapshot_classes: given
+                .snapshot_classes
+                .iter()
+                .map(objects::SnapshotClass::to_model)
+                .collect(),
             pace: PACES[variant],
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
@@ -74,7 +93,9 @@ impl ModelAdapter for Adapter {
         world.map_err(|error| {
             given.location.error(match error {
                 InvalidInitialState::DuplicateName(name) => format!("duplicate name `{name}`"),
-                InvalidInitialState::UnknownName(name) => format!("`{name}` is referenced but not defined"),
+                InvalidInitialState::UnknownName(name) => {
+                    format!("`{name}` is referenced but not defined")
+                }
             })
         })
     }
@@ -82,8 +103,16 @@ impl ModelAdapter for Adapter {
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {
         setup_actions(&given.claims, "create-claim", Action::CreateClaim)
             .chain(setup_actions(&given.pods, "create-pod", Action::CreatePod))
-            .chain(setup_actions(&given.deployments, "create-deployment", Action::CreateDeployment))
-            .chain(setup_actions(&given.stateful_sets, "create-stateful-set", Action::CreateStatefulSet))
+            .chain(setup_actions(
+                &given.deployments,
+                "create-deployment",
+                Action::CreateDeployment,
+            ))
+            .chain(setup_actions(
+                &given.stateful_sets,
+                "create-stateful-set",
+                Action::CreateStatefulSet,
+            ))
             .collect()
     }
 
@@ -95,63 +124,106 @@ impl ModelAdapter for Adapter {
         let workload_id = |namespace, name| resolve_workload(context, namespace, name);
         Ok(match action {
             Action::CreateClaim(claim) => Command::CreateClaim(claim.to_model()),
-            Action::DeleteClaim { namespace, claim } => Command::DeleteClaim(claim_id(namespace, claim)?),
-            Action::ResizeClaim { namespace, claim, storage } => {
-                Command::ResizeClaim(claim_id(namespace, claim)?, storage.get())
+            Action::DeleteClaim { namespace, claim } => {
+                Command::DeleteClaim(claim_id(namespace, claim)?)
             }
-            Action::ResizeTemplate { namespace, workload, storage } => {
-                Command::ResizeClaimTemplate(workload_id(namespace, workload)?, storage.get())
-            }
-            Action::AllowExpansion { class, allow_volume_expansion } => Command::SetAllowVolumeExpansion(
+            Action::ResizeClaim {
+                namespace,
+                claim,
+                storage,
+            } => Command::ResizeClaim(claim_id(namespace, claim)?, storage.get()),
+            Action::ResizeTemplate {
+                namespace,
+                workload,
+                storage,
+            } => Command::ResizeClaimTemplate(workload_id(namespace, workload)?, storage.get()),
+            Action::AllowExpansion {
+                class,
+                allow_volume_expansion,
+            } => Command::SetAllowVolumeExpansion(
                 resolve_class(context, class)?,
                 allow_volume_expansion.unwrap_or(true),
             ),
             Action::CreateSnapshot(snapshot) => Command::CreateSnapshot(snapshot.to_model()),
-            Action::DeleteSnapshot { namespace, snapshot } => {
-                Command::DeleteSnapshot(resolve_snapshot(context, namespace, snapshot)?)
-            }
+            Action::DeleteSnapshot {
+                namespace,
+                snapshot,
+            } => Command::DeleteSnapshot(resolve_snapshot(context, namespace, snapshot)?),
             Action::CreateClass(class) => Command::CreateStorageClass(class.to_model()),
             Action::CreateVolume(volume) => Command::CreateVolume(volume.to_model()),
             Action::DeleteVolume { volume } => Command::DeleteVolume(volume_id(volume)?),
             Action::ClearClaimRef { volume, uid_only } => {
                 Command::ClearClaimRef(volume_id(volume)?, *uid_only)
             }
-            Action::SetReclaimPolicy { volume, reclaim_policy } => {
-                Command::SetReclaimPolicy(volume_id(volume)?, Keyword::or(*reclaim_policy, ReclaimPolicy::Delete))
-            }
+            Action::SetReclaimPolicy {
+                volume,
+                reclaim_policy,
+            } => Command::SetReclaimPolicy(
+                volume_id(volume)?,
+                Keyword::or(*reclaim_policy, ReclaimPolicy::Delete),
+            ),
             Action::CreatePod(pod) => {
                 if let Some(node) = &pod.node_name {
                     context.check_declared("node", node)?;
                 }
                 Command::CreatePod(pod.to_model())
             }
-            Action::FinishPod { namespace, pod, phase } => {
-                Command::FinishPod(pod_id(namespace, pod)?, !matches!(phase, Some(FinalPhase::Failed)))
-            }
-            Action::Write { namespace, pod, claim, word, sync } => Command::Write {
+            Action::FinishPod {
+                namespace,
+                pod,
+                phase,
+            } => Command::FinishPod(
+                pod_id(namespace, pod)?,
+                !matches!(phase, Some(FinalPhase::Failed)),
+            ),
+            Action::Write {
+                namespace,
+                pod,
+                claim,
+                word,
+                sync,
+            } => Command::Write {
                 pod: pod_id(namespace, pod)?,
                 claim: claim.get(),
                 record: word.get(),
                 sync: *sync,
             },
             Action::DeletePod { namespace, pod } => Command::DeletePod(pod_id(namespace, pod)?),
-            Action::ForceDeletePod { namespace, pod } => Command::ForceDeletePod(pod_id(namespace, pod)?),
+            Action::ForceDeletePod { namespace, pod } => {
+                Command::ForceDeletePod(pod_id(namespace, pod)?)
+            }
             Action::CreateDeployment(deployment) => Command::CreateWorkload(deployment.to_model()?),
-            Action::CreateStatefulSet(stateful_set) => Command::CreateWorkload(stateful_set.to_model()?),
-            Action::Rollout { namespace, workload } => Command::Rollout(workload_id(namespace, workload)?),
-            Action::UndoRollout { namespace, workload } => Command::RolloutUndo(workload_id(namespace, workload)?),
-            Action::SetStrategy { namespace, workload, strategy, max_surge, max_unavailable } => {
-                Command::SetStrategy(
-                    workload_id(namespace, workload)?,
-                    workload_kind(*strategy, *max_surge, *max_unavailable),
-                )
+            Action::CreateStatefulSet(stateful_set) => {
+                Command::CreateWorkload(stateful_set.to_model()?)
             }
-            Action::Scale { namespace, workload, replicas } => {
-                Command::Scale(workload_id(namespace, workload)?, *replicas)
-            }
-            Action::DeleteWorkload { namespace, workload, orphan } => {
-                Command::DeleteWorkload(workload_id(namespace, workload)?, *orphan)
-            }
+            Action::Rollout {
+                namespace,
+                workload,
+            } => Command::Rollout(workload_id(namespace, workload)?),
+            Action::UndoRollout {
+                namespace,
+                workload,
+            } => Command::RolloutUndo(workload_id(namespace, workload)?),
+            Action::SetStrategy {
+                namespace,
+                workload,
+                strategy,
+                max_surge,
+                max_unavailable,
+            } => Command::SetStrategy(
+                workload_id(namespace, workload)?,
+                workload_kind(*strategy, *max_surge, *max_unavailable),
+            ),
+            Action::Scale {
+                namespace,
+                workload,
+                replicas,
+            } => Command::Scale(workload_id(namespace, workload)?, *replicas),
+            Action::DeleteWorkload {
+                namespace,
+                workload,
+                orphan,
+            } => Command::DeleteWorkload(workload_id(namespace, workload)?, *orphan),
             Action::PowerOff { node } => Command::PowerOff(node_id(node)?),
             Action::PowerOn { node } => Command::PowerOn(node_id(node)?),
             Action::Disconnect { node } => Command::Disconnect(node_id(node)?),
@@ -174,16 +246,25 @@ impl ModelAdapter for Adapter {
             Action::RemoveAttachment { volume, node } => {
                 Command::RemoveAttachment(volume_id(volume)?, node_id(node)?)
             }
-            Action::MissEvent { namespace, pod } => Command::DropSchedulerEvent(pod_id(namespace, pod)?),
-            Action::LoseAnswer { volume, node } => Command::DropCallResponse(volume_id(volume)?, node_id(node)?),
-            Action::FailCall { volume, node } => Command::FailCall(volume_id(volume)?, node_id(node)?),
+            Action::MissEvent { namespace, pod } => {
+                Command::DropSchedulerEvent(pod_id(namespace, pod)?)
+            }
+            Action::LoseAnswer { volume, node } => {
+                Command::DropCallResponse(volume_id(volume)?, node_id(node)?)
+            }
+            Action::FailCall { volume, node } => {
+                Command::FailCall(volume_id(volume)?, node_id(node)?)
+            }
             Action::Advance { by } => Command::Advance(step_duration(context, *by)?),
             Action::Settle { within } => Command::Settle(step_duration(context, *within)?),
         })
     }
 
     fn created(events: &[Event]) -> Option<PodId> {
-        events.iter().find(|event| event.kind == EventKind::PodCreated).and_then(|event| event.refs.pod)
+        events
+            .iter()
+            .find(|event| event.kind == EventKind::PodCreated)
+            .and_then(|event| event.refs.pod)
     }
 
     fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
@@ -219,9 +300,9 @@ fn setup_actions<T: Clone>(
 
 fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<Millis> {
     if duration.0 > MAX_STEP_HOURS * 3_600_000 {
-        return Err(context
-            .location
-            .error(format!("a step can advance the clock by at most {MAX_STEP_HOURS}h")));
+        return Err(context.location.error(format!(
+            "a step can advance the clock by at most {MAX_STEP_HOURS}h"
+        )));
     }
     Ok(duration)
 }
@@ -229,8 +310,11 @@ fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<
 /// Formats an event as `time actor: description [CSI call]…`.
 fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
     let time = Unit::Milliseconds.format(event.at.0);
-    let mut text =
-        format!("{time} {}: {}", messages::actor(event.actor, lang), messages::event(world, event, lang));
+    let mut text = format!(
+        "{time} {}: {}",
+        messages::actor(event.actor, lang),
+        messages::event(world, event, lang)
+    );
     for call in messages::calls(world, event) {
         text += &format!(" [{call}]");
     }
@@ -239,15 +323,30 @@ fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
 
 /// Lists each blocked pod, PVC and snapshot with its chain of causes.
 fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec<String> {
-    if matches!(command, Command::RunController(ControllerAction::ReconcileAttachments)) {
+    if matches!(
+        command,
+        Command::RunController(ControllerAction::ReconcileAttachments)
+    ) {
         return Vec::new();
     }
-    let pods = world.pods().map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
-    let claims = world.claims().map(|(id, claim)| (&claim.spec.name, world.claim_blockers(id)));
-    let snapshots = world.snapshots().map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
-    let blocked = pods.chain(claims).chain(snapshots).filter(|(_, causes)| !causes.is_empty());
+    let pods = world
+        .pods()
+        .map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
+    let claims = world
+        .claims()
+        .map(|(id, claim)| (&claim.spec.name, world.claim_blockers(id)));
+    let snapshots = world
+        .snapshots()
+        .map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
+    let blocked = pods
+        .chain(claims)
+        .chain(snapshots)
+        .filter(|(_, causes)| !causes.is_empty());
     let lines = blocked.map(|(name, causes)| {
-        let causes: Vec<String> = causes.iter().map(|cause| messages::blocker(world, cause, lang)).collect();
+        let causes: Vec<String> = causes
+            .iter()
+            .map(|cause| messages::blocker(world, cause, lang))
+            .collect();
         format!("{name}: {}", causes.join(" <- "))
     });
     lines.collect()
@@ -256,49 +355,91 @@ fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec
 fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<PodId> {
     let world = context.world;
     let namespace = namespace.get();
-    let found = context.alias(name).or_else(|| world.pod_named(&namespace, &name.get()));
+    let found = context
+        .alias(name)
+        .or_else(|| world.pod_named(&namespace, &name.get()));
     let pods = world
         .pods()
         .filter(|(_, pod)| pod.spec.namespace == namespace)
         .map(|(id, pod)| (id, pod.name.as_str()));
-    context.resolve_latest("pod", name, found, pods, || Some(PodId::from_index(u32::MAX)))
+    context.resolve_latest("pod", name, found, pods, || {
+        Some(PodId::from_index(u32::MAX))
+    })
 }
 
 fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<ClaimId> {
     let world = context.world;
     let namespace = namespace.get();
     let found = world.claim_named(&namespace, &name.get());
-    let claims = world.claims().filter(|(_, claim)| claim.spec.namespace == namespace);
+    let claims = world
+        .claims()
+        .filter(|(_, claim)| claim.spec.namespace == namespace);
     let claims = claims.map(|(id, claim)| (id, claim.spec.name.as_str()));
-    context.resolve_latest("claim", name, found, claims, || Some(ClaimId::from_index(u32::MAX)))
+    context.resolve_latest("claim", name, found, claims, || {
+        Some(ClaimId::from_index(u32::MAX))
+    })
 }
 
-fn resolve_snapshot(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<SnapshotId> {
+fn resolve_snapshot(
+    context: &Context<'_>,
+    namespace: &Namespace,
+    name: &NameRef,
+) -> Result<SnapshotId> {
     let found = context.world.snapshot_named(&namespace.get(), &name.get());
-    let names = context.world.snapshots().map(|(_, snapshot)| snapshot.spec.name.as_str());
-    context.resolve("snapshot", name, found, names, || Some(SnapshotId::from_index(u32::MAX)))
+    let names = context
+        .world
+        .snapshots()
+        .map(|(_, snapshot)| snapshot.spec.name.as_str());
+    context.resolve("snapshot", name, found, names, || {
+        Some(SnapshotId::from_index(u32::MAX))
+    })
 }
 
-fn resolve_workload(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<WorkloadId> {
+fn resolve_workload(
+    context: &Context<'_>,
+    namespace: &Namespace,
+    name: &NameRef,
+) -> Result<WorkloadId> {
     let found = context.world.workload_named(&namespace.get(), &name.get());
-    let names = context.world.workloads().map(|(_, workload)| workload.name().as_str());
-    context.resolve("workload", name, found, names, || Some(WorkloadId::from_index(u32::MAX)))
+    let names = context
+        .world
+        .workloads()
+        .map(|(_, workload)| workload.name().as_str());
+    context.resolve("workload", name, found, names, || {
+        Some(WorkloadId::from_index(u32::MAX))
+    })
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let found = context.world.node_named(&name.get());
-    let names = context.world.nodes().map(|(_, node)| node.spec.name.as_str());
-    context.resolve("node", name, found, names, || Some(NodeId::from_index(u32::MAX)))
+    let names = context
+        .world
+        .nodes()
+        .map(|(_, node)| node.spec.name.as_str());
+    context.resolve("node", name, found, names, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
 }
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
     let found = context.world.volume_named(&name.get());
-    let names = context.world.volumes().map(|(_, volume)| volume.spec.name.as_str());
-    context.resolve("volume", name, found, names, || Some(VolumeId::from_index(u32::MAX)))
+    let names = context
+        .world
+        .volumes()
+        .map(|(_, volume)| volume.spec.name.as_str());
+    context.resolve("volume", name, found, names, || {
+        Some(VolumeId::from_index(u32::MAX))
+    })
 }
 
 fn resolve_class(context: &Context<'_>, name: &NameRef) -> Result<ClassId> {
-    let names = context.world.classes().iter().map(|class| class.name.as_str());
+    let names = context
+        .world
+        .classes()
+        .iter()
+        .map(|class| class.name.as_str());
     let classes = (0..).map(ClassId::from_index).zip(names);
-    context.resolve_latest("class", name, None, classes, || Some(ClassId::from_index(u32::MAX)))
+    context.resolve_latest("class", name, None, classes, || {
+        Some(ClassId::from_index(u32::MAX))
+    })
 }

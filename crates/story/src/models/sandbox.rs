@@ -9,13 +9,14 @@ use crate::format::{Keyword, NameRef, Names};
 use crate::runner::{self, Aliases, ModelAdapter, Narrator, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
+use tsunagu_i18n::{Lang, sandbox as messages};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::sandbox::{
-    MountMethod, Cascade, ClaimId, ClaimSpec, Command, ReadyLocation, MountMode, Node, PodId, Pool, MountPropagation, Rule, Runtime,
-    SandboxId, Setup, ShutdownPolicy, FileServer, UpdateStrategy, MountTarget, Template, VolumeId, VolumeSpec, World,
+    Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
+    MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,
+    Template, UpdateStrategy, VolumeId, VolumeSpec, World,
 };
-use tsunagu_i18n::{Lang, sandbox as messages};
 
 /// The limit for the replicas of a pool and the files of a volume.
 const MAX_COUNT: u32 = 1_000_000;
@@ -68,7 +69,9 @@ impl ModelAdapter for Adapter {
         let mut template = Template::LATE_BINDING;
         if let Some(changes) = &given.template {
             template = edit_template(template, changes);
-            if template.runtime == Runtime::Gvisor && template.propagation == MountPropagation::Bidirectional {
+            if template.runtime == Runtime::Gvisor
+                && template.propagation == MountPropagation::Bidirectional
+            {
                 return Err(changes
                     .location
                     .error("gVisor does not support `Bidirectional` mount propagation"));
@@ -97,7 +100,10 @@ impl ModelAdapter for Adapter {
         world.run_until_stable();
         for guard in given.passed.iter() {
             // This command is never rejected.
-            let _ = world.apply(&Command::BypassGuard { guard: guard.0, bypass: true });
+            let _ = world.apply(&Command::BypassGuard {
+                guard: guard.0,
+                bypass: true,
+            });
         }
         Ok(world)
     }
@@ -110,75 +116,152 @@ impl ModelAdapter for Adapter {
         let sandbox_id = |name| resolve_sandbox(context, name);
         let volume_id = |name| resolve_volume(context, name);
         Ok(match action {
-            Action::Pass { guard } => Command::BypassGuard { guard: guard.0, bypass: true },
-            Action::Heed { guard } => Command::BypassGuard { guard: guard.0, bypass: false },
+            Action::Pass { guard } => Command::BypassGuard {
+                guard: guard.0,
+                bypass: true,
+            },
+            Action::Heed { guard } => Command::BypassGuard {
+                guard: guard.0,
+                bypass: false,
+            },
             Action::Settle {} => Command::Settle,
-            Action::EditTemplate(changes) => {
-                Command::EditTemplate { template: edit_template(*world.template(), changes) }
-            }
-            Action::EditPool { replicas, update_strategy } => Command::EditPool {
+            Action::EditTemplate(changes) => Command::EditTemplate {
+                template: edit_template(*world.template(), changes),
+            },
+            Action::EditPool {
+                replicas,
+                update_strategy,
+            } => Command::EditPool {
                 replicas: bounded(replicas.as_ref(), world.pool().replicas)?,
                 strategy: Keyword::or(*update_strategy, world.pool().strategy),
             },
             Action::DeletePool {} => Command::DeletePool,
-            Action::Claim(claim) => Command::CreateClaim { spec: claim_spec(claim) },
-            Action::Provision(volume) => Command::CreateVolume { spec: volume_spec(volume)? },
-            Action::Select { claim, volume } => {
-                Command::SelectVolume { claim: claim_id(claim)?, volume: volume_id(volume)? }
-            }
+            Action::Claim(claim) => Command::CreateClaim {
+                spec: claim_spec(claim),
+            },
+            Action::Provision(volume) => Command::CreateVolume {
+                spec: volume_spec(volume)?,
+            },
+            Action::Select { claim, volume } => Command::SelectVolume {
+                claim: claim_id(claim)?,
+                volume: volume_id(volume)?,
+            },
             Action::Protect { pod } => Command::AddFinalizer { pod: pod_id(pod)? },
-            Action::Bind { pod, volume, mode, target } => Command::BindMount {
+            Action::Bind {
+                pod,
+                volume,
+                mode,
+                target,
+            } => Command::BindMount {
                 pod: pod_id(pod)?,
                 volume: volume_id(volume)?,
                 mode: Keyword::or(*mode, MountMode::ReadWrite),
                 target: Keyword::or(*target, MountTarget::Subdirectory),
             },
-            Action::Signal { pod, into } => {
-                Command::SignalReady { pod: pod_id(pod)?, mark: Keyword::or(*into, ReadyLocation::Directory) }
-            }
+            Action::Signal { pod, into } => Command::SignalReady {
+                pod: pod_id(pod)?,
+                mark: Keyword::or(*into, ReadyLocation::Directory),
+            },
             Action::Verify { pod } => Command::VerifyMount { pod: pod_id(pod)? },
             Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
                 claim: claim_id(claim)?,
                 cascade: Keyword::or(*cascade, Cascade::Background),
             },
             Action::StopAgent { pod } => Command::StopAgent { pod: pod_id(pod)? },
-            Action::Unbind { pod, lazy } => Command::Unmount { pod: pod_id(pod)?, lazy: *lazy },
-            Action::Release { claim } => Command::RemoveFinalizers { claim: claim_id(claim)? },
+            Action::Unbind { pod, lazy } => Command::Unmount {
+                pod: pod_id(pod)?,
+                lazy: *lazy,
+            },
+            Action::Release { claim } => Command::RemoveFinalizers {
+                claim: claim_id(claim)?,
+            },
             Action::ReleasePod { pod } => Command::RemovePodFinalizer { pod: pod_id(pod)? },
-            Action::DeleteVolume { volume } => Command::DeleteVolume { volume: volume_id(volume)? },
+            Action::DeleteVolume { volume } => Command::DeleteVolume {
+                volume: volume_id(volume)?,
+            },
             Action::Write { pod } => Command::Write { pod: pod_id(pod)? },
             Action::RemoveFiles { pod } => Command::RemoveFiles { pod: pod_id(pod)? },
-            Action::Tamper { pod, how } => Command::Tamper { pod: pod_id(pod)?, action: how.0 },
+            Action::Tamper { pod, how } => Command::Tamper {
+                pod: pod_id(pod)?,
+                action: how.0,
+            },
             Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
-            Action::Suspend { sandbox } => Command::Suspend { sandbox: sandbox_id(sandbox)? },
-            Action::Resume { sandbox } => Command::Resume { sandbox: sandbox_id(sandbox)? },
-            Action::ExpireSandbox { sandbox } => Command::ExpireSandbox { sandbox: sandbox_id(sandbox)? },
-            Action::DeleteSandbox { sandbox } => Command::DeleteSandbox { sandbox: sandbox_id(sandbox)? },
-            Action::ExpireClaim { claim } => Command::ExpireClaim { claim: claim_id(claim)? },
-            Action::DeletePod { pod, force } => Command::DeletePod { pod: pod_id(pod)?, force: *force },
-            Action::Drain { node } => Command::Drain { node: node_id(node)? },
+            Action::Suspend { sandbox } => Command::Suspend {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Resume { sandbox } => Command::Resume {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::ExpireSandbox { sandbox } => Command::ExpireSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::DeleteSandbox { sandbox } => Command::DeleteSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::ExpireClaim { claim } => Command::ExpireClaim {
+                claim: claim_id(claim)?,
+            },
+            Action::DeletePod { pod, force } => Command::DeletePod {
+                pod: pod_id(pod)?,
+                force: *force,
+            },
+            Action::Drain { node } => Command::Drain {
+                node: node_id(node)?,
+            },
             Action::Evict { pod } => Command::Evict { pod: pod_id(pod)? },
             Action::Restart { pod } => Command::RestartContainer { pod: pod_id(pod)? },
-            Action::Kill { node } => Command::PowerOff { node: node_id(node)? },
-            Action::CutOff { node } => Command::Disconnect { node: node_id(node)? },
-            Action::Revive { node } => Command::RestoreNode { node: node_id(node)? },
-            Action::Fence { node } => Command::Fence { node: node_id(node)? },
-            Action::StopDaemon { node } => Command::StopDaemon { node: node_id(node)? },
-            Action::StartDaemon { node } => Command::StartDaemon { node: node_id(node)? },
+            Action::Kill { node } => Command::PowerOff {
+                node: node_id(node)?,
+            },
+            Action::CutOff { node } => Command::Disconnect {
+                node: node_id(node)?,
+            },
+            Action::Revive { node } => Command::RestoreNode {
+                node: node_id(node)?,
+            },
+            Action::Fence { node } => Command::Fence {
+                node: node_id(node)?,
+            },
+            Action::StopDaemon { node } => Command::StopDaemon {
+                node: node_id(node)?,
+            },
+            Action::StartDaemon { node } => Command::StartDaemon {
+                node: node_id(node)?,
+            },
             Action::StorageDown {} => Command::StorageDown,
             Action::StorageUp {} => Command::StorageUp,
-            Action::BindClaim { volume } => Command::BindVolume { volume: volume_id(volume)? },
-            Action::Pick { claim, waited } => Command::PickSandbox { claim: claim_id(claim)?, waited: *waited },
-            Action::Adopt { claim } => Command::AdoptSandbox { claim: claim_id(claim)? },
+            Action::BindClaim { volume } => Command::BindVolume {
+                volume: volume_id(volume)?,
+            },
+            Action::Pick { claim, waited } => Command::PickSandbox {
+                claim: claim_id(claim)?,
+                waited: *waited,
+            },
+            Action::Adopt { claim } => Command::AdoptSandbox {
+                claim: claim_id(claim)?,
+            },
             Action::Refill {} => Command::RefillPool,
-            Action::Drop { sandbox } => Command::DeletePoolMember { sandbox: sandbox_id(sandbox)? },
-            Action::GiveUp { sandbox } => Command::ReplacePoolMember { sandbox: sandbox_id(sandbox)? },
-            Action::MakePod { sandbox } => Command::CreatePod { sandbox: sandbox_id(sandbox)? },
-            Action::Place { pod, node } => Command::SchedulePod { pod: pod_id(pod)?, node: node_id(node)? },
+            Action::Drop { sandbox } => Command::DeletePoolMember {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::GiveUp { sandbox } => Command::ReplacePoolMember {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::MakePod { sandbox } => Command::CreatePod {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Place { pod, node } => Command::SchedulePod {
+                pod: pod_id(pod)?,
+                node: node_id(node)?,
+            },
             Action::Run { pod } => Command::StartContainers { pod: pod_id(pod)? },
             Action::Wake { pod } => Command::WakeAgent { pod: pod_id(pod)? },
-            Action::Collect { sandbox } => Command::CollectSandbox { sandbox: sandbox_id(sandbox)? },
-            Action::Finish { claim } => Command::FinishClaimDeletion { claim: claim_id(claim)? },
+            Action::Collect { sandbox } => Command::CollectSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Finish { claim } => Command::FinishClaimDeletion {
+                claim: claim_id(claim)?,
+            },
             Action::Stop { pod } => Command::StopContainers { pod: pod_id(pod)? },
             Action::RemoveDir { pod } => Command::BeginEmptyDirRemoval { pod: pod_id(pod)? },
             Action::EndRemoval { pod } => Command::FinishEmptyDirRemoval { pod: pod_id(pod)? },
@@ -196,8 +279,13 @@ impl ModelAdapter for Adapter {
 }
 
 fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let claims = world.claim_ids().zip(world.claims()).filter(|(_, claim)| !claim.removed);
-    let mut lines: Vec<String> = claims.map(|(id, _)| messages::verdict(world, id, lang).1).collect();
+    let claims = world
+        .claim_ids()
+        .zip(world.claims())
+        .filter(|(_, claim)| !claim.removed);
+    let mut lines: Vec<String> = claims
+        .map(|(id, _)| messages::verdict(world, id, lang).1)
+        .collect();
     for harm in world.harms() {
         let line = messages::harm(world, harm, lang);
         if !lines.contains(&line) {
@@ -226,7 +314,10 @@ fn edit_template(base: Template, changes: &input::Template) -> Template {
         gvisor_mount_hint: changes.hint.unwrap_or(base.gvisor_mount_hint),
         privileged: changes.privileged.unwrap_or(base.privileged),
         sticky: changes.sticky.unwrap_or(base.sticky),
-        disk: changes.volume_claim_template.map(|policy| policy.0).or(base.disk),
+        disk: changes
+            .volume_claim_template
+            .map(|policy| policy.0)
+            .or(base.disk),
     }
 }
 
@@ -253,16 +344,33 @@ fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
     let world = context.world;
-    let claims = world.claim_ids().zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
-    context.resolve_latest("claim", name, world.claim_named(&name.get()), claims, || Some(ClaimId::NOBODY))
+    let claims = world
+        .claim_ids()
+        .zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
+    context.resolve_latest(
+        "claim",
+        name,
+        world.claim_named(&name.get()),
+        claims,
+        || Some(ClaimId::NOBODY),
+    )
 }
 
 fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
     let world = context.world;
-    let sandboxes = world.sandbox_ids().zip(world.sandboxes().iter().map(|sandbox| sandbox.name.as_str()));
-    context.resolve_latest("sandbox", name, world.sandbox_named(&name.get()), sandboxes, || {
-        Some(SandboxId::NOBODY)
-    })
+    let sandboxes = world.sandbox_ids().zip(
+        world
+            .sandboxes()
+            .iter()
+            .map(|sandbox| sandbox.name.as_str()),
+    );
+    context.resolve_latest(
+        "sandbox",
+        name,
+        world.sandbox_named(&name.get()),
+        sandboxes,
+        || Some(SandboxId::NOBODY),
+    )
 }
 
 fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
@@ -273,13 +381,25 @@ fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
     let world = context.world;
-    let volumes = world.volume_ids().zip(world.volumes().iter().map(|volume| volume.spec.name.as_str()));
-    context
-        .resolve_latest("volume", name, world.volume_named(&name.get()), volumes, || Some(VolumeId::NOBODY))
+    let volumes = world.volume_ids().zip(
+        world
+            .volumes()
+            .iter()
+            .map(|volume| volume.spec.name.as_str()),
+    );
+    context.resolve_latest(
+        "volume",
+        name,
+        world.volume_named(&name.get()),
+        volumes,
+        || Some(VolumeId::NOBODY),
+    )
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
     let names = world.nodes().iter().map(|node| node.name.as_str());
-    context.resolve("node", name, world.node_named(&name.get()), names, || Some(NodeId::from_index(u32::MAX)))
+    context.resolve("node", name, world.node_named(&name.get()), names, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
 }

@@ -6,7 +6,7 @@ use crate::runner::{Context, ModelAdapter};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::quorum::{self, InvalidPlacement, Domains, DomainKind, Dependencies, Numbered};
+use tsunagu_model::quorum::{self, Dependencies, DomainKind, Domains, InvalidPlacement, Numbered};
 
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Domain {
@@ -16,7 +16,10 @@ pub(crate) struct Domain {
 
 impl Domain {
     pub(super) fn to_model(&self) -> quorum::Domain {
-        quorum::Domain { name: self.name.as_str().into(), kind: self.kind.0 }
+        quorum::Domain {
+            name: self.name.as_str().into(),
+            kind: self.kind.0,
+        }
     }
 }
 
@@ -32,7 +35,9 @@ pub(super) fn id_from_index<Id: Numbered>(index: usize) -> Id {
 pub(super) fn find_id<Id: Numbered>(kind: &str, name: &NameRef, known: &[&str]) -> Result<Id> {
     match known.iter().position(|other| *other == name.as_str()) {
         Some(index) => Ok(id_from_index(index)),
-        None => Err(name.location.error(unknown(kind, name.as_str(), known.iter().copied()))),
+        None => Err(name
+            .location
+            .error(unknown(kind, name.as_str(), known.iter().copied()))),
     }
 }
 
@@ -40,7 +45,9 @@ pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Res
     let mut needs = Vec::new();
     for group in groups {
         if group.is_empty() {
-            return Err(group.location.error("a group in `needs` must have at least one domain"));
+            return Err(group
+                .location
+                .error("a group in `needs` must have at least one domain"));
         }
         let mut domains = Domains::EMPTY;
         for name in group.iter() {
@@ -59,7 +66,10 @@ pub(super) fn resolve_domains<'a, M: ModelAdapter>(
 ) -> Result<Domains> {
     let mut domains = Domains::EMPTY;
     for name in names {
-        let known = all.iter().enumerate().map(|(index, domain)| (id_from_index(index), &*domain.name));
+        let known = all
+            .iter()
+            .enumerate()
+            .map(|(index, domain)| (id_from_index(index), &*domain.name));
         let nonexistent = || Some(id_from_index(Domains::CAPACITY - 1));
         domains = domains.with(context.resolve_latest("domain", name, None, known, nonexistent)?);
     }
@@ -70,7 +80,9 @@ pub(super) fn placement_error(error: &InvalidPlacement) -> String {
     match error {
         InvalidPlacement::DuplicateName(name) => format!("duplicate name `{name}`"),
         InvalidPlacement::TooMany => "there can be at most 64 domains and 64 members".to_owned(),
-        InvalidPlacement::InvalidReference => "`needs` or `links` refers to an unknown domain or member".to_owned(),
+        InvalidPlacement::InvalidReference => {
+            "`needs` or `links` refers to an unknown domain or member".to_owned()
+        }
         InvalidPlacement::NoVoter => "at least one member must be a voting member".to_owned(),
     }
 }

@@ -9,13 +9,13 @@ use crate::format::{Keyword, NameRef, Names, Zone};
 use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
+use tsunagu_i18n::{Lang, volume as messages};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{
-    self as model, AccessMode, Actor, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, Event, Node, ReclaimPolicy,
-    Rule, VolumeId, World,
+    self as model, AccessMode, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
+    Rule, StorageClass, VolumeBindingMode, VolumeId, World,
 };
 use tsunagu_model::{Model, Start};
-use tsunagu_i18n::{Lang, volume as messages};
 
 pub(crate) struct Adapter;
 
@@ -30,7 +30,10 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "volume";
     const ACTORS: &'static [&'static str] = &["person", "attach-detach", "kubelet"];
-    const CREATES: Option<Creates> = Some(Creates { action: "request", kind: "claim" });
+    const CREATES: Option<Creates> = Some(Creates {
+        action: "request",
+        kind: "claim",
+    });
     const SETUP_KEYS: &'static [&'static str] = &["claims"];
     const NARRATOR: Narrator<World> = Narrator {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
@@ -71,27 +74,37 @@ impl ModelAdapter for Adapter {
         let node_id = |name| resolve_node(context, name);
         Ok(match action {
             Action::Request(claim) => Command::CreateClaim(claim_spec(claim, context)?),
-            Action::Attach { claim, node } => {
-                Command::Attach { claim: claim_id(claim)?, node: node_id(node)? }
-            }
-            Action::Mount { claim, node, pod } => {
-                Command::Mount { claim: claim_id(claim)?, node: node_id(node)?, pod: pod.get() }
-            }
-            Action::Unmount { claim, node, pod } => {
-                Command::Unmount { claim: claim_id(claim)?, node: node_id(node)?, pod: pod.get() }
-            }
-            Action::UnmountAll { claim } => Command::UnmountAll { claim: claim_id(claim)? },
-            Action::Detach { claim, node } => {
-                Command::Detach { claim: claim_id(claim)?, node: node.as_ref().map(node_id).transpose()? }
-            }
+            Action::Attach { claim, node } => Command::Attach {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+            },
+            Action::Mount { claim, node, pod } => Command::Mount {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+                pod: pod.get(),
+            },
+            Action::Unmount { claim, node, pod } => Command::Unmount {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+                pod: pod.get(),
+            },
+            Action::UnmountAll { claim } => Command::UnmountAll {
+                claim: claim_id(claim)?,
+            },
+            Action::Detach { claim, node } => Command::Detach {
+                claim: claim_id(claim)?,
+                node: node.as_ref().map(node_id).transpose()?,
+            },
             Action::ForceDetach { claim, node } => Command::ForceDetach {
                 claim: claim_id(claim)?,
                 node: node.as_ref().map(node_id).transpose()?,
             },
-            Action::DeleteClaim { claim } => Command::DeleteClaim { claim: claim_id(claim)? },
-            Action::ClearClaimRef { volume } => {
-                Command::ClearClaimRef { volume: resolve_volume(context, volume)? }
-            }
+            Action::DeleteClaim { claim } => Command::DeleteClaim {
+                claim: claim_id(claim)?,
+            },
+            Action::ClearClaimRef { volume } => Command::ClearClaimRef {
+                volume: resolve_volume(context, volume)?,
+            },
         })
     }
 
@@ -116,24 +129,34 @@ impl ModelAdapter for Adapter {
 }
 
 /// Converts `given` to the simulator's initial state, followed by the `setup` commands.
-pub(crate) fn model_given(given: &Spanned<Given>, setup: Vec<Command>) -> Result<model::InitialState> {
+pub(crate) fn model_given(
+    given: &Spanned<Given>,
+    setup: Vec<Command>,
+) -> Result<model::InitialState> {
     let classes = given.classes.iter().map(|class| StorageClass {
         name: class.name.get(),
         binding_mode: Keyword::or(class.volume_binding_mode, VolumeBindingMode::Immediate),
         reclaim_policy: Keyword::or(class.reclaim_policy, ReclaimPolicy::Delete),
     });
-    let nodes = given
-        .nodes
-        .iter()
-        .map(|node| Node { name: node.name.get(), zone: node.zone.as_ref().map(Zone::get) });
-    model::InitialState::new(classes.collect(), nodes.collect(), setup)
-        .map_err(|duplicate| given.location.error(format!("duplicate name `{}`", duplicate.0)))
+    let nodes = given.nodes.iter().map(|node| Node {
+        name: node.name.get(),
+        zone: node.zone.as_ref().map(Zone::get),
+    });
+    model::InitialState::new(classes.collect(), nodes.collect(), setup).map_err(|duplicate| {
+        given
+            .location
+            .error(format!("duplicate name `{}`", duplicate.0))
+    })
 }
 
 fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
     context.check_declared("class", &claim.storage_class_name)?;
     let [Keyword(mode)] = claim.access_modes;
-    let too_large = |_| context.location.error(format!("`storage` must be at most {}Gi", u32::MAX));
+    let too_large = |_| {
+        context
+            .location
+            .error(format!("`storage` must be at most {}Gi", u32::MAX))
+    };
     Ok(ClaimSpec {
         name: claim.name.get(),
         class: claim.storage_class_name.get(),
@@ -156,35 +179,66 @@ fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<
         Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
     };
     let existing = claim.filter(|claim| world.claim(*claim).is_some());
-    existing.map(|claim| messages::verdict(world, claim, lang).full_text(lang)).into_iter().collect()
+    existing
+        .map(|claim| messages::verdict(world, claim, lang).full_text(lang))
+        .into_iter()
+        .collect()
 }
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
     let world = context.world;
-    let found = context.alias(name).or_else(|| world.claim_named(&name.get()).ok());
-    let claims = world.claim_ids().filter_map(|id| Some((id, world.claim(id)?.spec.name.as_str())));
-    context.resolve_latest("claim", name, found, claims, || larger_world(context)?.claim_ids().last())
+    let found = context
+        .alias(name)
+        .or_else(|| world.claim_named(&name.get()).ok());
+    let claims = world
+        .claim_ids()
+        .filter_map(|id| Some((id, world.claim(id)?.spec.name.as_str())));
+    context.resolve_latest("claim", name, found, claims, || {
+        larger_world(context)?.claim_ids().last()
+    })
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
-    let nodes = world.node_ids().filter_map(|id| Some((id, world.node(id)?.name.as_str())));
-    context.resolve_latest("node", name, None, nodes, || Some(NodeId::from_index(u32::MAX)))
+    let nodes = world
+        .node_ids()
+        .filter_map(|id| Some((id, world.node(id)?.name.as_str())));
+    context.resolve_latest("node", name, None, nodes, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
 }
 
 fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<VolumeId> {
     let world = context.world;
-    let name = Spanned { location: name.location, value: name.0.clone() };
-    let volumes = world.volume_ids().filter_map(|id| Some((id, world.volume(id)?.name.as_str())));
-    context.resolve_latest("volume", &name, None, volumes, || larger_world(context)?.volume_ids().last())
+    let name = Spanned {
+        location: name.location,
+        value: name.0.clone(),
+    };
+    let volumes = world
+        .volume_ids()
+        .filter_map(|id| Some((id, world.volume(id)?.name.as_str())));
+    context.resolve_latest("volume", &name, None, volumes, || {
+        larger_world(context)?.volume_ids().last()
+    })
 }
 
 /// Builds a world with more PVCs and PVs than the story can create, so that its last IDs are unknown
 /// to the story's world. This simulator has no other way to construct such IDs.
 fn larger_world(context: &Context<'_>) -> Option<World> {
     let name = |index: usize| Name::new(&format!("n{index}")).ok();
-    let class = StorageClass { name: name(0)?, binding_mode: VolumeBindingMode::Immediate, reclaim_policy: ReclaimPolicy::Delete };
-    let mut world = World::new([class], [Node { name: name(0)?, zone: None }]).ok()?;
+    let class = StorageClass {
+        name: name(0)?,
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+    };
+    let mut world = World::new(
+        [class],
+        [Node {
+            name: name(0)?,
+            zone: None,
+        }],
+    )
+    .ok()?;
     for index in 0..=context.action_count {
         let spec = ClaimSpec::new(name(index)?, name(0)?, 1, AccessMode::ReadWriteOnce);
         world.apply(&Command::CreateClaim(spec)).ok()?;

@@ -8,9 +8,9 @@ use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::time::Millis;
-use tsunagu_i18n::Lang;
 
 /// The objects that steps have named with `as`.
 pub(crate) type Aliases<Id> = BTreeMap<String, Id>;
@@ -43,7 +43,11 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     const VARIANTS: &'static [&'static str] = &["default"];
 
     /// Declares the names of the objects that `given` and `actions` create.
-    fn declare_names(_given: &Self::Given, _actions: &[&Self::Action], _names: &mut Names) -> Result<()> {
+    fn declare_names(
+        _given: &Self::Given,
+        _actions: &[&Self::Action],
+        _names: &mut Names,
+    ) -> Result<()> {
         Ok(())
     }
 
@@ -56,8 +60,10 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     }
 
     /// Converts an action to a command, resolving names against the current state.
-    fn command(action: &Self::Action, context: &Context<'_, Self>)
-    -> Result<<Self::World as Model>::Command>;
+    fn command(
+        action: &Self::Action,
+        context: &Context<'_, Self>,
+    ) -> Result<<Self::World as Model>::Command>;
 
     /// Returns the object that the action in [`ModelAdapter::CREATES`] created.
     fn created(_events: &[<Self::World as Model>::Event]) -> Option<Self::AliasId> {
@@ -140,7 +146,11 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         candidates: impl Iterator<Item = &'a str>,
         nonexistent: impl FnOnce() -> Option<Id>,
     ) -> Result<Id> {
-        let fallback = || is_expected_unknown(self.expected_outcome, kind).then(nonexistent).flatten();
+        let fallback = || {
+            is_expected_unknown(self.expected_outcome, kind)
+                .then(nonexistent)
+                .flatten()
+        };
         found.or_else(fallback).ok_or_else(|| {
             let mut candidates: BTreeSet<&str> = candidates.collect();
             if M::CREATES.is_some_and(|creates| creates.kind == kind) {
@@ -166,7 +176,16 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         nonexistent: impl FnOnce() -> Option<Id>,
     ) -> Result<Id> {
         let objects: Vec<_> = objects.collect();
-        let latest = objects.iter().rfind(|(_, other)| *other == name.as_str()).map(|(id, _)| *id);
-        self.resolve(kind, name, found.or(latest), objects.iter().map(|(_, name)| *name), nonexistent)
+        let latest = objects
+            .iter()
+            .rfind(|(_, other)| *other == name.as_str())
+            .map(|(id, _)| *id);
+        self.resolve(
+            kind,
+            name,
+            found.or(latest),
+            objects.iter().map(|(_, name)| *name),
+            nonexistent,
+        )
     }
 }

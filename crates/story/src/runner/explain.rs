@@ -5,7 +5,7 @@ use crate::expect::Check;
 use crate::format::Because;
 use crate::unit::Unit;
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::explain::{self, Phrase, LinePrefix};
+use tsunagu_i18n::explain::{self, LinePrefix, Phrase};
 
 /// A line of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +45,10 @@ impl Report {
     /// Explains the run step by step. `lang` should be the language that the story was run in.
     #[must_use]
     pub fn explain(&self, lang: Lang) -> Vec<Line> {
-        let mut writer = Writer { lines: Vec::new(), lang };
+        let mut writer = Writer {
+            lines: Vec::new(),
+            lang,
+        };
         writer.introduction(self);
         for step in &self.steps {
             writer.step(step);
@@ -63,7 +66,10 @@ struct Writer {
 impl Writer {
     fn introduction(&mut self, report: &Report) {
         self.unlabeled(LineKind::Title, report.title.text(self.lang));
-        self.unlabeled(LineKind::Note, format!("{} ({})", report.file, report.model));
+        self.unlabeled(
+            LineKind::Note,
+            format!("{} ({})", report.file, report.model),
+        );
         self.because(report.because.as_ref());
         if !report.given.is_empty() || !report.setup.is_empty() {
             self.unlabeled(LineKind::Heading, Phrase::Given.text(self.lang));
@@ -77,14 +83,25 @@ impl Writer {
     }
 
     fn step(&mut self, step: &StepReport) {
-        self.unlabeled(LineKind::Heading, format!("{}. {}", step.number, step.action));
+        self.unlabeled(
+            LineKind::Heading,
+            format!("{}. {}", step.number, step.action),
+        );
         if let Some(time) = step.time {
-            self.labeled(LineKind::Plain, LinePrefix::Time, Unit::Milliseconds.format(time.0));
+            self.labeled(
+                LineKind::Plain,
+                LinePrefix::Time,
+                Unit::Milliseconds.format(time.0),
+            );
         }
         self.events(step);
         if let Some(Rejection { message, rule }) = &step.rejection {
             self.labeled(LineKind::Failure, LinePrefix::Rejected, message);
-            self.labeled(LineKind::Rule, LinePrefix::Rule, format!("{}  {}", rule.slug, rule.description));
+            self.labeled(
+                LineKind::Rule,
+                LinePrefix::Rule,
+                format!("{}  {}", rule.slug, rule.description),
+            );
             self.labeled(
                 LineKind::Note,
                 LinePrefix::Source,
@@ -109,7 +126,11 @@ impl Writer {
         }
         let (passed, failed) = report.count();
         if passed + failed > 0 {
-            let kind = if failed == 0 { LineKind::SummaryPassed } else { LineKind::SummaryFailed };
+            let kind = if failed == 0 {
+                LineKind::SummaryPassed
+            } else {
+                LineKind::SummaryFailed
+            };
             self.unlabeled(kind, explain::summary(passed, failed, self.lang));
         }
     }
@@ -122,12 +143,27 @@ impl Writer {
     }
 
     fn checks(&mut self, checks: &[Check]) {
-        for Check { path, expected, actual, passed, .. } in checks {
+        for Check {
+            path,
+            expected,
+            actual,
+            passed,
+            ..
+        } in checks
+        {
             if *passed {
-                self.labeled(LineKind::Success, LinePrefix::Expected, format!("✓ {path}: {expected}"));
+                self.labeled(
+                    LineKind::Success,
+                    LinePrefix::Expected,
+                    format!("✓ {path}: {expected}"),
+                );
             } else {
                 let mismatch = explain::mismatch(expected, actual, self.lang);
-                self.labeled(LineKind::Failure, LinePrefix::Expected, format!("✗ {path}: {mismatch}"));
+                self.labeled(
+                    LineKind::Failure,
+                    LinePrefix::Expected,
+                    format!("✗ {path}: {mismatch}"),
+                );
             }
         }
     }
@@ -141,10 +177,18 @@ impl Writer {
     }
 
     fn labeled(&mut self, kind: LineKind, label: LinePrefix, text: impl Into<String>) {
-        self.lines.push(Line { kind, label: label.text(self.lang), text: text.into() });
+        self.lines.push(Line {
+            kind,
+            label: label.text(self.lang),
+            text: text.into(),
+        });
     }
 
     fn unlabeled(&mut self, kind: LineKind, text: impl Into<String>) {
-        self.lines.push(Line { kind, label: "", text: text.into() });
+        self.lines.push(Line {
+            kind,
+            label: "",
+            text: text.into(),
+        });
     }
 }

@@ -3,9 +3,9 @@
 use crate::error::Location;
 use crate::expect::Check;
 use crate::format::{Because, Title};
+use tsunagu_i18n::Lang;
 use tsunagu_model::Source;
 use tsunagu_model::time::Millis;
-use tsunagu_i18n::Lang;
 
 /// The result of running a story. Descriptions are in the language that it was run in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,7 +100,10 @@ impl RuleInfo {
 impl Report {
     /// Returns the results of all expectations, in the order in which they were checked.
     pub fn checks(&self) -> impl Iterator<Item = &Check> {
-        self.steps.iter().flat_map(|step| &step.checks).chain(&self.final_checks)
+        self.steps
+            .iter()
+            .flat_map(|step| &step.checks)
+            .chain(&self.final_checks)
     }
 
     /// Returns whether all expectations passed.
@@ -123,8 +126,17 @@ impl Report {
                 Some(step) => format!("step {}, {}", step.number, step.action),
                 None => "at the end".to_owned(),
             };
-            let Check { location, path, expected, actual, .. } = check;
-            format!("{}:{location}: {when}: {path}: expected {expected}, got {actual}", self.file)
+            let Check {
+                location,
+                path,
+                expected,
+                actual,
+                ..
+            } = check;
+            format!(
+                "{}:{location}: {when}: {path}: expected {expected}, got {actual}",
+                self.file
+            )
         })
     }
 }

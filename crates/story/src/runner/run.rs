@@ -7,8 +7,8 @@ use crate::error::Result;
 use crate::expect::{Check, Matcher};
 use crate::limits::MAX_EVENTS;
 use std::any::Any;
-use tsunagu_model::{Model, Timeline};
 use tsunagu_i18n::Lang;
+use tsunagu_model::{Model, Timeline};
 
 /// A [`Scenario`] of any model.
 pub(crate) trait Runnable: Any + Send + Sync {
@@ -36,7 +36,11 @@ impl<M: ModelAdapter> Scenario<M> {
             checks.extend(run.step(number, step)?);
         }
         checks.extend(run.check_facts(self.expect.as_ref(), None));
-        Ok(Trace { timeline: run.timeline, setup_len: self.setup.len(), checks })
+        Ok(Trace {
+            timeline: run.timeline,
+            setup_len: self.setup.len(),
+            checks,
+        })
     }
 }
 
@@ -57,7 +61,10 @@ impl<M: ModelAdapter> Runnable for Scenario<M> {
         let mut final_checks = run.check_facts(self.expect.as_ref(), None);
 
         for (variant, name) in M::VARIANTS.iter().enumerate().skip(1) {
-            let checks = steps.iter_mut().flat_map(|step| &mut step.checks).chain(&mut final_checks);
+            let checks = steps
+                .iter_mut()
+                .flat_map(|step| &mut step.checks)
+                .chain(&mut final_checks);
             for (check, other) in checks.zip(self.trace(variant)?.checks) {
                 check.merge_variant(name, &other);
             }
@@ -86,7 +93,12 @@ struct Run<'a, M: ModelAdapter> {
 impl<'a, M: ModelAdapter> Run<'a, M> {
     fn new(scenario: &'a Scenario<M>, variant: usize) -> Result<Self> {
         let timeline = Timeline::new(M::initial_world(&scenario.given, variant)?);
-        Ok(Run { scenario, timeline, aliases: Aliases::new(), event_count: 0 })
+        Ok(Run {
+            scenario,
+            timeline,
+            aliases: Aliases::new(),
+            event_count: 0,
+        })
     }
 
     /// Applies a setup action. Unlike a step, it must not be rejected.
@@ -96,9 +108,10 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             && let Some(refusal) = last.rejection()
         {
             let reason = (M::NARRATOR.rejection)(self.timeline.now(), refusal, Lang::En);
-            return Err(step
-                .location
-                .error(format!("this entry of `given` is rejected ({}): {reason}", last.slug())));
+            return Err(step.location.error(format!(
+                "this entry of `given` is rejected ({}): {reason}",
+                last.slug()
+            )));
         }
         Ok(())
     }
@@ -108,8 +121,10 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         self.apply(step)?;
         let mut checks = Vec::new();
         if let Some(last) = self.timeline.last() {
-            let results =
-                [("outcome", &step.outcome, last.slug()), ("actor", &step.actor, M::actor(&last.command))];
+            let results = [
+                ("outcome", &step.outcome, last.slug()),
+                ("actor", &step.actor, M::actor(&last.command)),
+            ];
             for (path, expected, actual) in results {
                 checks.extend(expected.as_ref().map(|expected| Check {
                     step: Some(number),
@@ -136,14 +151,21 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             expected_outcome: step.outcome.as_ref().map(|outcome| outcome.as_str()),
         };
         let command = M::command(&step.action, &context)?;
-        let events = self.timeline.apply(command).outcome.as_deref().unwrap_or_default();
+        let events = self
+            .timeline
+            .apply(command)
+            .outcome
+            .as_deref()
+            .unwrap_or_default();
         self.event_count += events.len();
         if self.event_count > MAX_EVENTS {
-            let message =
-                format!("the story produces more than {MAX_EVENTS} events; simulate less time or fewer pods");
+            let message = format!(
+                "the story produces more than {MAX_EVENTS} events; simulate less time or fewer pods"
+            );
             return Err(step.location.error(message));
         }
-        self.aliases.extend(step.alias.clone().zip(M::created(events)));
+        self.aliases
+            .extend(step.alias.clone().zip(M::created(events)));
         Ok(())
     }
 
@@ -173,7 +195,10 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             action: step.text.clone(),
             actor: (narrator.actor)(&last.command, lang),
             outcome: last.slug(),
-            events: events.iter().map(|event| (narrator.event)(world, event, lang)).collect(),
+            events: events
+                .iter()
+                .map(|event| (narrator.event)(world, event, lang))
+                .collect(),
             rejection: last.rejection().zip(rule).map(|(refusal, rule)| Rejection {
                 message: (narrator.rejection)(world, refusal, lang),
                 rule: rule.clone(),

@@ -16,7 +16,8 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
     let mut generator = settings.into_generator();
 
     let outcomes = outcomes::<M>();
-    let free_text = json!({ "allOf": [generator.subschema_for::<Sentence>(), { "pattern": "[^a-z0-9-]" }] });
+    let free_text =
+        json!({ "allOf": [generator.subschema_for::<Sentence>(), { "pattern": "[^a-z0-9-]" }] });
     let because = json!({ "anyOf": [{ "enum": outcomes[1..] }, free_text] });
 
     let mut step_expect = M::Facts::json_schema(&mut generator).to_value();
@@ -24,12 +25,20 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
     step_expect["properties"]["actor"] = json!({ "enum": M::ACTORS });
 
     let mut step_fields = actions(&M::Action::json_schema(&mut generator));
-    let exactly_one_action: Vec<Value> =
-        step_fields.keys().map(|name| json!({ "required": [name] })).collect();
-    step_fields.insert("as".to_owned(), generator.subschema_for::<Name>().to_value());
+    let exactly_one_action: Vec<Value> = step_fields
+        .keys()
+        .map(|name| json!({ "required": [name] }))
+        .collect();
+    step_fields.insert(
+        "as".to_owned(),
+        generator.subschema_for::<Name>().to_value(),
+    );
     step_fields.insert("expect".to_owned(), step_expect);
     step_fields.insert("because".to_owned(), because.clone());
-    let alias_condition = M::CREATES.map_or(json!(false), |creates| json!({ "required": [creates.action] }));
+    let alias_condition = M::CREATES.map_or(
+        json!(false),
+        |creates| json!({ "required": [creates.action] }),
+    );
     let step = json!({
         "type": "object",
         "properties": step_fields,
@@ -58,7 +67,12 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
 /// Converts the schema of an action enum to a map from each action's name to its arguments.
 fn actions(schema: &Schema) -> Map<String, Value> {
     let mut actions = Map::new();
-    for variant in schema.get("oneOf").and_then(Value::as_array).into_iter().flatten() {
+    for variant in schema
+        .get("oneOf")
+        .and_then(Value::as_array)
+        .into_iter()
+        .flatten()
+    {
         for (name, arguments) in variant["properties"].as_object().into_iter().flatten() {
             let mut arguments = arguments.clone();
             arguments["description"] = variant["description"].clone();
@@ -70,7 +84,9 @@ fn actions(schema: &Schema) -> Map<String, Value> {
 
 /// Matches the deserializer, which rejects nulls and unknown fields.
 fn make_strict(schema: &mut Schema) {
-    let Some(object) = schema.as_object_mut() else { return };
+    let Some(object) = schema.as_object_mut() else {
+        return;
+    };
     // schemars describes `Option<T>` by adding "null" to `type`, or as another alternative.
     if let Some(Value::Array(types)) = object.get("type") {
         object.insert("type".to_owned(), types[0].clone());
@@ -80,9 +96,15 @@ fn make_strict(schema: &mut Schema) {
     }
     // Remove combinators that have only one operand.
     while let Some(keyword) = ["anyOf", "allOf"].into_iter().find(|keyword| {
-        object.get(*keyword).and_then(Value::as_array).is_some_and(|operands| operands.len() == 1)
+        object
+            .get(*keyword)
+            .and_then(Value::as_array)
+            .is_some_and(|operands| operands.len() == 1)
     }) {
-        if let Some(Value::Object(operand)) = object.remove(keyword).map(|mut operands| operands[0].take()) {
+        if let Some(Value::Object(operand)) = object
+            .remove(keyword)
+            .map(|mut operands| operands[0].take())
+        {
             object.extend(operand);
         }
     }

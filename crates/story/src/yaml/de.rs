@@ -24,10 +24,12 @@ use std::{fmt, ops, slice, vec};
 
 /// Deserializes a value from a node.
 pub(crate) fn from_node<T: DeserializeOwned>(node: &Node) -> error::Result<T> {
-    Deserializer::new(node).apply(PhantomData).map_err(|error| SourceError {
-        location: error.location.unwrap_or(node.location),
-        message: error.message,
-    })
+    Deserializer::new(node)
+        .apply(PhantomData)
+        .map_err(|error| SourceError {
+            location: error.location.unwrap_or(node.location),
+            message: error.message,
+        })
 }
 
 /// A value and its location. Only [`from_node`] can deserialize it.
@@ -52,7 +54,10 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Spanned<T> {
         struct Parts<T>(usize, usize, T);
 
         let Parts(line, column, value) = Parts::deserialize(deserializer)?;
-        Ok(Spanned { location: Location { line, column }, value })
+        Ok(Spanned {
+            location: Location { line, column },
+            value,
+        })
     }
 }
 
@@ -83,11 +88,17 @@ struct Error {
 
 impl Error {
     fn at(node: &Node, message: String) -> Error {
-        Error { location: Some(node.location), message }
+        Error {
+            location: Some(node.location),
+            message,
+        }
     }
 
     fn or_at(self, node: &Node) -> Error {
-        Error { location: self.location.or(Some(node.location)), ..self }
+        Error {
+            location: self.location.or(Some(node.location)),
+            ..self
+        }
     }
 }
 
@@ -101,11 +112,18 @@ impl std::error::Error for Error {}
 
 impl de::Error for Error {
     fn custom<T: fmt::Display>(message: T) -> Error {
-        Error { location: None, message: message.to_string() }
+        Error {
+            location: None,
+            message: message.to_string(),
+        }
     }
 
     fn invalid_value(found: Unexpected<'_>, expected: &dyn de::Expected) -> Error {
-        let found = if let Unexpected::Str(text) = found { quote(text) } else { found.to_string() };
+        let found = if let Unexpected::Str(text) = found {
+            quote(text)
+        } else {
+            found.to_string()
+        };
         Error::custom(format!("expected {expected}, found {found}"))
     }
 
@@ -123,11 +141,15 @@ struct Deserializer<'a> {
 
 impl<'a> Deserializer<'a> {
     fn new(node: &'a Node) -> Self {
-        Deserializer { node, siblings: &[] }
+        Deserializer {
+            node,
+            siblings: &[],
+        }
     }
 
     fn apply<'de, S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, Error> {
-        seed.deserialize(self).map_err(|error| error.or_at(self.node))
+        seed.deserialize(self)
+            .map_err(|error| error.or_at(self.node))
     }
 
     fn mismatch(self, expected: &str) -> Error {
@@ -146,11 +168,21 @@ impl<'a> Deserializer<'a> {
     }
 
     fn deny_unknown_keys(self, known: &[&str]) -> Result<(), Error> {
-        match self.mapping()?.iter().find(|(key, _)| !is_one_of(key, known)) {
+        match self
+            .mapping()?
+            .iter()
+            .find(|(key, _)| !is_one_of(key, known))
+        {
             Some((key, _)) => {
-                let candidates =
-                    known.iter().chain(self.siblings).copied().filter(|name| !name.starts_with('$'));
-                Err(Error::at(key, unknown("field", key.as_str().unwrap_or_default(), candidates)))
+                let candidates = known
+                    .iter()
+                    .chain(self.siblings)
+                    .copied()
+                    .filter(|name| !name.starts_with('$'));
+                Err(Error::at(
+                    key,
+                    unknown("field", key.as_str().unwrap_or_default(), candidates),
+                ))
             }
             None => Ok(()),
         }
@@ -162,27 +194,37 @@ impl<'a> Deserializer<'a> {
             self.deny_unknown_keys(variants)?;
             let choices = || suggestion("", variants.iter().copied());
             return match self.mapping()? {
-                [(key, content)] => Ok(Variant { name: key.as_str().unwrap_or_default(), content }),
+                [(key, content)] => Ok(Variant {
+                    name: key.as_str().unwrap_or_default(),
+                    content,
+                }),
                 [] => Err(Error::at(self.node, format!("missing action{}", choices()))),
-                [(first, _), (second, _), ..] => {
-                    Err(Error::at(self.node, format!("`{first}` and `{second}` cannot be used together")))
-                }
+                [(first, _), (second, _), ..] => Err(Error::at(
+                    self.node,
+                    format!("`{first}` and `{second}` cannot be used together"),
+                )),
             };
         }
         let name = match self.node.as_str() {
             Some(name) if is_one_of(self.node, variants) => name,
-            _ if variants.contains(&"$mapping") && matches!(self.node.value, Value::Mapping(_)) => "$mapping",
+            _ if variants.contains(&"$mapping") && matches!(self.node.value, Value::Mapping(_)) => {
+                "$mapping"
+            }
             _ if variants.contains(&"$value") => "$value",
             Some(unknown_name) => unknown_name,
             None => return Err(Error::at(self.node, self.node.not_a_string())),
         };
-        Ok(Variant { name, content: self.node })
+        Ok(Variant {
+            name,
+            content: self.node,
+        })
     }
 }
 
 /// Returns whether `node` is one of `names`. The special names cannot be written in a file.
 fn is_one_of(node: &Node, names: &[&str]) -> bool {
-    node.as_str().is_some_and(|name| !name.starts_with('$') && names.contains(&name))
+    node.as_str()
+        .is_some_and(|name| !name.starts_with('$') && names.contains(&name))
 }
 
 impl<'de> de::Deserializer<'de> for Deserializer<'_> {
@@ -214,7 +256,9 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
 
     fn deserialize_u64<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match &self.node.value {
-            Value::Scalar(ScalarType::Number, text) if let Some(value) = Unit::Count.parse(text) => {
+            Value::Scalar(ScalarType::Number, text)
+                if let Some(value) = Unit::Count.parse(text) =>
+            {
                 visitor.visit_u64(value)
             }
             _ => Err(self.mismatch("a non-negative integer")),
@@ -222,7 +266,11 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
     }
 
     fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_str(self.node.as_str().ok_or_else(|| Error::at(self.node, self.node.not_a_string()))?)
+        visitor.visit_str(
+            self.node
+                .as_str()
+                .ok_or_else(|| Error::at(self.node, self.node.not_a_string()))?,
+        )
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
@@ -233,11 +281,22 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
         visitor.visit_unit()
     }
 
-    fn deserialize_newtype_struct<V: Visitor<'de>>(self, name: &str, visitor: V) -> Result<V::Value, Error> {
+    fn deserialize_newtype_struct<V: Visitor<'de>>(
+        self,
+        name: &str,
+        visitor: V,
+    ) -> Result<V::Value, Error> {
         if name == "$Set" {
             let mut verdicts = BTreeSet::new();
-            if let Some(item) = self.list()?.iter().find(|item| !verdicts.insert(item.to_string())) {
-                return Err(Error::at(item, format!("duplicate item {}", quote(&item.to_string()))));
+            if let Some(item) = self
+                .list()?
+                .iter()
+                .find(|item| !verdicts.insert(item.to_string()))
+            {
+                return Err(Error::at(
+                    item,
+                    format!("duplicate item {}", quote(&item.to_string())),
+                ));
             }
         }
         visitor.visit_newtype_struct(self)
@@ -250,9 +309,10 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
     fn deserialize_tuple<V: Visitor<'de>>(self, len: usize, visitor: V) -> Result<V::Value, Error> {
         match self.list()?.len() {
             found if found == len => self.deserialize_seq(visitor),
-            found => {
-                Err(Error::at(self.node, format!("expected a list of length {len}, found {found} items")))
-            }
+            found => Err(Error::at(
+                self.node,
+                format!("expected a list of length {len}, found {found} items"),
+            )),
         }
     }
 
@@ -266,12 +326,17 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
             return self.deserialize_tuple(len, visitor);
         }
         let Location { line, column } = self.node.location;
-        visitor.visit_seq(SpannedParts { position: [line, column].into_iter(), value: self })
+        visitor.visit_seq(SpannedParts {
+            position: [line, column].into_iter(),
+            value: self,
+        })
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         visitor.visit_map(Entries::new(
-            self.mapping()?.iter().map(|(key, value)| (key, Deserializer::new(value))),
+            self.mapping()?
+                .iter()
+                .map(|(key, value)| (key, Deserializer::new(value))),
         ))
     }
 
@@ -285,13 +350,29 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
             self.deny_unknown_keys(fields)?;
             return self.deserialize_map(visitor);
         }
-        let (own, rest): (Vec<_>, Vec<_>) =
-            self.mapping()?.iter().partition(|(key, _)| is_one_of(key, fields));
+        let (own, rest): (Vec<_>, Vec<_>) = self
+            .mapping()?
+            .iter()
+            .partition(|(key, _)| is_one_of(key, fields));
         let location = self.node.location;
-        let key = Node { location, value: Value::Scalar(ScalarType::String, "$flatten".to_owned()) };
-        let rest = Node { location, value: Value::Mapping(rest.into_iter().cloned().collect()) };
-        let own = own.into_iter().map(|(key, value)| (key, Deserializer::new(value)));
-        let flattened = (&key, Deserializer { node: &rest, siblings: fields });
+        let key = Node {
+            location,
+            value: Value::Scalar(ScalarType::String, "$flatten".to_owned()),
+        };
+        let rest = Node {
+            location,
+            value: Value::Mapping(rest.into_iter().cloned().collect()),
+        };
+        let own = own
+            .into_iter()
+            .map(|(key, value)| (key, Deserializer::new(value)));
+        let flattened = (
+            &key,
+            Deserializer {
+                node: &rest,
+                siblings: fields,
+            },
+        );
         visitor.visit_map(Entries::new([flattened].into_iter().chain(own)))
     }
 
@@ -314,8 +395,14 @@ struct Items<'a>(slice::Iter<'a, Node>);
 impl<'de> de::SeqAccess<'de> for Items<'_> {
     type Error = Error;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
-        self.0.next().map(|item| Deserializer::new(item).apply(seed)).transpose()
+    fn next_element_seed<S: DeserializeSeed<'de>>(
+        &mut self,
+        seed: S,
+    ) -> Result<Option<S::Value>, Error> {
+        self.0
+            .next()
+            .map(|item| Deserializer::new(item).apply(seed))
+            .transpose()
     }
 }
 
@@ -328,7 +415,10 @@ struct SpannedParts<'a> {
 impl<'de> de::SeqAccess<'de> for SpannedParts<'_> {
     type Error = Error;
 
-    fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
+    fn next_element_seed<S: DeserializeSeed<'de>>(
+        &mut self,
+        seed: S,
+    ) -> Result<Option<S::Value>, Error> {
         match self.position.next() {
             Some(number) => seed.deserialize(number.into_deserializer()).map(Some),
             None => self.value.apply(seed).map(Some),
@@ -343,15 +433,23 @@ struct Entries<'a> {
 
 impl<'a> Entries<'a> {
     fn new(entries: impl Iterator<Item = (&'a Node, Deserializer<'a>)>) -> Self {
-        Entries { remaining: entries.collect::<Vec<_>>().into_iter(), next_value: None }
+        Entries {
+            remaining: entries.collect::<Vec<_>>().into_iter(),
+            next_value: None,
+        }
     }
 }
 
 impl<'de> de::MapAccess<'de> for Entries<'_> {
     type Error = Error;
 
-    fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, Error> {
-        let Some((key, value)) = self.remaining.next() else { return Ok(None) };
+    fn next_key_seed<S: DeserializeSeed<'de>>(
+        &mut self,
+        seed: S,
+    ) -> Result<Option<S::Value>, Error> {
+        let Some((key, value)) = self.remaining.next() else {
+            return Ok(None);
+        };
         self.next_value = Some(value);
         Deserializer::new(key).apply(seed).map(Some)
     }
@@ -374,7 +472,10 @@ impl<'de> de::EnumAccess<'de> for Variant<'_> {
     type Variant = Self;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self), Error> {
-        Ok((seed.deserialize(de::value::StrDeserializer::<Error>::new(self.name))?, self))
+        Ok((
+            seed.deserialize(de::value::StrDeserializer::<Error>::new(self.name))?,
+            self,
+        ))
     }
 }
 

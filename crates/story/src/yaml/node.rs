@@ -51,11 +51,15 @@ impl Node {
             Value::Mapping(entries) => &entries[..],
             _ => &[],
         };
-        entries.iter().filter_map(|(key, value)| Some((key.as_str()?, value)))
+        entries
+            .iter()
+            .filter_map(|(key, value)| Some((key.as_str()?, value)))
     }
 
     pub(crate) fn get(&self, key: &str) -> Option<&Node> {
-        self.entries().find(|(name, _)| *name == key).map(|(_, value)| value)
+        self.entries()
+            .find(|(name, _)| *name == key)
+            .map(|(_, value)| value)
     }
 
     /// Formats the message for a type mismatch.
@@ -73,7 +77,11 @@ impl Node {
 
     /// Formats the message for a node that should have been a string.
     pub(super) fn not_a_string(&self) -> String {
-        let advice = if matches!(self.value, Value::Scalar(..)) { "; put it in quotes" } else { "" };
+        let advice = if matches!(self.value, Value::Scalar(..)) {
+            "; put it in quotes"
+        } else {
+            ""
+        };
         self.mismatch("a string") + advice
     }
 }
@@ -89,8 +97,10 @@ impl fmt::Display for Node {
                 write!(f, "[{}]", items.join(", "))
             }
             Value::Mapping(entries) => {
-                let entries: Vec<String> =
-                    entries.iter().map(|(key, value)| format!("{key}: {value}")).collect();
+                let entries: Vec<String> = entries
+                    .iter()
+                    .map(|(key, value)| format!("{key}: {value}"))
+                    .collect();
                 write!(f, "{{{}}}", entries.join(", "))
             }
         }

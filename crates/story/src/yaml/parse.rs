@@ -33,7 +33,9 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Node> {
 /// Validates the encoding, strips a byte order mark and normalizes line endings.
 fn decode(bytes: &[u8]) -> Result<String> {
     if bytes.len() > MAX_BYTES {
-        return Err(Location::START.error(format!("the file is larger than {} KiB", MAX_BYTES / 1024)));
+        return Err(
+            Location::START.error(format!("the file is larger than {} KiB", MAX_BYTES / 1024))
+        );
     }
     if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
         return Err(Location::START.error("the file is UTF-16; save it as UTF-8"));
@@ -55,11 +57,17 @@ fn decode(bytes: &[u8]) -> Result<String> {
 /// Returns the location just after `text`.
 fn end_of(text: &str) -> Location {
     let last_line = text.rsplit('\n').next().unwrap_or_default();
-    Location { line: text.matches('\n').count() + 1, column: last_line.chars().count() + 1 }
+    Location {
+        line: text.matches('\n').count() + 1,
+        column: last_line.chars().count() + 1,
+    }
 }
 
 fn convert_location(location: serde_saphyr::Location) -> Location {
-    Location { line: location.line().max(1) as usize, column: location.column().max(1) as usize }
+    Location {
+        line: location.line().max(1) as usize,
+        column: location.column().max(1) as usize,
+    }
 }
 
 fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
@@ -72,8 +80,13 @@ fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
     let lines: Vec<&str> = source.lines().take(location.line).collect();
     if let YamlError::MultipleDocuments { .. } = error {
         // The parser reports the first node of the second document. Point to its marker instead.
-        let marker = lines.iter().rposition(|line| line.starts_with("---") || line.starts_with("..."));
-        let location = marker.map_or(location, |index| Location { line: index + 1, column: 1 });
+        let marker = lines
+            .iter()
+            .rposition(|line| line.starts_with("---") || line.starts_with("..."));
+        let location = marker.map_or(location, |index| Location {
+            line: index + 1,
+            column: 1,
+        });
         return location.error("a story must be a single YAML document");
     }
     if let YamlError::ExternalMessage { msg, .. } = error
@@ -81,22 +94,37 @@ fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
         && let Some(offset) = lines.last().and_then(|line| line.find('\t'))
         && offset < location.column
     {
-        return Location { column: offset + 1, ..location }.error("indent with spaces, not tabs");
+        return Location {
+            column: offset + 1,
+            ..location
+        }
+        .error("indent with spaces, not tabs");
     }
     location.error(match error {
         YamlError::ExternalMessage { msg, .. } => format!("invalid YAML: {msg}"),
-        YamlError::DuplicateMappingKey { key: Some(key), .. } => format!("duplicate key {}", quote(key)),
+        YamlError::DuplicateMappingKey { key: Some(key), .. } => {
+            format!("duplicate key {}", quote(key))
+        }
         YamlError::MergeKeyNotAllowed { .. } => "the merge key `<<` is not supported".to_owned(),
         YamlError::RecursiveReferencesRequireWeakTypes { .. } => "recursive alias".to_owned(),
-        YamlError::Budget { breach: BudgetBreach::Depth { .. }, .. } => {
+        YamlError::Budget {
+            breach: BudgetBreach::Depth { .. },
+            ..
+        } => {
             format!("lists and mappings are nested more than {MAX_DEPTH} levels deep")
         }
-        YamlError::Budget { breach: BudgetBreach::Nodes { .. }, .. } => {
+        YamlError::Budget {
+            breach: BudgetBreach::Nodes { .. },
+            ..
+        } => {
             format!("the file has more than {MAX_NODES} YAML nodes after expanding aliases")
         }
         other => {
             let message = other.to_string();
-            message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message).to_owned()
+            message
+                .rsplit_once(" at line ")
+                .map_or(&*message, |(message, _)| message)
+                .to_owned()
         }
     })
 }
@@ -108,29 +136,40 @@ fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
         RawValue::Typed(scalar_type) => {
             let span = raw.defined.span();
             let text = span.byte_offset().zip(span.byte_len());
-            let text = text.and_then(|(start, len)| source.get(start as usize..(start + len) as usize));
+            let text =
+                text.and_then(|(start, len)| source.get(start as usize..(start + len) as usize));
             match text.unwrap_or_default() {
                 // Booleans according to YAML 1.1, but most parsers read them as strings.
-                text @ ("y" | "Y" | "n" | "N") => Value::Scalar(ScalarType::String, text.to_owned()),
+                text @ ("y" | "Y" | "n" | "N") => {
+                    Value::Scalar(ScalarType::String, text.to_owned())
+                }
                 text => Value::Scalar(scalar_type, text.to_owned()),
             }
         }
-        RawValue::List(items) => {
-            Value::List(items.into_iter().map(|item| convert(item, source)).collect::<Result<_>>()?)
-        }
+        RawValue::List(items) => Value::List(
+            items
+                .into_iter()
+                .map(|item| convert(item, source))
+                .collect::<Result<_>>()?,
+        ),
         RawValue::Mapping(raw_entries) => {
             let mut entries = Vec::new();
             for (key, value) in raw_entries {
                 let key = convert(key, source)?;
                 if key.as_str().is_none() {
-                    return Err(key.location.error(format!("invalid key: {}", key.not_a_string())));
+                    return Err(key
+                        .location
+                        .error(format!("invalid key: {}", key.not_a_string())));
                 }
                 entries.push((key, convert(value, source)?));
             }
             Value::Mapping(entries)
         }
     };
-    Ok(Node { location: convert_location(raw.defined), value })
+    Ok(Node {
+        location: convert_location(raw.defined),
+        value,
+    })
 }
 
 /// Any YAML value, as `serde-saphyr` presents it.
@@ -214,7 +253,9 @@ mod tests {
 
     #[test]
     fn numbers_and_booleans_keep_their_text() {
-        for text in ["0", "-1", "+1", "1.0", ".5", "1.", "1e3", "1_000", "0x1f", "0o17", "0b11", "007"] {
+        for text in [
+            "0", "-1", "+1", "1.0", ".5", "1.", "1e3", "1_000", "0x1f", "0o17", "0b11", "007",
+        ] {
             assert_eq!(scalar(text), Some((ScalarType::Number, text.to_owned())));
         }
         for text in ["yes", "No", "ON", "off", "true", "False"] {
@@ -227,21 +268,54 @@ mod tests {
 
     #[test]
     fn other_scalars_are_strings() {
-        let plain =
-            ["y", "n", "a1", "1a", "web-1", "1.2.3", "0xg", "2026-11-30", "20Gi", "6m", "infinity", "nan"];
-        for text in plain.into_iter().chain(["'on'", "\"1.0\"", "!!str on", "'~'"]) {
-            assert!(matches!(scalar(text), Some((ScalarType::String, _))), "{text}");
+        let plain = [
+            "y",
+            "n",
+            "a1",
+            "1a",
+            "web-1",
+            "1.2.3",
+            "0xg",
+            "2026-11-30",
+            "20Gi",
+            "6m",
+            "infinity",
+            "nan",
+        ];
+        for text in plain
+            .into_iter()
+            .chain(["'on'", "\"1.0\"", "!!str on", "'~'"])
+        {
+            assert!(
+                matches!(scalar(text), Some((ScalarType::String, _))),
+                "{text}"
+            );
         }
     }
 
     #[test]
     fn errors_are_located_inside_the_file() {
-        for text in
-            ["{\"a\": {b# c", "[", "a: [", "'", "a: b: c", "- a\nb", "{a\n\n\n", "%", "&a", "a:\n\t- b"]
-        {
+        for text in [
+            "{\"a\": {b# c",
+            "[",
+            "a: [",
+            "'",
+            "a: b: c",
+            "- a\nb",
+            "{a\n\n\n",
+            "%",
+            "&a",
+            "a:\n\t- b",
+        ] {
             let error = parse(text.as_bytes()).expect_err(text);
-            let line = text.split('\n').nth(error.location.line - 1).expect("an existing line");
-            assert!(error.location.column <= line.chars().count() + 1, "{text:?}: {error:?}");
+            let line = text
+                .split('\n')
+                .nth(error.location.line - 1)
+                .expect("an existing line");
+            assert!(
+                error.location.column <= line.chars().count() + 1,
+                "{text:?}: {error:?}"
+            );
         }
     }
 }

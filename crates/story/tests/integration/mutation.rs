@@ -18,8 +18,17 @@ const REPLACEMENTS: &str = "
 
 /// Returns the byte range of the scalar or flow collection that starts at `location`.
 fn value_range(text: &str, location: Location) -> Range<usize> {
-    let line_start: usize = text.split_inclusive('\n').take(location.line - 1).map(str::len).sum();
-    let start = line_start + text[line_start..].char_indices().nth(location.column - 1).unwrap().0;
+    let line_start: usize = text
+        .split_inclusive('\n')
+        .take(location.line - 1)
+        .map(str::len)
+        .sum();
+    let start = line_start
+        + text[line_start..]
+            .char_indices()
+            .nth(location.column - 1)
+            .unwrap()
+            .0;
     let mut depth = 0;
     for (offset, character) in text[start..].char_indices() {
         match character {
@@ -36,10 +45,13 @@ fn value_range(text: &str, location: Location) -> Range<usize> {
 /// Runs the story with a different valid value at `location`.
 fn run_mutant(text: &str, location: Location) -> Option<Report> {
     let range = value_range(text, location);
-    REPLACEMENTS.split_whitespace().filter(|value| **value != text[range.clone()]).find_map(|value| {
-        let mutant = [&text[..range.start], value, &text[range.end..]].concat();
-        run(MUTANT, mutant.as_bytes()).ok()
-    })
+    REPLACEMENTS
+        .split_whitespace()
+        .filter(|value| **value != text[range.clone()])
+        .find_map(|value| {
+            let mutant = [&text[..range.start], value, &text[range.end..]].concat();
+            run(MUTANT, mutant.as_bytes()).ok()
+        })
 }
 
 #[test]
@@ -62,15 +74,23 @@ fn every_expectation_fails_when_mutated() {
                 continue;
             };
             let prefix = format!("{MUTANT}:{}: ", check.location);
-            let reported = mutant.failures().any(|failure| failure.starts_with(&prefix));
+            let reported = mutant
+                .failures()
+                .any(|failure| failure.starts_with(&prefix));
             if mutant.checks().nth(index).unwrap().passed || !reported {
                 problems.push(format!("{name} still passes after mutation"));
             }
-            if mutant.checks().any(|other| !other.passed && other.location != check.location) {
+            if mutant
+                .checks()
+                .any(|other| !other.passed && other.location != check.location)
+            {
                 problems.push(format!("{name} makes other checks fail"));
             }
         }
     }
     assert!(problems.is_empty(), "{}", problems.join("\n"));
-    assert!(mutated * story_stride * check_stride >= 400, "only {mutated} expectations were mutated");
+    assert!(
+        mutated * story_stride * check_stride >= 400,
+        "only {mutated} expectations were mutated"
+    );
 }

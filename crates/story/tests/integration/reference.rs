@@ -21,7 +21,10 @@ fn reference_is_up_to_date() {
     let schema = tsunagu_story::schema();
     let mut text = format!("{handwritten}{MARKER}");
     for model in MODELS {
-        let mut chapter = Chapter { model: &schema["$defs"][model.name], text: String::new() };
+        let mut chapter = Chapter {
+            model: &schema["$defs"][model.name],
+            text: String::new(),
+        };
         chapter.write(model.name);
         text += &chapter.text;
     }
@@ -50,7 +53,11 @@ impl Chapter<'_> {
         }
 
         self.text += "\n### `expect`\n\n";
-        let actors = one_of(step["expect"]["properties"]["actor"]["enum"].as_array().unwrap());
+        let actors = one_of(
+            step["expect"]["properties"]["actor"]["enum"]
+                .as_array()
+                .unwrap(),
+        );
         self.item(&format!("`actor` ({actors}): Only in a step."), 0);
         self.fields(&fields["expect"], 0);
 
@@ -80,7 +87,11 @@ impl Chapter<'_> {
         let is_inline_object = schema["additionalProperties"] == false;
         let mut line = format!("`{name}`");
         if !is_inline_object {
-            line += &format!(" ({}{})", self.type_name(schema), if required { ", required" } else { "" });
+            line += &format!(
+                " ({}{})",
+                self.type_name(schema),
+                if required { ", required" } else { "" }
+            );
         }
         if let Some(description) = schema["description"].as_str() {
             line += &format!(": {}", description.replace('\n', " "));
@@ -108,7 +119,8 @@ impl Chapter<'_> {
             "array" => format!("list of {}", self.type_name(&schema["items"])),
             "object" if schema["properties"].is_object() => {
                 let fields = sorted(&schema["properties"]).into_iter();
-                let fields = fields.map(|(name, field)| format!("`{name}`: {}", self.type_name(field)));
+                let fields =
+                    fields.map(|(name, field)| format!("`{name}`: {}", self.type_name(field)));
                 format!("{{{}}}", fields.collect::<Vec<_>>().join("; "))
             }
             "object" => format!("map of {}", self.type_name(&schema["additionalProperties"])),
@@ -129,10 +141,18 @@ impl Chapter<'_> {
 }
 
 fn sorted(object: &Value) -> BTreeMap<&str, &Value> {
-    object.as_object().into_iter().flatten().map(|(key, value)| (key.as_str(), value)).collect()
+    object
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(key, value)| (key.as_str(), value))
+        .collect()
 }
 
 fn one_of(values: &[Value]) -> String {
-    let values: Vec<String> = values.iter().map(|value| format!("`{}`", value.as_str().unwrap())).collect();
+    let values: Vec<String> = values
+        .iter()
+        .map(|value| format!("`{}`", value.as_str().unwrap()))
+        .collect();
     values.join(" | ")
 }

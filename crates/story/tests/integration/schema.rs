@@ -38,23 +38,38 @@ fn rejects_structural_errors() {
     let files = fixtures("invalid/structure");
     assert!(files.len() > 30);
     for path in files {
-        assert!(!VALIDATOR.is_valid(&read_as_json(&path)), "{}", path.display());
+        assert!(
+            !VALIDATOR.is_valid(&read_as_json(&path)),
+            "{}",
+            path.display()
+        );
     }
 }
 
 #[test]
 fn accepts_semantic_errors() {
     for path in fixtures("invalid/semantics") {
-        assert!(VALIDATOR.is_valid(&read_as_json(&path)), "{}", path.display());
+        assert!(
+            VALIDATOR.is_valid(&read_as_json(&path)),
+            "{}",
+            path.display()
+        );
     }
 }
 
 /// Returns copies of `value` in which one node is replaced, or one key is removed or renamed.
 fn mutations(value: &Value) -> Vec<Value> {
     let mut mutants = vec![json!(null), json!(true), json!(0), json!(-1), json!(1.5)];
-    let strings = ["", "absent", "never", "node-a", "Node_A", "pv-1", "pv-01", "20Gi", "Bound", "6m"];
+    let strings = [
+        "", "absent", "never", "node-a", "Node_A", "pv-1", "pv-01", "20Gi", "Bound", "6m",
+    ];
     mutants.extend(strings.map(Value::from));
-    mutants.extend([json!([]), json!({}), json!({"from": "1Gi"}), json!({"ja": "一"})]);
+    mutants.extend([
+        json!([]),
+        json!({}),
+        json!({"from": "1Gi"}),
+        json!({"ja": "一"}),
+    ]);
     match value {
         Value::Object(object) => {
             for (key, child) in object {
@@ -67,7 +82,11 @@ fn mutations(value: &Value) -> Vec<Value> {
                 mutants.push(replace_entry(None));
                 mutants.push(replace_entry(Some(("attach", child.clone()))));
                 mutants.push(replace_entry(Some(("typo", child.clone()))));
-                mutants.extend(mutations(child).into_iter().map(|child| replace_entry(Some((key, child)))));
+                mutants.extend(
+                    mutations(child)
+                        .into_iter()
+                        .map(|child| replace_entry(Some((key, child)))),
+                );
             }
         }
         Value::Array(items) => {
@@ -101,7 +120,9 @@ const SEMANTIC_ERRORS: [&str; 9] = [
 fn agrees_with_the_parser_on_mutated_stories() {
     let mut story = read_as_json(&fixture_path("edge-cases/name-resolution.yaml"));
     // Two requests, an attach and a mount are representative of the other steps.
-    story["steps"] = [3, 5, 6, 10].map(|index| story["steps"][index].clone()).into();
+    story["steps"] = [3, 5, 6, 10]
+        .map(|index| story["steps"][index].clone())
+        .into();
     let stride = stride(5);
     let mut accepted = 0;
     let mut rejected = 0;
@@ -113,11 +134,16 @@ fn agrees_with_the_parser_on_mutated_stories() {
                 accepted += 1;
             }
             Err(error) => {
-                let is_semantic = SEMANTIC_ERRORS.iter().any(|part| error.message.contains(part));
+                let is_semantic = SEMANTIC_ERRORS
+                    .iter()
+                    .any(|part| error.message.contains(part));
                 assert_eq!(schema_accepts, is_semantic, "{error}\n{mutant}");
                 rejected += 1;
             }
         }
     }
-    assert!(accepted * stride > 10 && rejected * stride > 1000, "{accepted} accepted, {rejected} rejected");
+    assert!(
+        accepted * stride > 10 && rejected * stride > 1000,
+        "{accepted} accepted, {rejected} rejected"
+    );
 }

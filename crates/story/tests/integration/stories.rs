@@ -2,8 +2,8 @@
 
 use crate::support::{run, valid_files, workspace_path};
 use std::fs;
-use tsunagu_story::Story;
 use tsunagu_i18n::Lang;
+use tsunagu_story::Story;
 
 #[test]
 fn every_story_passes_in_both_languages() {
@@ -14,7 +14,10 @@ fn every_story_passes_in_both_languages() {
             .and_then(|story| Ok((story.run(Lang::En)?, story.run(Lang::Ja)?)));
         match reports {
             Ok((english, japanese)) => {
-                assert!(english.checks().eq(japanese.checks()), "{name}: the checks depend on the language");
+                assert!(
+                    english.checks().eq(japanese.checks()),
+                    "{name}: the checks depend on the language"
+                );
                 failures.extend(english.failures());
             }
             Err(error) => failures.push(error.to_string()),
@@ -26,8 +29,11 @@ fn every_story_passes_in_both_languages() {
 #[test]
 fn examples_in_the_documentation_pass() {
     let text = fs::read_to_string(workspace_path("docs/story-format.md")).unwrap();
-    let examples: Vec<&str> =
-        text.split("```yaml\n").skip(1).map(|rest| rest.split("```").next().unwrap()).collect();
+    let examples: Vec<&str> = text
+        .split("```yaml\n")
+        .skip(1)
+        .map(|rest| rest.split("```").next().unwrap())
+        .collect();
     assert!(!examples.is_empty());
     for example in examples {
         let report = run("docs/story-format.md", example.as_bytes()).unwrap();

@@ -1,15 +1,21 @@
 //! Helpers for finding and running story files.
 
 use std::path::{Path, PathBuf};
-use tsunagu_story::{Error, Report, Story};
 use tsunagu_i18n::Lang;
+use tsunagu_story::{Error, Report, Story};
 
 pub(crate) fn workspace_path(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap().join(path)
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .ancestors()
+        .nth(2)
+        .unwrap()
+        .join(path)
 }
 
 pub(crate) fn fixture_path(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures").join(path)
+    Path::new(env!("CARGO_MANIFEST_DIR"))
+        .join("tests/fixtures")
+        .join(path)
 }
 
 /// Returns the files in a directory of fixtures.
@@ -33,7 +39,11 @@ pub(crate) fn valid_files() -> Vec<PathBuf> {
 
 /// Returns the step by which a long test samples its cases: `short` by default, 1 in a full run.
 pub(crate) fn stride(short: usize) -> usize {
-    if std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1") { 1 } else { short }
+    if std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1") {
+        1
+    } else {
+        short
+    }
 }
 
 pub(crate) fn run(name: &str, bytes: &[u8]) -> Result<Report, Error> {

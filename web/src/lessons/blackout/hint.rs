@@ -29,7 +29,10 @@ pub(super) fn next(demo: &Demo) -> Option<Press> {
         Press::Lasts(lasts) => scenario.lasts == lasts,
         Press::Lose(_) => false,
     };
-    TOUR[from..].iter().find(|click| !already_set(click)).copied()
+    TOUR[from..]
+        .iter()
+        .find(|click| !already_set(click))
+        .copied()
 }
 
 #[cfg(test)]
@@ -47,19 +50,29 @@ mod tests {
         let mut observed = Vec::new();
         while let Some(click) = next(&demo) {
             demo = demo.reduce(Action::Click(click));
-            let verdict =
-                demo.answer().map(|answer| messages::verdict(demo.layout(), answer, Lang::En).sentence);
+            let verdict = demo
+                .answer()
+                .map(|answer| messages::verdict(demo.layout(), answer, Lang::En).sentence);
             observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
         let down = "Changes still work, but db and wiki cannot be used.";
         let expected = [
             ("no-quorum", "No user notices, but nothing can be changed."),
-            ("no-service", "The control plane is well, and nobody is served."),
+            (
+                "no-service",
+                "The control plane is well, and nobody is served.",
+            ),
             ("neither", "Nothing can be changed, and nobody is served."),
             ("service-in-part", down),
             ("service-in-part", down),
-            ("service-in-part", "Changes still work, but wiki cannot be used."),
+            (
+                "service-in-part",
+                "Changes still work, but wiki cannot be used.",
+            ),
         ];
-        assert_eq!(observed, expected.map(|(outcome, verdict)| (outcome, verdict.to_owned())));
+        assert_eq!(
+            observed,
+            expected.map(|(outcome, verdict)| (outcome, verdict.to_owned()))
+        );
     }
 }

@@ -1,9 +1,9 @@
 use super::reducer::Demo;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::blackout::{self as messages, Label};
 use tsunagu_lessons::blackout::Availability;
 use tsunagu_model::quorum::Members;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::blackout::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`Impact`].
@@ -32,7 +32,14 @@ struct Status<'a> {
 pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     let lang = *lang;
     let apps = (0..demo.layout().workloads().len()).map(|index| app(demo, index, lang));
-    let card = |Status { name, count: [up, total], shape, tone, label, recovery }: Status<'_>| {
+    let card = |Status {
+                    name,
+                    count: [up, total],
+                    shape,
+                    tone,
+                    label,
+                    recovery,
+                }: Status<'_>| {
         html! {
             <li key={name.to_owned()} data-name={name.to_owned()} data-tone={tone}>
                 <header><b>{ name }</b><span>{ format!("{up}/{total}") }</span></header>
@@ -56,7 +63,9 @@ fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
         true => (Shape::Check, "works", Label::Writable),
         false => (Shape::Cross, "refused", Label::ReadOnly),
     };
-    let recovery = demo.answer().map(|answer| messages::recovery(answer.write_recovery, writes, lang));
+    let recovery = demo
+        .answer()
+        .map(|answer| messages::recovery(answer.write_recovery, writes, lang));
     Status {
         name: "etcd",
         count: [quorum.reachability().up.intersection(voters), voters].map(Members::len),
@@ -71,7 +80,9 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
     let workload = &demo.layout().workloads()[index];
     let answer = demo.answer();
     // A partitioned pod may still be running after it was replaced, so cap the count.
-    let working = answer.map_or(workload.replicas, |answer| answer.working(index).min(workload.replicas));
+    let working = answer.map_or(workload.replicas, |answer| {
+        answer.working(index).min(workload.replicas)
+    });
     let served = answer.map_or(Availability::All, |answer| answer.service(index));
     let missing = workload.replicas - working;
     let (shape, tone) = match served {
@@ -80,13 +91,18 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         Availability::Some(_) => (Shape::Question, "danger"),
         Availability::None(_) => (Shape::Cross, "refused"),
     };
-    let full_recovery = answer.and_then(|answer| answer.apps.get(index)).map(|app| app.service_recovery);
+    let full_recovery = answer
+        .and_then(|answer| answer.apps.get(index))
+        .map(|app| app.service_recovery);
     Status {
         name: workload.name.as_str(),
         count: [working, workload.replicas].map(|count| count as usize),
         shape,
         tone,
         label: messages::service(served, missing, lang).into(),
-        recovery: full_recovery.map(|back| messages::recovery(back, tone == "works", lang)).unwrap_or_default().into(),
+        recovery: full_recovery
+            .map(|back| messages::recovery(back, tone == "works", lang))
+            .unwrap_or_default()
+            .into(),
     }
 }

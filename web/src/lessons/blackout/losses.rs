@@ -1,10 +1,10 @@
 use crate::article::code;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::blackout::{self as messages, Losses as Label};
 use tsunagu_lessons::blackout::state::Lasts;
 use tsunagu_lessons::blackout::{Command, Example, Outage};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::Domains;
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::blackout::{self as messages, Losses as Label};
 use yew::prelude::*;
 
 /// Properties for [`Losses`].
@@ -22,8 +22,10 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
     let row = |id| {
         let mut world = Example::TwoSites.world();
         // The domain belongs to this cluster, so the command is never rejected.
-        let _ =
-            world.apply(&Command::SimulateOutage(Outage { failed: Domains::singleton(id), duration: Lasts::Quarter.time() }));
+        let _ = world.apply(&Command::SimulateOutage(Outage {
+            failed: Domains::singleton(id),
+            duration: Lasts::Quarter.time(),
+        }));
         let answer = world.report()?;
         let steps = answer
             .steps

@@ -1,8 +1,8 @@
 use super::reducer::Demo;
-use tsunagu_lessons::blackout::{MachineRole, Checkpoint};
-use tsunagu_model::quorum::{DomainId, Domains, DomainKind};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::Label;
+use tsunagu_lessons::blackout::{Checkpoint, MachineRole};
+use tsunagu_model::quorum::{DomainId, DomainKind, Domains};
 use yew::prelude::*;
 
 /// Properties for [`Plan`].
@@ -21,8 +21,13 @@ pub(super) struct PlanProps {
 /// A diagram of the cluster as nested failure domains. Clicking a domain makes it fail.
 #[component]
 pub(super) fn Plan(props: &PlanProps) -> Html {
-    let diagram =
-        Diagram { off: props.demo.layout().affected_by(props.demo.now().failed.union(lost(&props.demo))), props };
+    let diagram = Diagram {
+        off: props
+            .demo
+            .layout()
+            .affected_by(props.demo.now().failed.union(lost(&props.demo))),
+        props,
+    };
     let example = props.demo.scenario().example.as_str();
     html! {
         <div class={classes!("plan", example)} role="group" aria-label={Label::Plan.text(props.lang)} data-role="plan">
@@ -32,7 +37,8 @@ pub(super) fn Plan(props: &PlanProps) -> Html {
 }
 
 fn lost(demo: &Demo) -> Domains {
-    demo.answer().map_or(Domains::EMPTY, |answer| answer.outage.failed)
+    demo.answer()
+        .map_or(Domains::EMPTY, |answer| answer.outage.failed)
 }
 
 struct Diagram<'a> {
@@ -58,9 +64,16 @@ impl Diagram<'_> {
     }
 
     fn domain_button(&self, id: DomainId) -> Html {
-        let PlanProps { lang, demo, next, onlose } = self.props;
+        let PlanProps {
+            lang,
+            demo,
+            next,
+            onlose,
+        } = self.props;
         let domain = &demo.layout().domains()[id.index()];
-        let Some(name) = demo.scenario().example.domains().nth(id.index()) else { return Html::default() };
+        let Some(name) = demo.scenario().example.domains().nth(id.index()) else {
+            return Html::default();
+        };
         let off = self.off.contains(id);
         let machine = demo.layout().machine_of(id);
         let part = machine.map(|index| demo.layout().machines()[index].role);
@@ -72,7 +85,10 @@ impl Diagram<'_> {
             .domain_ids()
             .iter()
             .filter(|rack| demo.layout().domains()[rack.index()].kind == DomainKind::Rack);
-        let long = domain.kind == DomainKind::Power && racks.into_iter().all(|rack| demo.layout().contains(id, rack));
+        let long = domain.kind == DomainKind::Power
+            && racks
+                .into_iter()
+                .all(|rack| demo.layout().contains(id, rack));
         html! {
             <button
                 key={id.index()}
@@ -93,14 +109,35 @@ impl Diagram<'_> {
     /// Renders the role of a domain or, for a node, its pods.
     fn caption(&self, id: DomainId, lang: Lang) -> Html {
         let layout = self.props.demo.layout();
-        let position = |part, machine| layout.machines_with_role(part).position(|other| other == machine);
-        let label = match layout.machine_of(id).map(|index| (layout.machines()[index].role, index)) {
-            Some((MachineRole::Node, index)) => return self.pods(position(MachineRole::Node, index)),
-            _ if self.off.contains(id) => return html! { <span class="unseen">{ Label::Off.text(lang) }</span> },
+        let position = |part, machine| {
+            layout
+                .machines_with_role(part)
+                .position(|other| other == machine)
+        };
+        let label = match layout
+            .machine_of(id)
+            .map(|index| (layout.machines()[index].role, index))
+        {
+            Some((MachineRole::Node, index)) => {
+                return self.pods(position(MachineRole::Node, index));
+            }
+            _ if self.off.contains(id) => {
+                return html! { <span class="unseen">{ Label::Off.text(lang) }</span> };
+            }
             Some((MachineRole::ControlPlane, index)) => {
-                let serves =
-                    position(MachineRole::ControlPlane, index).is_some_and(|index| self.props.demo.now().quorum.api_server_status(index).serving);
-                if serves { Label::Member } else { Label::ReadOnly }
+                let serves = position(MachineRole::ControlPlane, index).is_some_and(|index| {
+                    self.props
+                        .demo
+                        .now()
+                        .quorum
+                        .api_server_status(index)
+                        .serving
+                });
+                if serves {
+                    Label::Member
+                } else {
+                    Label::ReadOnly
+                }
             }
             Some((MachineRole::LoadBalancer, _)) => Label::Balancer,
             Some((MachineRole::Storage, _)) => Label::Store,
@@ -116,8 +153,13 @@ impl Diagram<'_> {
         let Some((node, _)) = node.and_then(|index| demo.now().cluster.nodes().nth(index)) else {
             return Html::default();
         };
-        let pods_on_node =
-            |picture: &Checkpoint, workload| picture.running_nodes(workload).into_iter().filter(|&on| on == node).count();
+        let pods_on_node = |picture: &Checkpoint, workload| {
+            picture
+                .running_nodes(workload)
+                .into_iter()
+                .filter(|&on| on == node)
+                .count()
+        };
         let pods = demo.before.cluster.workloads().flat_map(|(id, workload)| {
             let (before, now) = (pods_on_node(&demo.before, id), pods_on_node(demo.now(), id));
             (0..before.max(now)).map(move |index| {

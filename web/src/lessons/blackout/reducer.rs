@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 use tsunagu_lessons::blackout::state::{Asked, Press, Saved};
-use tsunagu_lessons::blackout::{OutageReport, Command, Example, Layout, Checkpoint, Outage, World};
+use tsunagu_lessons::blackout::{
+    Checkpoint, Command, Example, Layout, Outage, OutageReport, World,
+};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use yew::Reducible;
@@ -55,14 +57,22 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let saved = Saved::read(body).unwrap_or(Saved { example: Example::TwoSites, presses: Vec::new() });
+        let saved = Saved::read(body).unwrap_or(Saved {
+            example: Example::TwoSites,
+            presses: Vec::new(),
+        });
         let applied = saved.presses.len();
         Demo::new(saved, applied)
     }
 
     fn new(saved: Saved, applied: usize) -> Demo {
         let world = world(saved.asked(applied));
-        Demo { before: world.healthy_checkpoint(), saved, applied, world }
+        Demo {
+            before: world.healthy_checkpoint(),
+            saved,
+            applied,
+            world,
+        }
     }
 
     /// Returns the selected scenario.
@@ -98,21 +108,32 @@ impl Demo {
     /// Returns the state of the models just before the outage ends.
     #[must_use]
     pub(super) fn now(&self) -> &Checkpoint {
-        self.answer().map_or(&self.before, |answer| &answer.during_outage)
+        self.answer()
+            .map_or(&self.before, |answer| &answer.during_outage)
     }
 
     /// Returns the slug of the outcome.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        self.answer().map_or("ok", |answer| answer.outcome().as_str())
+        self.answer()
+            .map_or("ok", |answer| answer.outcome().as_str())
     }
 }
 
 /// Builds the example cluster and simulates the scenario in it.
-pub(crate) fn world(Asked { example, lost, lasts }: Asked) -> World {
+pub(crate) fn world(
+    Asked {
+        example,
+        lost,
+        lasts,
+    }: Asked,
+) -> World {
     let mut world = example.world();
     if let Some(lost) = lost.and_then(|index| u8::try_from(index).ok()) {
-        let question = Outage { failed: Domains::singleton(DomainId::numbered(lost)), duration: lasts.time() };
+        let question = Outage {
+            failed: Domains::singleton(DomainId::numbered(lost)),
+            duration: lasts.time(),
+        };
         // The domain belongs to this cluster, so the command is never rejected.
         let _ = world.apply(&Command::SimulateOutage(question));
     }
@@ -125,7 +146,9 @@ mod tests {
     use tsunagu_lessons::blackout::state::Lasts;
 
     fn press(demo: Rc<Demo>, actions: &[Action]) -> Rc<Demo> {
-        actions.iter().fold(demo, |demo, action| demo.reduce(*action))
+        actions
+            .iter()
+            .fold(demo, |demo, action| demo.reduce(*action))
     }
 
     #[test]
@@ -144,9 +167,18 @@ mod tests {
 
     #[test]
     fn permalink_round_trips() {
-        let presses =
-            vec![Press::Lose("site-a"), Press::Example(Example::ThreeSites), Press::Lasts(Lasts::Good)];
-        let demo = Demo::new(Saved { example: Example::TwoSites, presses }, 3);
+        let presses = vec![
+            Press::Lose("site-a"),
+            Press::Example(Example::ThreeSites),
+            Press::Lasts(Lasts::Good),
+        ];
+        let demo = Demo::new(
+            Saved {
+                example: Example::TwoSites,
+                presses,
+            },
+            3,
+        );
         let link = demo.link();
         let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
         assert_eq!(body.map(|body| Demo::open(&body)), Ok(demo));

@@ -1,11 +1,11 @@
 use super::volume::Volume;
 use std::rc::Rc;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::sandbox::{self as messages, Label};
 use tsunagu_lessons::late_binding::GuideRun;
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::sandbox::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`Frame`].
@@ -54,7 +54,14 @@ impl Location {
 /// One frame of the run: both pods and the location of the volume, with a text version for screen
 /// readers.
 #[component]
-pub(super) fn Frame(FrameProps { lang, run, index, children }: &FrameProps) -> Html {
+pub(super) fn Frame(
+    FrameProps {
+        lang,
+        run,
+        index,
+        children,
+    }: &FrameProps,
+) -> Html {
     let moment = &run.frames[*index];
     let world = &moment.world;
     let before = index.checked_sub(1).map(|index| &run.frames[index].world);
@@ -85,7 +92,11 @@ pub(super) fn Frame(FrameProps { lang, run, index, children }: &FrameProps) -> H
         }
     };
     let lane = |location: Location| {
-        let id = if location == Location::Next { next } else { POD };
+        let id = if location == Location::Next {
+            next
+        } else {
+            POD
+        };
         let pod = &world.pods()[id.index()];
         // The volume was unmounted, but a process still has it open.
         let lingers = location != Location::Free && pod.mounts.is_empty();
@@ -133,7 +144,13 @@ fn locations(world: &World, next: PodId) -> Vec<Location> {
         let pod = &world.pods()[id.index()];
         pod.mounts.iter().any(|mount| mount.volume == VOLUME) || world.can_write(pod, VOLUME)
     };
-    let pods = [(Location::First, POD), (Location::Next, next)].into_iter().filter(|&(_, id)| is_in_pod(id));
+    let pods = [(Location::First, POD), (Location::Next, next)]
+        .into_iter()
+        .filter(|&(_, id)| is_in_pod(id));
     let locations = pods.map(|(location, _)| location).collect::<Vec<_>>();
-    if locations.is_empty() { vec![Location::Free] } else { locations }
+    if locations.is_empty() {
+        vec![Location::Free]
+    } else {
+        locations
+    }
 }

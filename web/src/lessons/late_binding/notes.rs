@@ -1,9 +1,9 @@
-use tsunagu_lessons::late_binding::latency::{self, PhaseLatency};
-use tsunagu_lessons::late_binding::matrix::{TerminationPath, MatrixRow};
-use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
-use tsunagu_model::time::{Millis, Timing};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::sandbox::{self as messages, Discrepancy, Note};
+use tsunagu_lessons::late_binding::latency::{self, PhaseLatency};
+use tsunagu_lessons::late_binding::matrix::{MatrixRow, TerminationPath};
+use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
+use tsunagu_model::time::{Millis, Timing};
 use yew::prelude::*;
 
 /// Properties for [`Notes`].
@@ -20,7 +20,13 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let lang = *lang;
     let head = |columns: &[Note]| html! { <thead><tr>{ for columns.iter().map(|item| html! { <th>{ item.text(lang) }</th> }) }</tr></thead> };
     let route = |route: TerminationPath| {
-        let MatrixRow { claim, pod, wiped, wiped_unmounted, .. } = route.row();
+        let MatrixRow {
+            claim,
+            pod,
+            wiped,
+            wiped_unmounted,
+            ..
+        } = route.row();
         let files = match (wiped, wiped_unmounted) {
             (false, _) => Note::Kept,
             (true, false) => Note::Lost,
@@ -35,7 +41,12 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
             </tr>
         }
     };
-    let part = |PhaseLatency { phase: stretch, duration: takes, basis, source }: PhaseLatency| {
+    let part = |PhaseLatency {
+                    phase: stretch,
+                    duration: takes,
+                    basis,
+                    source,
+                }: PhaseLatency| {
         html! {
             <tr>
                 <td>{ messages::stretch(stretch, lang) }</td>

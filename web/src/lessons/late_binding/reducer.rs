@@ -1,7 +1,7 @@
 //! The state of the lesson: the runs that the reader has viewed.
 
 use std::rc::Rc;
-use tsunagu_lessons::late_binding::{Variation, GuideRun, GuideStep};
+use tsunagu_lessons::late_binding::{GuideRun, GuideStep, Variation};
 use tsunagu_model::Timeline;
 use yew::Reducible;
 
@@ -30,7 +30,11 @@ impl Reducible for Demo {
         match action {
             Action::Change(change) => {
                 let already_selected = change == demo.run().variation;
-                demo.0.apply(if already_selected { Variation::None } else { change });
+                demo.0.apply(if already_selected {
+                    Variation::None
+                } else {
+                    change
+                });
             }
             Action::Undo => drop(demo.0.undo()),
             Action::Redo => drop(demo.0.redo()),
@@ -55,7 +59,10 @@ impl Demo {
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let change = Variation::parse(body).unwrap_or_default();
-        Demo(Timeline::replay(GuideRun::default(), Some(change).filter(|&change| change != Variation::None)))
+        Demo(Timeline::replay(
+            GuideRun::default(),
+            Some(change).filter(|&change| change != Variation::None),
+        ))
     }
 
     /// Returns the current run.
@@ -84,7 +91,9 @@ mod tests {
     use tsunagu_lessons::permalink;
 
     fn after(actions: impl IntoIterator<Item = Action>) -> Demo {
-        let demo = actions.into_iter().fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
+        let demo = actions
+            .into_iter()
+            .fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
         Rc::unwrap_or_clone(demo)
     }
 
@@ -96,19 +105,37 @@ mod tests {
             demo = demo.reduce(Action::Change(change));
             outcomes.push(demo.run().outcome());
         }
-        let expected =
-            [Outcome::FilesKept, Outcome::FilesWiped, Outcome::ConcurrentWriters, Outcome::FilesKept, Outcome::FilesWiped];
+        let expected = [
+            Outcome::FilesKept,
+            Outcome::FilesWiped,
+            Outcome::ConcurrentWriters,
+            Outcome::FilesKept,
+            Outcome::FilesWiped,
+        ];
         assert_eq!(outcomes, expected);
-        assert_eq!(demo.run().variation, Variation::Drained, "the tour should end with the drain");
+        assert_eq!(
+            demo.run().variation,
+            Variation::Drained,
+            "the tour should end with the drain"
+        );
     }
 
     #[test]
     fn clicking_a_skipped_step_restores_it() {
         let unmount = Action::Change(Variation::Skipped(GuideStep::Unmount));
-        assert_eq!(after([unmount]).run().variation, Variation::Skipped(GuideStep::Unmount));
+        assert_eq!(
+            after([unmount]).run().variation,
+            Variation::Skipped(GuideStep::Unmount)
+        );
         assert_eq!(after([unmount, unmount]).run().variation, Variation::None);
-        assert_eq!(after([unmount, unmount, Action::Undo]).run().outcome(), Outcome::FilesWiped);
-        assert_eq!(after([unmount, Action::Undo, Action::Redo]).run().outcome(), Outcome::FilesWiped);
+        assert_eq!(
+            after([unmount, unmount, Action::Undo]).run().outcome(),
+            Outcome::FilesWiped
+        );
+        assert_eq!(
+            after([unmount, Action::Undo, Action::Redo]).run().outcome(),
+            Outcome::FilesWiped
+        );
         assert_eq!(after([unmount, Action::Reset]), Demo::open(""));
     }
 

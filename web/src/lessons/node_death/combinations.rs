@@ -1,8 +1,8 @@
-use tsunagu_lessons::node_death::Saved;
-use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
-use tsunagu_model::volume::AccessMode;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::Saved;
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
+use tsunagu_model::volume::AccessMode;
 use yew::prelude::*;
 
 /// Properties for [`Combinations`].
@@ -28,7 +28,11 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
         html! { <td data-head={head}>{ messages::recovery_time(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
-        let mode = if shared { AccessMode::ReadWriteMany } else { AccessMode::ReadWriteOnce };
+        let mode = if shared {
+            AccessMode::ReadWriteMany
+        } else {
+            AccessMode::ReadWriteOnce
+        };
         html! {
             <tr>
                 <td>{ workload.as_str() }{ ", " }{ mode.as_str() }{ ", " }{ messages::failure(failure).text(lang) }</td>
@@ -38,7 +42,8 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
     };
     let rows = Workload::ALL.into_iter().flat_map(|workload| {
         let volumes = [false, true].into_iter();
-        volumes.flat_map(move |shared| Failure::ALL.map(move |failure| row(workload, shared, failure)))
+        volumes
+            .flat_map(move |shared| Failure::ALL.map(move |failure| row(workload, shared, failure)))
     });
     html! {
         <>

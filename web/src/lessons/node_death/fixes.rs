@@ -1,9 +1,9 @@
 use super::reducer::Simulation;
-use tsunagu_lessons::node_death::Saved;
-use tsunagu_model::cluster::examples::{Outage, Fix};
-use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::Saved;
+use tsunagu_model::cluster::examples::{Fix, Outage};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// Properties for [`Fixes`].
@@ -24,11 +24,23 @@ pub(super) struct FixesProps {
 /// A card for each fix, showing when the pod runs again and what the fix risks.
 #[component]
 pub(super) fn Fixes(props: &FixesProps) -> Html {
-    let FixesProps { lang, saved, answer, next, onact } = props;
+    let FixesProps {
+        lang,
+        saved,
+        answer,
+        next,
+        onact,
+    } = props;
     let card = |fix: Fix| {
         let selected = saved.outage.fix == fix;
         let [outcome, if_partitioned] = &answer.fixes[fix as usize];
-        let act = Saved { outage: Outage { fix, ..saved.outage }, ..*saved };
+        let act = Saved {
+            outage: Outage {
+                fix,
+                ..saved.outage
+            },
+            ..*saved
+        };
         let risk = messages::risk(outcome, if_partitioned);
         let shape = match risk {
             Label::Safe => Shape::Check,

@@ -1,9 +1,9 @@
-use tsunagu_lessons::node_death::history::{TimeSeries, OutageTrace, WaitReason};
-use tsunagu_model::cluster::examples::{Failure, Outage, Fix};
-use tsunagu_model::place::NodeId;
-use tsunagu_model::time::Millis;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
 use yew::prelude::*;
 
 /// The horizontal scale, in minutes: before the failure, after it, and for states that never end.
@@ -37,7 +37,12 @@ pub(super) struct PictureProps {
 /// is waiting for.
 #[component]
 pub(super) fn Picture(props: &PictureProps) -> Html {
-    let PictureProps { lang, outage, scenes, pod } = props;
+    let PictureProps {
+        lang,
+        outage,
+        scenes,
+        pod,
+    } = props;
     let lang = *lang;
     let running = messages::with_pod(Label::Runs, pod, lang);
     let name = |at: usize, name: &'static str| {
@@ -68,10 +73,14 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
 
 /// Returns the text alternative of the diagram: each wait, in order.
 fn alt_text(scenes: Option<&OutageTrace>, lang: Lang) -> String {
-    let waits = scenes.into_iter().flat_map(|scenes| spans(&scenes.wait_reasons));
+    let waits = scenes
+        .into_iter()
+        .flat_map(|scenes| spans(&scenes.wait_reasons));
     let waits = waits.map(|(from, to, wait)| messages::wait(wait, to.map(|to| to - from), lang));
-    let alt_text =
-        [Label::Picture.text(lang).to_owned()].into_iter().chain(waits).filter(|text| !text.is_empty());
+    let alt_text = [Label::Picture.text(lang).to_owned()]
+        .into_iter()
+        .chain(waits)
+        .filter(|text| !text.is_empty());
     alt_text.collect::<Vec<_>>().join(" → ")
 }
 
@@ -86,8 +95,11 @@ enum NodeContents {
 
 fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang) -> Html {
     let runs = &scenes.running[node as usize];
-    let mut times: Vec<Millis> =
-        runs.iter().map(|entry| entry.0).chain(scenes.attached_to.iter().map(|entry| entry.0)).collect();
+    let mut times: Vec<Millis> = runs
+        .iter()
+        .map(|entry| entry.0)
+        .chain(scenes.attached_to.iter().map(|entry| entry.0))
+        .collect();
     times.sort();
     times.dedup();
     let contents = |time| match (at(runs, time), at(&scenes.attached_to, time)) {
@@ -95,22 +107,43 @@ fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang)
         (_, Some(Some(holder))) if holder == NodeId::from_index(node) => NodeContents::Disk,
         _ => NodeContents::Nothing,
     };
-    let mut states: TimeSeries<NodeContents> = times.into_iter().map(|time| (time, contents(time))).collect();
+    let mut states: TimeSeries<NodeContents> = times
+        .into_iter()
+        .map(|time| (time, contents(time)))
+        .collect();
     states.dedup_by_key(|state| state.1);
     let bars = spans(&states).map(|(from, to, contents)| {
         let (start, end) = (minutes(from), to.map(minutes));
         let since_failure = node == 0 && from == Millis::ZERO;
         match contents {
-            NodeContents::Pod if since_failure && outage.failure == Failure::Network => {
-                bar("runs", 0, start, end, &messages::with_pod(Label::RunsOn, pod, lang))
-            }
-            NodeContents::Pod => bar("runs", node as usize, start, end, &messages::with_pod(Label::Runs, pod, lang)),
-            NodeContents::Disk if node == 0 => {
-                bar("holds", 0, start, end, messages::failed_node_label(outage.failure, true).text(lang))
-            }
-            NodeContents::Nothing if since_failure => {
-                bar("free", 0, start, end, messages::failed_node_label(outage.failure, false).text(lang))
-            }
+            NodeContents::Pod if since_failure && outage.failure == Failure::Network => bar(
+                "runs",
+                0,
+                start,
+                end,
+                &messages::with_pod(Label::RunsOn, pod, lang),
+            ),
+            NodeContents::Pod => bar(
+                "runs",
+                node as usize,
+                start,
+                end,
+                &messages::with_pod(Label::Runs, pod, lang),
+            ),
+            NodeContents::Disk if node == 0 => bar(
+                "holds",
+                0,
+                start,
+                end,
+                messages::failed_node_label(outage.failure, true).text(lang),
+            ),
+            NodeContents::Nothing if since_failure => bar(
+                "free",
+                0,
+                start,
+                end,
+                messages::failed_node_label(outage.failure, false).text(lang),
+            ),
             NodeContents::Disk | NodeContents::Nothing => html! {},
         }
     });
@@ -120,8 +153,12 @@ fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang)
 /// Highlights the period in which a pod runs on both nodes.
 fn two_writers(scenes: &OutageTrace, lang: Lang) -> Html {
     let [node_a, node_b] = &scenes.running;
-    let both = node_b.iter().find(|(from, runs)| *runs && at(node_a, *from) == Some(true));
-    let Some(from) = both.map(|both| minutes(both.0)) else { return html! {} };
+    let both = node_b
+        .iter()
+        .find(|(from, runs)| *runs && at(node_a, *from) == Some(true));
+    let Some(from) = both.map(|both| minutes(both.0)) else {
+        return html! {};
+    };
     html! {
         <g class="rivals">
             <rect x={x(from)} width={percent(MINUTES_AFTER + MINUTES_FOREVER - from)} y={(BAR_TOPS[0] - 4.0).to_string()} height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()} rx="6" />
@@ -142,7 +179,11 @@ fn waits((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> 
 /// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
 fn mark(outage: &Outage, lang: Lang) -> Html {
     let at = x(minutes(outage.fix_delay));
-    let top = if outage.fix == Fix::Wait { BAR_TOPS[1] + BAR_HEIGHT } else { BAR_TOPS[0] - 6.0 };
+    let top = if outage.fix == Fix::Wait {
+        BAR_TOPS[1] + BAR_HEIGHT
+    } else {
+        BAR_TOPS[0] - 6.0
+    };
     html! {
         <g class="mark">
             <line x1={at.clone()} x2={at.clone()} y1={top.to_string()} y2="116" />
@@ -161,7 +202,10 @@ fn at<T: Copy>(course: &TimeSeries<T>, time: Millis) -> Option<T> {
 /// Iterates over the states with their start and end times. The last state has no end.
 fn spans<T: Copy>(course: &TimeSeries<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
     let ends = course.iter().skip(1).map(|next| Some(next.0)).chain([None]);
-    course.iter().zip(ends).map(|(&(from, state), to)| (from, to, state))
+    course
+        .iter()
+        .zip(ends)
+        .map(|(&(from, state), to)| (from, to, state))
 }
 
 fn minutes(time: Millis) -> f64 {
@@ -174,17 +218,28 @@ fn x(minute: f64) -> String {
 }
 
 fn percent(minutes: f64) -> String {
-    format!("{:.2}%", minutes / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER) * 100.0)
+    format!(
+        "{:.2}%",
+        minutes / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER) * 100.0
+    )
 }
 
 /// Renders a labeled bar in a node's lane, between two minutes or open-ended.
 fn bar(class: &'static str, node: usize, from: f64, to: Option<f64>, label: &str) -> Html {
     let duration = to.unwrap_or(MINUTES_AFTER + MINUTES_FOREVER) - from;
     // Estimate the width of the text.
-    let label_width: f64 =
-        14.0 + label.chars().map(|ch| if ch.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
-    let [fits_book, fits_phone] = WIDTHS.map(|width| label_width <= width * duration / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER));
-    let (y, middle) = ((BAR_TOPS[node] + 18.5).to_string(), (BAR_TOPS[node] + BAR_HEIGHT / 2.0).to_string());
+    let label_width: f64 = 14.0
+        + label
+            .chars()
+            .map(|ch| if ch.is_ascii() { 6.6 } else { 12.0 })
+            .sum::<f64>();
+    let [fits_book, fits_phone] = WIDTHS.map(|width| {
+        label_width <= width * duration / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER)
+    });
+    let (y, middle) = (
+        (BAR_TOPS[node] + 18.5).to_string(),
+        (BAR_TOPS[node] + BAR_HEIGHT / 2.0).to_string(),
+    );
     html! {
         <g {class}>
             <rect x={x(from)} width={percent(duration)} y={BAR_TOPS[node].to_string()} height={BAR_HEIGHT.to_string()} rx="4" />

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::{self, OutageTrace, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, Saved};
-use tsunagu_model::cluster::examples::{Failure, Outage, Outcome, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
 
@@ -35,33 +35,69 @@ impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let Demo { saved, mut past, mut future } = Rc::unwrap_or_clone(self);
+        let Demo {
+            saved,
+            mut past,
+            mut future,
+        } = Rc::unwrap_or_clone(self);
         let next = match action {
             Action::Set(next) => next,
             Action::Reset => Saved::default(),
             Action::Undo => {
-                let Some(before) = past.pop() else { return Rc::new(Demo { saved, past, future }) };
+                let Some(before) = past.pop() else {
+                    return Rc::new(Demo {
+                        saved,
+                        past,
+                        future,
+                    });
+                };
                 future.push(saved);
-                return Rc::new(Demo { saved: before, past, future });
+                return Rc::new(Demo {
+                    saved: before,
+                    past,
+                    future,
+                });
             }
             Action::Redo => {
-                let Some(after) = future.pop() else { return Rc::new(Demo { saved, past, future }) };
+                let Some(after) = future.pop() else {
+                    return Rc::new(Demo {
+                        saved,
+                        past,
+                        future,
+                    });
+                };
                 past.push(saved);
-                return Rc::new(Demo { saved: after, past, future });
+                return Rc::new(Demo {
+                    saved: after,
+                    past,
+                    future,
+                });
             }
         };
         // Consecutive slider movements count as a single undo step.
-        let without_time = |state: &Saved| Saved { outage: Outage { fix_delay: Millis::ZERO, ..state.outage }, ..*state };
+        let without_time = |state: &Saved| Saved {
+            outage: Outage {
+                fix_delay: Millis::ZERO,
+                ..state.outage
+            },
+            ..*state
+        };
         let slider_moved = next != saved
             && without_time(&next) == without_time(&saved)
-            && past.last().is_some_and(|last| without_time(last) == without_time(&saved));
+            && past
+                .last()
+                .is_some_and(|last| without_time(last) == without_time(&saved));
         if next != saved && !slider_moved {
             past.push(saved);
         }
         if next != saved {
             future.clear();
         }
-        Rc::new(Demo { saved: next, past, future })
+        Rc::new(Demo {
+            saved: next,
+            past,
+            future,
+        })
     }
 }
 
@@ -69,7 +105,10 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        Demo { saved: Saved::read(body).unwrap_or_default(), ..Demo::default() }
+        Demo {
+            saved: Saved::read(body).unwrap_or_default(),
+            ..Demo::default()
+        }
     }
 
     /// Returns the number of steps taken so far.
@@ -98,23 +137,37 @@ impl Simulation {
     pub(super) fn new(saved: &Saved) -> Simulation {
         let outage = saved.outage;
         let fixes = Fix::ALL.map(|fix| {
-            let partitioned = Outage { fix, failure: Failure::Network, ..outage };
+            let partitioned = Outage {
+                fix,
+                failure: Failure::Network,
+                ..outage
+            };
             [Outage { fix, ..outage }.outcome(), partitioned.outcome()]
         });
         let world = outage.world(Pace::Typical);
-        let pod = world.pods().next().map(|(_, pod)| pod.name.to_string()).unwrap_or_default();
+        let pod = world
+            .pods()
+            .next()
+            .map(|(_, pod)| pod.name.to_string())
+            .unwrap_or_default();
         let replacement = match outage.workload {
-            Workload::Deployment => world.workloads().next().map(|(_, workload)| workload.name().to_string()),
+            Workload::Deployment => world
+                .workloads()
+                .next()
+                .map(|(_, workload)| workload.name().to_string()),
             Workload::StatefulSet | Workload::Pod => None,
         };
         let back = fixes[Fix::Wait as usize][0].recovery;
-        let correct = saved.guess.is_some_and(|guess| match (GUESSES[guess].map(Millis::minutes), back) {
-            (None, None) => true,
-            (Some(guess), Some((from, to))) => {
-                from <= guess + Millis::minutes(1) && guess <= to + Millis::minutes(1)
-            }
-            _ => false,
-        });
+        let correct =
+            saved
+                .guess
+                .is_some_and(|guess| match (GUESSES[guess].map(Millis::minutes), back) {
+                    (None, None) => true,
+                    (Some(guess), Some((from, to))) => {
+                        from <= guess + Millis::minutes(1) && guess <= to + Millis::minutes(1)
+                    }
+                    _ => false,
+                });
         Simulation {
             scenes: history::trace_outage(&outage),
             fixes,
@@ -133,7 +186,11 @@ impl Simulation {
     #[must_use]
     pub(super) fn slug(&self, saved: &Saved) -> &'static str {
         let outcome = self.outcome(saved);
-        match (outcome.damage, outcome.recovery, self.scenes.wait_reasons.last()) {
+        match (
+            outcome.damage,
+            outcome.recovery,
+            self.scenes.wait_reasons.last(),
+        ) {
             _ if saved.guess.is_none() => "ok",
             (Some(damage), ..) => damage.as_str(),
             (None, None, Some((_, WaitReason::Blocked(rule)))) => rule.as_str(),
@@ -150,17 +207,30 @@ impl Simulation {
         let next = |outage| Some(Saved { outage, ..*saved });
         saved.guess?;
         match (outage.fix, outage.failure) {
-            _ if outage.workload == Workload::Pod => {
-                next(Outage { workload: Workload::StatefulSet, ..outage })
-            }
+            _ if outage.workload == Workload::Pod => next(Outage {
+                workload: Workload::StatefulSet,
+                ..outage
+            }),
             (Fix::Wait, _) if self.outcome(saved).recovery.is_some() => None,
-            (Fix::Wait, _) => next(Outage { fix: Fix::ForceDelete, ..outage }),
+            (Fix::Wait, _) => next(Outage {
+                fix: Fix::ForceDelete,
+                ..outage
+            }),
             (Fix::Repair, _) => None,
             _ if self.outcome(saved).damage.is_some() || self.outcome(saved).writers > 1 => {
-                next(Outage { fix: Fix::Repair, ..outage })
+                next(Outage {
+                    fix: Fix::Repair,
+                    ..outage
+                })
             }
-            (Fix::Taint, Failure::Power) => next(Outage { failure: Failure::Network, ..outage }),
-            _ => next(Outage { fix: Fix::Taint, ..outage }),
+            (Fix::Taint, Failure::Power) => next(Outage {
+                failure: Failure::Network,
+                ..outage
+            }),
+            _ => next(Outage {
+                fix: Fix::Taint,
+                ..outage
+            }),
         }
     }
 }
@@ -175,11 +245,20 @@ mod tests {
     use tsunagu_model::cluster::examples::Workload::{self, Deployment, Pod, StatefulSet};
 
     fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> Saved {
-        Saved { outage: Outage::new(workload, failure, fix), guess: Some(guess) }
+        Saved {
+            outage: Outage::new(workload, failure, fix),
+            guess: Some(guess),
+        }
     }
 
     fn shared(state: Saved) -> Saved {
-        Saved { outage: Outage { shared: true, ..state.outage }, ..state }
+        Saved {
+            outage: Outage {
+                shared: true,
+                ..state.outage
+            },
+            ..state
+        }
     }
 
     /// Follows the suggested clicks and returns the outcome of each.
@@ -200,7 +279,10 @@ mod tests {
             follow(state(StatefulSet, Power, Wait, 2)),
             ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]
         );
-        assert_eq!(follow(state(Deployment, Network, Wait, 2)), ["unconfirmed-end", "two-writers", "ok"]);
+        assert_eq!(
+            follow(state(Deployment, Network, Wait, 2)),
+            ["unconfirmed-end", "two-writers", "ok"]
+        );
         assert_eq!(follow(state(Pod, Network, ForceDelete, 2))[0], "cut");
     }
 
@@ -219,7 +301,13 @@ mod tests {
     fn dragging_the_slider_is_one_undo_step() {
         let at = |minute| {
             let saved = state(StatefulSet, Power, ForceDelete, 3);
-            Saved { outage: Outage { fix_delay: Millis::minutes(minute), ..saved.outage }, ..saved }
+            Saved {
+                outage: Outage {
+                    fix_delay: Millis::minutes(minute),
+                    ..saved.outage
+                },
+                ..saved
+            }
         };
         let mut demo = Rc::new(Demo::default());
         for saved in [at(10), at(9), at(8), at(2)] {

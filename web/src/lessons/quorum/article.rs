@@ -1,8 +1,8 @@
-use tsunagu_lessons::quorum::{Plan, Preset};
-use tsunagu_model::quorum::{Command, Domains, DomainKind, ClusterFunction};
-use tsunagu_model::{Model, Start};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::{self as messages, Discrepancy, Label};
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_model::quorum::{ClusterFunction, Command, DomainKind, Domains};
+use tsunagu_model::{Model, Start};
 use yew::prelude::*;
 
 /// Properties for [`Background`].
@@ -19,7 +19,9 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let lang = *lang;
     let row = |&text: &Preset| {
         let world = text.world();
-        let spared = world.placement().tolerated_domains(Domains::EMPTY, DomainKind::Site);
+        let spared = world
+            .placement()
+            .tolerated_domains(Domains::EMPTY, DomainKind::Site);
         let votes = world.votes();
         html! {
             <tr key={text.as_str()}>
@@ -31,16 +33,27 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
         }
     };
     let two_sites = Preset::TwoSites.world();
-    let questions = [Label::QuestionPower, Label::QuestionSite, Label::QuestionLink, Label::QuestionSurvivors];
+    let questions = [
+        Label::QuestionPower,
+        Label::QuestionSite,
+        Label::QuestionLink,
+        Label::QuestionSurvivors,
+    ];
     let answer = |(question, answers): (Label, Vec<String>)| {
-        let answers = answers.into_iter().map(|answer| html! { <div>{ answer }</div> });
+        let answers = answers
+            .into_iter()
+            .map(|answer| html! { <div>{ answer }</div> });
         html! { <li><strong>{ question.text(lang) }</strong>{ for answers }</li> }
     };
     let mut all_failed = Plan::text(Preset::OneHypervisor).initial_state();
     // Failing the domains of a placement is never rejected.
     let _ = all_failed.apply(&Command::Fail(all_failed.placement().domain_ids()));
     let work = |&work: &ClusterFunction| {
-        let mark = if all_failed.is_available(work) { "✓ " } else { "✕ " };
+        let mark = if all_failed.is_available(work) {
+            "✓ "
+        } else {
+            "✕ "
+        };
         html! { <li>{ mark }{ messages::work(work, lang) }</li> }
     };
     html! {

@@ -1,7 +1,9 @@
 //! The layout of the diagram: groups of members side by side, the links between neighbors, and the
 //! remaining domains.
 
-use tsunagu_model::quorum::{DomainId, Domains, LinkEnds, DomainKind, MemberId, Members, Dependencies, Placement};
+use tsunagu_model::quorum::{
+    Dependencies, DomainId, DomainKind, Domains, LinkEnds, MemberId, Members, Placement,
+};
 
 /// A clickable failure domain.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,9 +51,20 @@ impl Diagram {
         let sites = placement.of_kind(DomainKind::Site);
         let needs = |id: MemberId| placement.member(id).map(|member| &member.dependencies);
         let bound = |id, domain| needs(id).is_some_and(|needs| needs.requires(domain));
-        let shared = |&host: &DomainId| placement.current_members().iter().filter(|&id| bound(id, host)).count() > 1;
+        let shared = |&host: &DomainId| {
+            placement
+                .current_members()
+                .iter()
+                .filter(|&id| bound(id, host))
+                .count()
+                > 1
+        };
         let homes = if sites.is_empty() {
-            placement.of_kind(DomainKind::Host).iter().filter(shared).collect()
+            placement
+                .of_kind(DomainKind::Host)
+                .iter()
+                .filter(shared)
+                .collect()
         } else {
             sites
         };
@@ -66,22 +79,32 @@ impl Diagram {
             }
             let here: Domains = site.into_iter().collect();
             unassigned = unassigned.difference(here);
-            let target = |domain| ClickTarget { domain, needs: Dependencies::all(here.with(domain).iter()) };
+            let target = |domain| ClickTarget {
+                domain,
+                needs: Dependencies::all(here.with(domain).iter()),
+            };
             // Find the domains that only this group depends on, and among them those used by a
             // single member.
             let users = |domain| -> Members {
                 let uses = |id: &MemberId| {
-                    needs(*id).is_some_and(|needs| needs.0.iter().any(|group| group.contains(domain)))
+                    needs(*id)
+                        .is_some_and(|needs| needs.0.iter().any(|group| group.contains(domain)))
                 };
                 present.iter().filter(uses).collect()
             };
             let mut slots = Vec::new();
             for member in members.iter() {
-                let mut machines = unassigned.intersection(placement.of_kind(DomainKind::Host)).iter();
+                let mut machines = unassigned
+                    .intersection(placement.of_kind(DomainKind::Host))
+                    .iter();
                 let machine = machines.find(|&host| users(host) == Members::singleton(member));
                 unassigned = unassigned.difference(machine.into_iter().collect());
-                let own =
-                    machine.zip(needs(member)).map(|(domain, needs)| ClickTarget { domain, needs: needs.clone() });
+                let own = machine
+                    .zip(needs(member))
+                    .map(|(domain, needs)| ClickTarget {
+                        domain,
+                        needs: needs.clone(),
+                    });
                 slots.push(MemberSlot { member, own });
             }
             let shared: Domains = unassigned
@@ -91,22 +114,38 @@ impl Diagram {
                 .collect();
             unassigned = unassigned.difference(shared);
             let shared = shared.iter().map(target).collect();
-            diagram.groups.push(Group { site: site.map(target), slots, shared, line: None });
+            diagram.groups.push(Group {
+                site: site.map(target),
+                slots,
+                shared,
+                line: None,
+            });
         }
         // Draw a link between neighbors if it depends on exactly one domain.
         for index in 1..diagram.groups.len() {
             let site = |index: usize| diagram.groups[index].site.as_ref().map(|site| site.domain);
             let ends = (site(index - 1), site(index));
             let line = placement.links().iter().find_map(|link| match link.ends {
-                LinkEnds::Domains(a, b) if ends == (Some(a), Some(b)) => sole_dependency(&link.dependencies),
+                LinkEnds::Domains(a, b) if ends == (Some(a), Some(b)) => {
+                    sole_dependency(&link.dependencies)
+                }
                 _ => None,
             });
             if let Some(line) = line.filter(|&line| unassigned.contains(line)) {
                 unassigned = unassigned.difference(Domains::singleton(line));
-                diagram.groups[index - 1].line = Some(ClickTarget { domain: line, needs: Dependencies::all([line]) });
+                diagram.groups[index - 1].line = Some(ClickTarget {
+                    domain: line,
+                    needs: Dependencies::all([line]),
+                });
             }
         }
-        diagram.rest = unassigned.iter().map(|domain| ClickTarget { domain, needs: Dependencies::all([domain]) }).collect();
+        diagram.rest = unassigned
+            .iter()
+            .map(|domain| ClickTarget {
+                domain,
+                needs: Dependencies::all([domain]),
+            })
+            .collect();
         diagram
     }
 }
@@ -140,9 +179,17 @@ mod tests {
         for text in Preset::ALL {
             let placement = text.placement();
             let diagram = Diagram::new(&placement);
-            assert_eq!(domains(&diagram), placement.domain_ids().iter().collect::<Vec<_>>(), "{text:?}");
-            let members: Vec<MemberId> =
-                diagram.groups.iter().flat_map(|group| &group.slots).map(|slot| slot.member).collect();
+            assert_eq!(
+                domains(&diagram),
+                placement.domain_ids().iter().collect::<Vec<_>>(),
+                "{text:?}"
+            );
+            let members: Vec<MemberId> = diagram
+                .groups
+                .iter()
+                .flat_map(|group| &group.slots)
+                .map(|slot| slot.member)
+                .collect();
             assert_eq!(members.len(), placement.current_members().len(), "{text:?}");
         }
     }

@@ -22,16 +22,27 @@ impl Suggestion {
         let world = demo.world();
         let writes = world.leader().is_some();
         let tried = |text| demo.tried.contains(&text);
-        let lose =
-            |name| world.placement().domain_named(name).filter(|&id| !world.failed().contains(id)).map(Suggestion::Lose);
+        let lose = |name| {
+            world
+                .placement()
+                .domain_named(name)
+                .filter(|&id| !world.failed().contains(id))
+                .map(Suggestion::Lose)
+        };
         match demo.picture()? {
             Preset::OneHypervisor if writes => lose("host-1"),
             Preset::TwoSites if writes => lose("site-a"),
-            Preset::OneHypervisor if !tried(Preset::TwoSites) => Some(Suggestion::Choose(Preset::TwoSites)),
-            Preset::OneHypervisor | Preset::TwoSites => Some(Suggestion::Choose(Preset::ThreeSites)),
+            Preset::OneHypervisor if !tried(Preset::TwoSites) => {
+                Some(Suggestion::Choose(Preset::TwoSites))
+            }
+            Preset::OneHypervisor | Preset::TwoSites => {
+                Some(Suggestion::Choose(Preset::ThreeSites))
+            }
             Preset::ThreeSites if !writes => None,
             Preset::ThreeSites if world.failed().is_empty() => lose("site-a"),
-            Preset::ThreeSites if tried(Preset::FourVoters) => lose("line-bc").or_else(|| lose("site-b")),
+            Preset::ThreeSites if tried(Preset::FourVoters) => {
+                lose("line-bc").or_else(|| lose("site-b"))
+            }
             Preset::ThreeSites => Some(Suggestion::Choose(Preset::FourVoters)),
             Preset::FourVoters if writes => lose("site-a"),
             Preset::FourVoters => Some(Suggestion::Choose(Preset::ThreeSites)),
@@ -69,17 +80,28 @@ mod tests {
 
     #[test]
     fn suggested_clicks_reach_every_outcome() {
-        let [two, three, four] = [Preset::TwoSites, Preset::ThreeSites, Preset::FourVoters].map(Some);
+        let [two, three, four] =
+            [Preset::TwoSites, Preset::ThreeSites, Preset::FourVoters].map(Some);
         // Losing a site stops writes, a third site fixes that, a fourth member breaks it again, and
         // so does a partition.
-        assert_eq!(follow(""), [(two, false), (three, true), (four, false), (three, true), (three, false)]);
+        assert_eq!(
+            follow(""),
+            [
+                (two, false),
+                (three, true),
+                (four, false),
+                (three, true),
+                (three, false)
+            ]
+        );
     }
 
     #[test]
     fn suggestions_terminate_from_every_placement() {
         for text in Preset::ALL {
             let code = tsunagu_lessons::quorum::Plan::text(text).link([]);
-            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("the permalink should decode");
+            let (_, body) =
+                tsunagu_lessons::permalink::decode(&code).expect("the permalink should decode");
             assert!(!follow(body).is_empty(), "{text:?}");
         }
     }

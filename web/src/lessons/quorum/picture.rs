@@ -1,9 +1,9 @@
-use super::diagram::{Diagram, Group, ClickTarget};
+use super::diagram::{ClickTarget, Diagram, Group};
 use super::site::{DomainSwitch, Site};
 use super::votes::VoteBar;
 use std::rc::Rc;
-use tsunagu_model::quorum::{DomainId, Dependencies, World};
 use tsunagu_i18n::Lang;
+use tsunagu_model::quorum::{Dependencies, DomainId, World};
 use yew::prelude::*;
 
 /// Properties for [`Picture`].
@@ -23,7 +23,12 @@ pub(crate) struct PictureProps {
 /// A diagram of the sites with their members, the links between them, and the remaining votes.
 #[component]
 pub(crate) fn Picture(props: &PictureProps) -> Html {
-    let PictureProps { lang, world, next, onclick } = props.clone();
+    let PictureProps {
+        lang,
+        world,
+        next,
+        onclick,
+    } = props.clone();
     let onclick = onclick.reform(|ClickTarget { domain, needs }| (domain, needs));
     let line = |target: &ClickTarget| {
         html! { <DomainSwitch world={world.clone()} target={target.clone()} next={next == Some(target.domain)} onclick={onclick.clone()} /> }

@@ -4,13 +4,17 @@
 use super::hint::Suggestion;
 use std::rc::Rc;
 use tsunagu_lessons::quorum::{Plan, Preset};
-use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Dependencies, World};
+use tsunagu_model::quorum::{Command, Dependencies, DomainId, Domains, Event, World};
 use tsunagu_model::{Start, Step, Timeline};
 use yew::Reducible;
 
 /// The selectable placements, from a single host to three sites, plus one with a member too many.
-pub(super) const PLACEMENTS: [Preset; 4] =
-    [Preset::OneHypervisor, Preset::TwoSites, Preset::ThreeSites, Preset::FourVoters];
+pub(super) const PLACEMENTS: [Preset; 4] = [
+    Preset::OneHypervisor,
+    Preset::TwoSites,
+    Preset::ThreeSites,
+    Preset::FourVoters,
+];
 
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,7 +34,11 @@ pub(super) enum Action {
 /// Returns the command for a click on a domain.
 pub(crate) fn toggle(domain: DomainId, needs: &Dependencies, failed: Domains) -> Command {
     let missing = needs.missing(failed);
-    if missing.is_empty() { Command::Fail(Domains::singleton(domain)) } else { Command::Repair(missing) }
+    if missing.is_empty() {
+        Command::Fail(Domains::singleton(domain))
+    } else {
+        Command::Repair(missing)
+    }
 }
 
 /// A placement and its history.
@@ -50,7 +58,9 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(domain, needs) => demo.apply(toggle(domain, &needs, demo.world().failed())),
+            Action::Click(domain, needs) => {
+                demo.apply(toggle(domain, &needs, demo.world().failed()))
+            }
             Action::Choose(text) if demo.picture() == Some(text) => return Rc::new(demo),
             Action::Choose(text) => {
                 let before = demo.picture().map(|before| (before, demo.world().clone()));
@@ -75,8 +85,13 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (plan, commands) = Plan::read(body).unwrap_or_else(|_| (Plan::text(Preset::TwoSites), Vec::new()));
-        let mut demo = Demo { timeline: Timeline::from_start(plan), before: None, tried: Vec::new() };
+        let (plan, commands) =
+            Plan::read(body).unwrap_or_else(|_| (Plan::text(Preset::TwoSites), Vec::new()));
+        let mut demo = Demo {
+            timeline: Timeline::from_start(plan),
+            before: None,
+            tried: Vec::new(),
+        };
         for command in commands {
             demo.apply(command);
         }
@@ -85,7 +100,10 @@ impl Demo {
 
     fn apply(&mut self, command: Command) {
         self.timeline.apply(command);
-        if let Some(picture) = self.picture().filter(|picture| !self.tried.contains(picture)) {
+        if let Some(picture) = self
+            .picture()
+            .filter(|picture| !self.tried.contains(picture))
+        {
             self.tried.push(picture);
         }
     }
@@ -94,7 +112,8 @@ impl Demo {
     fn failed_in(&self, text: Preset) -> Domains {
         let (old, new) = (self.world().placement(), text.placement());
         let lost = self.world().failed().iter().filter_map(|id| old.domain(id));
-        lost.filter_map(|domain| new.domain_named(&domain.name)).collect()
+        lost.filter_map(|domain| new.domain_named(&domain.name))
+            .collect()
     }
 
     /// Returns the current state.
@@ -112,7 +131,9 @@ impl Demo {
     /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn link(&self) -> String {
-        self.timeline.start().link(self.timeline.past().iter().map(|step| &step.command))
+        self.timeline
+            .start()
+            .link(self.timeline.past().iter().map(|step| &step.command))
     }
 
     /// Returns the outcome of the last step: `ok`, or the slug of the rule that rejected it.
@@ -154,7 +175,10 @@ mod tests {
     use super::*;
 
     fn click(demo: Rc<Demo>, name: &str) -> Rc<Demo> {
-        let domain = demo.world().domain_named(name).expect("the domain should exist");
+        let domain = demo
+            .world()
+            .domain_named(name)
+            .expect("the domain should exist");
         demo.reduce(Action::Click(domain, Dependencies::all([domain])))
     }
 
@@ -170,15 +194,24 @@ mod tests {
     fn repairing_a_host_also_repairs_its_site() {
         let demo = click(Rc::new(Demo::open("")), "site-a");
         let placement = demo.world().placement();
-        let (host, first) = (placement.domain_named("host-1"), placement.members()[0].dependencies.clone());
-        let demo = demo.clone().reduce(Action::Click(host.expect("host-1 should exist"), first));
+        let (host, first) = (
+            placement.domain_named("host-1"),
+            placement.members()[0].dependencies.clone(),
+        );
+        let demo = demo
+            .clone()
+            .reduce(Action::Click(host.expect("host-1 should exist"), first));
         assert!(demo.world().failed().is_empty());
     }
 
     #[test]
     fn failures_carry_over_to_another_placement() {
-        let demo = click(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Preset::ThreeSites));
-        let site = demo.world().domain_named("site-a").expect("site-a should exist");
+        let demo =
+            click(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Preset::ThreeSites));
+        let site = demo
+            .world()
+            .domain_named("site-a")
+            .expect("site-a should exist");
         assert_eq!(demo.world().failed(), Domains::singleton(site));
         assert!(demo.world().leader().is_some());
         assert!(

@@ -1,9 +1,9 @@
-use super::diagram::{Group, MemberSlot, ClickTarget};
+use super::diagram::{ClickTarget, Group, MemberSlot};
 use std::rc::Rc;
-use tsunagu_model::quorum::{DomainId, MemberId, ProcessState, Role, World};
-use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::Label;
+use tsunagu_model::quorum::{DomainId, MemberId, ProcessState, Role, World};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// Properties for [`Site`].
@@ -24,10 +24,23 @@ pub(super) struct SiteProps {
 /// A site with its members. The reader can fail one member, a shared dependency, or the whole site.
 #[component]
 pub(super) fn Site(props: &SiteProps) -> Html {
-    let SiteProps { lang, world, group, next, onclick } = props;
-    let is_down = group.site.as_ref().is_some_and(|site| !site.needs.is_satisfied(world.failed()));
-    let next_here = group.site.as_ref().is_some_and(|site| Some(site.domain) == *next);
-    let slot = |slot: &MemberSlot| html! { <Voter lang={*lang} {world} slot={slot.clone()} {onclick} /> };
+    let SiteProps {
+        lang,
+        world,
+        group,
+        next,
+        onclick,
+    } = props;
+    let is_down = group
+        .site
+        .as_ref()
+        .is_some_and(|site| !site.needs.is_satisfied(world.failed()));
+    let next_here = group
+        .site
+        .as_ref()
+        .is_some_and(|site| Some(site.domain) == *next);
+    let slot =
+        |slot: &MemberSlot| html! { <Voter lang={*lang} {world} slot={slot.clone()} {onclick} /> };
     let shared = |target: &ClickTarget| {
         html! { <DomainSwitch {world} target={target.clone()} next={Some(target.domain) == *next} {onclick} /> }
     };
@@ -48,7 +61,10 @@ pub(super) fn Site(props: &SiteProps) -> Html {
 /// Returns the name of a domain.
 #[must_use]
 pub(super) fn name(world: &World, domain: DomainId) -> String {
-    world.placement().domain(domain).map_or_else(String::new, |domain| domain.name.to_string())
+    world
+        .placement()
+        .domain(domain)
+        .map_or_else(String::new, |domain| domain.name.to_string())
 }
 
 /// Properties for [`DomainSwitch`].
@@ -71,7 +87,13 @@ pub(super) struct DomainSwitchProps {
 /// A switch that fails a domain, and repairs it on the next click.
 #[component]
 pub(super) fn DomainSwitch(props: &DomainSwitchProps) -> Html {
-    let DomainSwitchProps { world, target, next, onclick, children } = props;
+    let DomainSwitchProps {
+        world,
+        target,
+        next,
+        onclick,
+        children,
+    } = props;
     let is_up = target.needs.is_satisfied(world.failed());
     let name = name(world, target.domain);
     let onclick = {
@@ -106,10 +128,19 @@ struct VoterProps {
 
 /// A member and its status. Clicking it fails its machine.
 #[component]
-fn Voter(VoterProps { lang, world, slot, onclick }: &VoterProps) -> Html {
+fn Voter(
+    VoterProps {
+        lang,
+        world,
+        slot,
+        onclick,
+    }: &VoterProps,
+) -> Html {
     let (state, shape, label) = member_status(world, slot.member);
-    let name =
-        world.placement().member(slot.member).map_or_else(String::new, |member| member.name.to_string());
+    let name = world
+        .placement()
+        .member(slot.member)
+        .map_or_else(String::new, |member| member.name.to_string());
     let content = html! { <><span class="vote"><Icon {shape} /></span><b>{ name.clone() }</b><small>{ label.text(*lang) }</small></> };
     let Some(own) = slot.own.clone() else {
         return html! { <div class="voter" data-member={name} data-state={state}>{ content }</div> };
@@ -138,7 +169,15 @@ fn member_status(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
     let member = world.placement().member(id);
     if !endpoint.up {
         let unstarted = member.is_some_and(|member| member.process == ProcessState::Unstarted);
-        return ("down", Shape::Cross, if unstarted { Label::NeverStarted } else { Label::Down });
+        return (
+            "down",
+            Shape::Cross,
+            if unstarted {
+                Label::NeverStarted
+            } else {
+                Label::Down
+            },
+        );
     }
     if endpoint.writes {
         return ("writes", Shape::Check, Label::Writes);

@@ -1,7 +1,7 @@
-use tsunagu_model::quorum::VoteCount;
-use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_model::quorum::VoteCount;
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
 /// Properties for [`VoteBar`].

@@ -45,7 +45,11 @@ impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let Demo { mut reclaim, mut clicks, .. } = Rc::unwrap_or_clone(self);
+        let Demo {
+            mut reclaim,
+            mut clicks,
+            ..
+        } = Rc::unwrap_or_clone(self);
         match action {
             Action::Click(click) => clicks.click(click),
             Action::Choose(other) => reclaim = other,
@@ -61,7 +65,8 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (reclaim, clicks) = link::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
+        let (reclaim, clicks) =
+            link::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
         Demo::replay(reclaim, clicks.into())
     }
 
@@ -70,7 +75,11 @@ impl Demo {
         for click in clicks.applied() {
             click.apply(&mut world);
         }
-        Demo { reclaim, clicks, world }
+        Demo {
+            reclaim,
+            clicks,
+            world,
+        }
     }
 
     /// Returns the applied clicks.
@@ -129,15 +138,27 @@ mod tests {
                 Suggestion::Choose(reclaim) => Action::Choose(reclaim),
             });
             outcomes.push(demo.outcome());
-            let exists = link::current_claim(&demo.world).is_some() || link::current_pod(&demo.world).is_some();
-            let cause =
-                if demo.outcome() == "claim-in-use" { Cause::InUseProtection } else { Cause::Healthy };
+            let exists = link::current_claim(&demo.world).is_some()
+                || link::current_pod(&demo.world).is_some();
+            let cause = if demo.outcome() == "claim-in-use" {
+                Cause::InUseProtection
+            } else {
+                Cause::Healthy
+            };
             let code = link::permalink_for(demo.reclaim, demo.clicks());
             assert_eq!(terminal::cause(&code), exists.then_some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
-        let expected =
-            ["claim-in-use", "deleted", "released", "released", "available", "available", "ok", "ok"];
+        let expected = [
+            "claim-in-use",
+            "deleted",
+            "released",
+            "released",
+            "available",
+            "available",
+            "ok",
+            "ok",
+        ];
         assert_eq!(outcomes, expected);
     }
 }

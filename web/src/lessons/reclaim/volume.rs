@@ -1,7 +1,7 @@
-use tsunagu_model::cluster::VolumePhase;
-use tsunagu_ui::components::Disk;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reclaim::Label;
+use tsunagu_model::cluster::VolumePhase;
+use tsunagu_ui::components::Disk;
 use yew::prelude::*;
 
 /// Properties for [`VolumeCard`].
@@ -25,7 +25,14 @@ pub(super) struct VolumeCardProps {
 /// A PV with its disk and data.
 #[component]
 pub(super) fn VolumeCard(props: &VolumeCardProps) -> Html {
-    let VolumeCardProps { lang, name, phase, contents, claimed, children } = props;
+    let VolumeCardProps {
+        lang,
+        name,
+        phase,
+        contents,
+        claimed,
+        children,
+    } = props;
     let phase = match phase {
         VolumePhase::Available => "Available",
         VolumePhase::Bound => "Bound",

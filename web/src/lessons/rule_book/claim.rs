@@ -1,9 +1,9 @@
-use tsunagu_lessons::rule_book::UserAction;
-use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Field, Outcome, Request};
-use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rule_book::Label;
+use tsunagu_lessons::rule_book::UserAction;
+use tsunagu_lessons::rule_book::static_provisioning::{Field, MatchResult, Outcome, Request};
+use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;
 
 /// The sizes to try: two that look alike, one that looks valid but is not, and one that no PV has.
@@ -30,37 +30,75 @@ pub(super) struct ClaimCardProps {
 /// The PVC as an editable manifest, and the pod that uses it.
 #[component]
 pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
-    let ClaimCardProps { lang, request, answer, next, onclick } = props;
-    let line = |control: &'static str, name: &'static str, options: Vec<(ChoiceOption, UserAction)>| {
-        let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
-        let chosen = clicks.iter().position(|click| is_current(request, click)).unwrap_or(clicks.len());
-        let next =
-            clicks.iter().position(|click| next.as_ref() == Some(click)).filter(|&next| next != chosen);
-        let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
-        html! {
-            <div class="line">
-                <code aria-hidden="true">{ name }</code>
-                <Choice {control} legend={name} {options} {chosen} {onchoose} {next} />
-            </div>
-        }
-    };
+    let ClaimCardProps {
+        lang,
+        request,
+        answer,
+        next,
+        onclick,
+    } = props;
+    let line =
+        |control: &'static str, name: &'static str, options: Vec<(ChoiceOption, UserAction)>| {
+            let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+            let chosen = clicks
+                .iter()
+                .position(|click| is_current(request, click))
+                .unwrap_or(clicks.len());
+            let next = clicks
+                .iter()
+                .position(|click| next.as_ref() == Some(click))
+                .filter(|&next| next != chosen);
+            let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
+            html! {
+                <div class="line">
+                    <code aria-hidden="true">{ name }</code>
+                    <Choice {control} legend={name} {options} {chosen} {onchoose} {next} />
+                </div>
+            }
+        };
     let field = |control, field: Field| {
         let option = |(index, &value): (usize, &&'static str)| {
             let option = match value {
-                "" => ChoiceOption { value: "absent".into(), label: Label::Omitted.text(*lang).into() },
-                "\"\"" => ChoiceOption { value: "empty".into(), label: value.into() },
-                _ => ChoiceOption { value: value.into(), label: value.into() },
+                "" => ChoiceOption {
+                    value: "absent".into(),
+                    label: Label::Omitted.text(*lang).into(),
+                },
+                "\"\"" => ChoiceOption {
+                    value: "empty".into(),
+                    label: value.into(),
+                },
+                _ => ChoiceOption {
+                    value: value.into(),
+                    label: value.into(),
+                },
             };
             (option, UserAction::SelectOption(field, index))
         };
         // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
         // sets it.
-        let is_visible =
-            |(option, click): &(ChoiceOption, UserAction)| option.value != "standard" || is_current(request, click);
-        line(control, field.as_str(), field.options().iter().enumerate().map(option).filter(is_visible).collect())
+        let is_visible = |(option, click): &(ChoiceOption, UserAction)| {
+            option.value != "standard" || is_current(request, click)
+        };
+        line(
+            control,
+            field.as_str(),
+            field
+                .options()
+                .iter()
+                .enumerate()
+                .map(option)
+                .filter(is_visible)
+                .collect(),
+        )
     };
     let size = |value: &'static str, size: &str| {
-        (ChoiceOption { value: value.into(), label: size.to_owned().into() }, UserAction::SetSize(size.to_owned()))
+        (
+            ChoiceOption {
+                value: value.into(),
+                label: size.to_owned().into(),
+            },
+            UserAction::SetSize(size.to_owned()),
+        )
     };
     let mut sizes: Vec<_> = SIZES.iter().map(|text| size(text, text)).collect();
     if !SIZES.contains(&&*request.size) {
@@ -68,28 +106,49 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
     }
     let mode = |mode: AccessMode| {
         (
-            ChoiceOption { value: mode.as_str().into(), label: mode.as_str().into() },
+            ChoiceOption {
+                value: mode.as_str().into(),
+                label: mode.as_str().into(),
+            },
             UserAction::SetAccessMode(mode as usize),
         )
     };
     // Values that only a link can set.
-    let modes = request.modes.iter().map(|mode| mode.as_str()).collect::<Vec<_>>().join(", ");
+    let modes = request
+        .modes
+        .iter()
+        .map(|mode| mode.as_str())
+        .collect::<Vec<_>>()
+        .join(", ");
     let more = [
         (
             "accessModes",
             if modes.is_empty() { "[]" } else { &*modes },
             MODES.iter().all(|mode| mode.as_str() != modes),
         ),
-        ("volumeMode", request.value_of(Field::VolumeMode), request.selected_options[Field::VolumeMode as usize] > 0),
-        ("selector", request.value_of(Field::Selector), request.selected_options[Field::Selector as usize] > 0),
+        (
+            "volumeMode",
+            request.value_of(Field::VolumeMode),
+            request.selected_options[Field::VolumeMode as usize] > 0,
+        ),
+        (
+            "selector",
+            request.value_of(Field::Selector),
+            request.selected_options[Field::Selector as usize] > 0,
+        ),
     ];
     let claim = answer.as_ref().map(|answer| match answer.outcome {
         Outcome::Bound(_) | Outcome::Provisioned => (true, "Bound"),
         Outcome::Pending(_) => (false, "Pending"),
         Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => (false, "Invalid"),
     });
-    let pod =
-        answer.as_ref().map(|answer| if answer.pod.is_ok() { (true, "Running") } else { (false, "Pending") });
+    let pod = answer.as_ref().map(|answer| {
+        if answer.pod.is_ok() {
+            (true, "Running")
+        } else {
+            (false, "Pending")
+        }
+    });
     html! {
         <div class="claim" data-role="claim">
             <header><span>{ Label::Claim.text(*lang) }{ " " }<b>{ request.value_of(Field::Name) }</b></span>{ status(claim) }</header>
@@ -112,7 +171,9 @@ fn is_current(request: &Request, click: &UserAction) -> bool {
 
 /// Renders a phase as `kubectl` names it.
 fn status(phase: Option<(bool, &'static str)>) -> Html {
-    let Some((good, phase)) = phase else { return Html::default() };
+    let Some((good, phase)) = phase else {
+        return Html::default();
+    };
     let shape = if good { Shape::Check } else { Shape::Cross };
     html! { <span class={classes!("phase", good.then_some("good"))} data-phase={phase}><Icon {shape} />{ phase }</span> }
 }

@@ -21,17 +21,23 @@ pub(super) fn next(clicks: &[UserAction]) -> Option<UserAction> {
         Outcome::InvalidQuantity(_) | Outcome::Invalid(Rule::InvalidSize) => {
             return Some(UserAction::SetSize("10Gi".into()));
         }
-        Outcome::Invalid(_) | Outcome::Pending(Rule::MultiNodeUnsupported | Rule::ReadOnlyWithoutSource) => {
-            return Some(UserAction::SetAccessMode(AccessMode::ReadWriteOnce as usize));
+        Outcome::Invalid(_)
+        | Outcome::Pending(Rule::MultiNodeUnsupported | Rule::ReadOnlyWithoutSource) => {
+            return Some(UserAction::SetAccessMode(
+                AccessMode::ReadWriteOnce as usize,
+            ));
         }
         Outcome::Pending(Rule::SelectorUnsupported) => return None,
         Outcome::Pending(_) => return Some(UserAction::SelectOption(Field::Class, CLASS_OMITTED)),
-        Outcome::Bound(_) if answer.pod.is_err() => return Some(UserAction::SelectOption(Field::Binding, 1)),
+        Outcome::Bound(_) if answer.pod.is_err() => {
+            return Some(UserAction::SelectOption(Field::Binding, 1));
+        }
         Outcome::Provisioned => {
             let restore_class = UserAction::SelectOption(Field::Class, 0);
             let mut request = request;
             request.apply(&restore_class);
-            return matches!(request.evaluate().outcome, Outcome::Bound(_)).then_some(restore_class);
+            return matches!(request.evaluate().outcome, Outcome::Bound(_))
+                .then_some(restore_class);
         }
         Outcome::Bound(_) => {}
     }
@@ -68,8 +74,16 @@ mod tests {
             assert_eq!(terminal::cause(&permalink_for(demo.clicks())), Some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
-        let expected =
-            ["volume-too-small", "ok", "ok", "many-nodes-unsupported", "ok", "ok", "volume-affinity", "ok"];
+        let expected = [
+            "volume-too-small",
+            "ok",
+            "ok",
+            "many-nodes-unsupported",
+            "ok",
+            "ok",
+            "volume-affinity",
+            "ok",
+        ];
         assert_eq!(outcomes, expected);
     }
 }

@@ -3,7 +3,7 @@
 use super::hint;
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
-use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, VolumeMatch, Outcome, Request};
+use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Outcome, Request, VolumeMatch};
 use tsunagu_lessons::rule_book::{self as link, UserAction};
 use yew::Reducible;
 
@@ -74,14 +74,20 @@ impl Demo {
     /// its pod.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        let MatchResult { outcome, matches: fits, pod } = self.answer();
+        let MatchResult {
+            outcome,
+            matches: fits,
+            pod,
+        } = self.answer();
         match (self.clicks().last(), outcome) {
             (None, _) => "ok",
             (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
-            (Some(&UserAction::Guess(index)), _) if fits[index] != VolumeMatch::NotChecked => match fits[index] {
-                VolumeMatch::Mismatch(rule) => rule.as_str(),
-                _ => "ok",
-            },
+            (Some(&UserAction::Guess(index)), _) if fits[index] != VolumeMatch::NotChecked => {
+                match fits[index] {
+                    VolumeMatch::Mismatch(rule) => rule.as_str(),
+                    _ => "ok",
+                }
+            }
             (_, Outcome::Invalid(rule)) => rule.as_str(),
             _ => pod.map_or_else(|rule| rule.as_str(), |()| "ok"),
         }

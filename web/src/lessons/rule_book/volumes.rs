@@ -1,11 +1,11 @@
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::rule_book::{self as messages, Label};
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{
-    MatchResult, Field, VolumeMatch, Outcome, Request, StaticVolume, VOLUMES,
+    Field, MatchResult, Outcome, Request, StaticVolume, VOLUMES, VolumeMatch,
 };
 use tsunagu_model::cluster::Rule;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::rule_book::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`VolumeList`].
@@ -29,17 +29,36 @@ pub(super) struct VolumeListProps {
 /// disk that could be provisioned.
 #[component]
 pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
-    let VolumeListProps { lang, request, answer, inspected, next, onclick } = props;
-    let largest = VOLUMES.iter().filter_map(|volume| volume.quantity().value()).max().unwrap_or(1);
+    let VolumeListProps {
+        lang,
+        request,
+        answer,
+        inspected,
+        next,
+        onclick,
+    } = props;
+    let largest = VOLUMES
+        .iter()
+        .filter_map(|volume| volume.quantity().value())
+        .max()
+        .unwrap_or(1);
     let percent = |bytes: i64| format!("{}%", bytes.min(largest) as f64 * 100.0 / largest as f64);
-    let requested = request.quantity().ok().and_then(|size| size.value()).filter(|&bytes| bytes > 0);
+    let requested = request
+        .quantity()
+        .ok()
+        .and_then(|size| size.value())
+        .filter(|&bytes| bytes > 0);
     let beyond = requested.is_some_and(|bytes| bytes > largest);
     let volume = |(index, volume): (usize, &StaticVolume)| {
         let fit = answer.map_or(VolumeMatch::NotChecked, |answer| answer.matches[index]);
         let (slug, shape, violated_rule) = match fit {
             VolumeMatch::NotChecked => ("unseen", None, None),
             // The PVC may be bound to a PV that its pod cannot use.
-            VolumeMatch::Chosen => ("ok", Some(Shape::Check), answer.and_then(|answer| answer.pod.err())),
+            VolumeMatch::Chosen => (
+                "ok",
+                Some(Shape::Check),
+                answer.and_then(|answer| answer.pod.err()),
+            ),
             VolumeMatch::Outranked(_) => ("after", None, None),
             VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
         };
@@ -51,7 +70,12 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
         let fact = |rule: Rule, text: AttrValue| {
             html! { <span class={classes!((violated_rule == Some(rule)).then_some("wrong"))}>{ text }</span> }
         };
-        let modes = volume.modes.iter().map(|mode| mode.as_str()).collect::<Vec<_>>().join(", ");
+        let modes = volume
+            .modes
+            .iter()
+            .map(|mode| mode.as_str())
+            .collect::<Vec<_>>()
+            .join(", ");
         html! {
             <li key={volume.name} data-volume={volume.name} data-outcome={slug}>
                 <button type="button" {class} data-action="ask" onclick={onclick.reform(move |_: MouseEvent| click.clone())}>

@@ -1,8 +1,8 @@
 //! Suggests the most instructive next click.
 
 use super::reducer::Demo;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, UserAction, Settings};
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, Rejection, Rule};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_model::volume::{AccessMode, Rejection, Rule, VolumeBindingMode};
 
 /// A suggested click or selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,33 +21,64 @@ impl Suggestion {
     #[must_use]
     pub(super) fn for_demo(demo: &Demo) -> Option<Suggestion> {
         let settings = demo.settings;
-        let was_rejected =
-            |rule| demo.timeline.past().iter().any(|step| step.rejection().map(Rejection::rule) == Some(rule));
+        let was_rejected = |rule| {
+            demo.timeline
+                .past()
+                .iter()
+                .any(|step| step.rejection().map(Rejection::rule) == Some(rule))
+        };
         let blocked = was_rejected(Rule::AttachedElsewhere);
         match demo.rejection() {
-            Some(Rejection::StillMounted { .. }) => return Some(Suggestion::Click(UserAction::UnmountAll)),
-            Some(Rejection::NotAttachedToNode { node, attached_node: None, .. }) => {
+            Some(Rejection::StillMounted { .. }) => {
+                return Some(Suggestion::Click(UserAction::UnmountAll));
+            }
+            Some(Rejection::NotAttachedToNode {
+                node,
+                attached_node: None,
+                ..
+            }) => {
                 return Some(Suggestion::Click(UserAction::Attach(*node)));
             }
-            Some(Rejection::NotProvisioned { .. }) => return Some(Suggestion::Click(UserAction::Attach(NODE_A))),
+            Some(Rejection::NotProvisioned { .. }) => {
+                return Some(Suggestion::Click(UserAction::Attach(NODE_A)));
+            }
             Some(Rejection::ReadWriteOncePodConflict { .. }) => {
-                return Some(Suggestion::Choose(Settings { mode: AccessMode::ReadWriteOnce, ..settings }));
+                return Some(Suggestion::Choose(Settings {
+                    mode: AccessMode::ReadWriteOnce,
+                    ..settings
+                }));
             }
             Some(Rejection::ZoneMismatch { .. }) => {
                 // WaitForFirstConsumer does not help if an earlier pod is the reason that the disk
                 // is in that zone.
-                let waiting = Settings { binding: VolumeBindingMode::WaitForFirstConsumer, ..settings };
+                let waiting = Settings {
+                    binding: VolumeBindingMode::WaitForFirstConsumer,
+                    ..settings
+                };
                 let replayed = UserAction::replay(waiting, demo.clicks());
-                let helps = replayed.last().is_some_and(|step| step.rejection().is_none());
-                return Some(if helps { Suggestion::Choose(waiting) } else { Suggestion::Reset });
+                let helps = replayed
+                    .last()
+                    .is_some_and(|step| step.rejection().is_none());
+                return Some(if helps {
+                    Suggestion::Choose(waiting)
+                } else {
+                    Suggestion::Reset
+                });
             }
             _ => {}
         }
         let Some(volume) = demo.volume() else {
-            return Some(Suggestion::Click(UserAction::Attach(if settings.zones { NODE_B } else { NODE_A })));
+            return Some(Suggestion::Click(UserAction::Attach(if settings.zones {
+                NODE_B
+            } else {
+                NODE_A
+            })));
         };
         if volume.may_have_concurrent_writers() {
-            return Some(Suggestion::Choose(Settings { mode: AccessMode::ReadWriteMany, ..settings }));
+            return Some(Suggestion::Choose(Settings {
+                mode: AccessMode::ReadWriteMany,
+                ..settings
+            }));
         }
         let click = match volume.attachments.as_slice() {
             [] if !volume.unconfirmed.is_empty() => UserAction::Attach(NODE_A),
@@ -61,7 +92,11 @@ impl Suggestion {
                 (NODE_A, _) => UserAction::Detach,
                 _ => UserAction::ForceDetach,
             },
-            many => UserAction::Mount(many.iter().find(|attachment| attachment.pods.is_empty())?.node),
+            many => UserAction::Mount(
+                many.iter()
+                    .find(|attachment| attachment.pods.is_empty())?
+                    .node,
+            ),
         };
         Some(Suggestion::Click(click))
     }
@@ -79,7 +114,12 @@ mod tests {
 
     /// Returns the body of a link to the demo with two zones.
     fn with_zones(binding: VolumeBindingMode, actions: &[UserAction]) -> String {
-        let link = Settings { binding, zones: true, ..Settings::default() }.permalink(actions.iter().copied());
+        let link = Settings {
+            binding,
+            zones: true,
+            ..Settings::default()
+        }
+        .permalink(actions.iter().copied());
         permalink::decode(&link).expect("a valid link").1.to_owned()
     }
 
@@ -110,7 +150,18 @@ mod tests {
         let outcomes = follow("", 10);
         assert_eq!(
             outcomes,
-            ["attached-elsewhere", "ok", "still-mounted", "ok", "ok", "ok", "ok", "ok", "ok", "ok"]
+            [
+                "attached-elsewhere",
+                "ok",
+                "still-mounted",
+                "ok",
+                "ok",
+                "ok",
+                "ok",
+                "ok",
+                "ok",
+                "ok"
+            ]
         );
     }
 
@@ -122,8 +173,18 @@ mod tests {
 
     #[test]
     fn zone_mismatch_after_first_consumer_suggests_reset() {
-        let actions = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::Attach(NODE_B)];
-        let demo = Demo::open(&with_zones(VolumeBindingMode::WaitForFirstConsumer, &actions));
-        assert_eq!((demo.outcome(), demo.next()), ("zone-mismatch", Some(Suggestion::Reset)));
+        let actions = [
+            UserAction::Attach(NODE_A),
+            UserAction::Mount(NODE_A),
+            UserAction::Attach(NODE_B),
+        ];
+        let demo = Demo::open(&with_zones(
+            VolumeBindingMode::WaitForFirstConsumer,
+            &actions,
+        ));
+        assert_eq!(
+            (demo.outcome(), demo.next()),
+            ("zone-mismatch", Some(Suggestion::Reset))
+        );
     }
 }

@@ -2,13 +2,13 @@
 
 use super::hint::Suggestion;
 use tsunagu_diagnose::{PodPicture, PodState};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::{self as messages, Label};
 use tsunagu_lessons::volumes::UserAction;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{ClaimId, Event, Rejection, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
 use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};
-use tsunagu_i18n::Lang;
-use tsunagu_i18n::volume::{self as messages, Label};
 use yew::prelude::*;
 
 /// The state to draw, and the callback for clicks.
@@ -24,7 +24,11 @@ pub(super) struct Picture<'t, S> {
 impl<S: Start<World>> Picture<'_, S> {
     pub(super) fn render(&self) -> Html {
         let world = self.timeline.now();
-        let barrier = self.timeline.last().and_then(Step::rejection).and_then(barrier);
+        let barrier = self
+            .timeline
+            .last()
+            .and_then(Step::rejection)
+            .and_then(barrier);
         html! {
             <>
                 <div class="nodes">
@@ -44,7 +48,9 @@ impl<S: Start<World>> Picture<'_, S> {
 
     fn button(&self, action: &'static str, click: UserAction, label: Label) -> Html {
         let world = self.timeline.now();
-        let note = self.noop(click).map(|events| AttrValue::from(messages::events(world, events, self.lang)));
+        let note = self
+            .noop(click)
+            .map(|events| AttrValue::from(messages::events(world, events, self.lang)));
         let next = self.next == Some(Suggestion::Click(click));
         html! {
             <ActionButton {action} {note} {next} {click} onclick={&self.on_click} label={label.text(self.lang)} />
@@ -55,7 +61,8 @@ impl<S: Start<World>> Picture<'_, S> {
         let world = self.timeline.now();
         let node = world.node(id)?;
         let volume = world.volume_of(self.claim).ok();
-        let attachment = volume.and_then(|volume| volume.attachments.iter().find(|entry| entry.node == id));
+        let attachment =
+            volume.and_then(|volume| volume.attachments.iter().find(|entry| entry.node == id));
         Some(html! {
             <NodeCard
                 key={node.name.as_str()}
@@ -78,10 +85,13 @@ impl<S: Start<World>> Picture<'_, S> {
         let noop = |event: &Event| {
             matches!(
                 event,
-                Event::AlreadyAttached { .. } | Event::NothingMounted { .. } | Event::NothingAttached { .. }
+                Event::AlreadyAttached { .. }
+                    | Event::NothingMounted { .. }
+                    | Event::NothingAttached { .. }
             )
         };
-        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(noop)).then_some(events)
+        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(noop))
+            .then_some(events)
     }
 }
 
@@ -99,16 +109,38 @@ struct ActionButtonProps {
 /// its appearance changes.
 #[component]
 fn ActionButton(props: &ActionButtonProps) -> Html {
-    let ActionButtonProps { action, label, next, click, .. } = *props;
+    let ActionButtonProps {
+        action,
+        label,
+        next,
+        click,
+        ..
+    } = *props;
     html! { <Button {action} note={&props.note} {next} onclick={props.onclick.reform(move |()| click)}>{ label }</Button> }
 }
 
 /// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.
 fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
-    let mounted = volume.attachments.iter().filter(|entry| entry.node == node).flat_map(|entry| &entry.pods);
-    let unconfirmed = volume.unconfirmed.iter().filter(|entry| entry.node == node).map(|entry| &entry.pod);
-    let pod = |state| move |name: &Name| PodPicture { name: name.to_string(), state };
-    mounted.map(pod(PodState::Uses)).chain(unconfirmed.map(pod(PodState::Unconfirmed))).collect()
+    let mounted = volume
+        .attachments
+        .iter()
+        .filter(|entry| entry.node == node)
+        .flat_map(|entry| &entry.pods);
+    let unconfirmed = volume
+        .unconfirmed
+        .iter()
+        .filter(|entry| entry.node == node)
+        .map(|entry| &entry.pod);
+    let pod = |state| {
+        move |name: &Name| PodPicture {
+            name: name.to_string(),
+            state,
+        }
+    };
+    mounted
+        .map(pod(PodState::Uses))
+        .chain(unconfirmed.map(pod(PodState::Unconfirmed)))
+        .collect()
 }
 
 /// Returns the barrier to draw between the nodes for a rejection, if any.

@@ -3,7 +3,7 @@
 
 use super::hint::Suggestion;
 use std::rc::Rc;
-use tsunagu_lessons::volumes::{self, NODE_A, UserAction, Settings};
+use tsunagu_lessons::volumes::{self, NODE_A, Settings, UserAction};
 use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
@@ -69,9 +69,13 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (settings, clicks) =
-            Settings::parse_permalink(body).unwrap_or_else(|_| (Settings::default(), INITIAL_CLICKS.to_vec()));
-        Demo { settings, timeline: UserAction::replay(settings, clicks), change: None }
+        let (settings, clicks) = Settings::parse_permalink(body)
+            .unwrap_or_else(|_| (Settings::default(), INITIAL_CLICKS.to_vec()));
+        Demo {
+            settings,
+            timeline: UserAction::replay(settings, clicks),
+            change: None,
+        }
     }
 
     /// Replays the same clicks under other settings.
@@ -85,12 +89,22 @@ impl Demo {
             .filter(|(before, after)| before.slug() != after.slug())
             .map(|(before, after)| (before.clone(), after.clone()))
             .next();
-        Demo { settings, timeline, change: Some(Change { before: self.settings, step }) }
+        Demo {
+            settings,
+            timeline,
+            change: Some(Change {
+                before: self.settings,
+                step,
+            }),
+        }
     }
 
     /// Returns the applied clicks.
     pub(super) fn clicks(&self) -> impl Iterator<Item = UserAction> + '_ {
-        self.timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command))
+        self.timeline
+            .past()
+            .iter()
+            .filter_map(|step| UserAction::from_command(&step.command))
     }
 
     /// Returns the permalink code for the current state.

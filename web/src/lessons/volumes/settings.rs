@@ -1,7 +1,7 @@
-use tsunagu_lessons::volumes::Settings;
-use tsunagu_ui::components::{Choice, ChoiceOption};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::Label;
+use tsunagu_lessons::volumes::Settings;
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// Properties for [`SettingsRows`].
@@ -25,7 +25,14 @@ pub(super) struct SettingsRowsProps {
 /// control.
 #[component]
 pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
-    let SettingsRowsProps { lang, settings, next, onchoose, claim, badge } = props;
+    let SettingsRowsProps {
+        lang,
+        settings,
+        next,
+        onchoose,
+        claim,
+        badge,
+    } = props;
     let chosen = settings.selected_indices();
     let next = next.map(Settings::selected_indices);
     // `index` is the position in `Settings::CHOICES`.
@@ -44,10 +51,15 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
                   label: fn(&'static str, Lang) -> &'static str| {
         let options = Settings::CHOICES[index].iter();
         let options = options
-            .map(|&value| ChoiceOption { value: value.into(), label: label(value, *lang).into() })
+            .map(|&value| ChoiceOption {
+                value: value.into(),
+                label: label(value, *lang).into(),
+            })
             .collect::<Vec<_>>();
         let onchoose = &callbacks[index];
-        let next = next.map(|next| next[index]).filter(|&option| option != chosen[index]);
+        let next = next
+            .map(|next| next[index])
+            .filter(|&option| option != chosen[index]);
         html! { <Choice {control} legend={legend.text(*lang)} {options} chosen={chosen[index]} {onchoose} {next} /> }
     };
     html! {
@@ -68,6 +80,10 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
 /// Returns the label of a zone option, which the verdict also uses.
 #[must_use]
 pub(super) fn zones(value: &'static str, lang: Lang) -> &'static str {
-    let label = if value == "on" { Label::ZonesOn } else { Label::ZonesOff };
+    let label = if value == "on" {
+        Label::ZonesOn
+    } else {
+        Label::ZonesOff
+    };
     label.text(lang)
 }

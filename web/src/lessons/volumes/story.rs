@@ -5,14 +5,14 @@ use super::log::use_log;
 use super::picture::Picture;
 use crate::lesson::{LessonEvent, LessonProps, use_change};
 use std::rc::Rc;
+use tsunagu_i18n::volume::{self as messages, Label, StoryLabel};
+use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::volumes::LESSON;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{UserAction, latest_claim};
 use tsunagu_model::volume::{ClaimId, Event, InitialState, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
-use tsunagu_i18n::volume::{self as messages, Label, StoryLabel};
-use tsunagu_i18n::{Lang, Tone};
 use yew::prelude::*;
 
 /// An action that the reader can take.
@@ -40,20 +40,36 @@ impl Playback {
     /// Opens the story at its last step.
     fn open(body: &str) -> Playback {
         // `LESSON.read` has already validated the body.
-        let Script { title, initial_state: given, steps, expectations } = Script::read(body).unwrap_or_default();
+        let Script {
+            title,
+            initial_state: given,
+            steps,
+            expectations,
+        } = Script::read(body).unwrap_or_default();
         let mut timeline = Timeline::from_start(given);
         for command in steps {
             timeline.apply(command);
         }
         let (own_steps, claim) = (timeline.past().len(), current_claim(&timeline));
-        Playback { title, expectations, timeline, own_steps, claim }
+        Playback {
+            title,
+            expectations,
+            timeline,
+            own_steps,
+            claim,
+        }
     }
 
     fn link(&self) -> String {
         let script = Script {
             title: self.title.clone(),
             initial_state: self.timeline.start().clone(),
-            steps: self.timeline.past().iter().map(|step| step.command.clone()).collect(),
+            steps: self
+                .timeline
+                .past()
+                .iter()
+                .map(|step| step.command.clone())
+                .collect(),
             expectations: self.expectations.clone(),
         };
         script.diverged_after(self.own_steps).permalink()
@@ -91,21 +107,41 @@ fn current_claim(timeline: &Timeline<World, InitialState>) -> ClaimId {
     let world = timeline.now();
     let claim_of = |step: &Step<World>| match step.outcome.as_deref() {
         Ok([Event::ClaimCreated { claim, .. }, ..]) => Some(*claim),
-        _ => step.command.claim().filter(|&claim| world.claim(claim).is_some()),
+        _ => step
+            .command
+            .claim()
+            .filter(|&claim| world.claim(claim).is_some()),
     };
-    timeline.past().iter().rev().find_map(claim_of).unwrap_or_else(|| latest_claim(world))
+    timeline
+        .past()
+        .iter()
+        .rev()
+        .find_map(claim_of)
+        .unwrap_or_else(|| latest_claim(world))
 }
 
 /// The root component for a story.
 #[component]
 pub(super) fn Story(props: &LessonProps) -> Html {
-    let LessonProps { lang, state, full, on_event } = props.clone();
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
     let story = use_reducer(|| Playback::open(&state));
     let lines = use_log(&story.timeline, lang);
     let outcome = story.timeline.last().map_or("ok", Step::slug);
-    use_change((story.timeline.past().len(), outcome), move |&(step, outcome)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON, step, outcome })
-    });
+    use_change(
+        (story.timeline.past().len(), outcome),
+        move |&(step, outcome)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON,
+                step,
+                outcome,
+            })
+        },
+    );
     let dispatcher = story.dispatcher();
     let world = story.timeline.now();
     let title = match lang {
@@ -181,12 +217,18 @@ fn claim_choice(
     lang: Lang,
 ) -> Html {
     let option = |&id: &ClaimId| {
-        let name = world.claim(id).map(|claim| claim.spec.name.to_string()).unwrap_or_default();
+        let name = world
+            .claim(id)
+            .map(|claim| claim.spec.name.to_string())
+            .unwrap_or_default();
         let label = match world.volume_of(id) {
             Ok(volume) => format!("{name} · {}", volume.name),
             Err(_) => name.clone(),
         };
-        ChoiceOption { value: name.into(), label: label.into() }
+        ChoiceOption {
+            value: name.into(),
+            label: label.into(),
+        }
     };
     let onchoose = {
         let (story, claims) = (story.clone(), claims.to_vec());
@@ -200,9 +242,18 @@ fn claim_choice(
 /// Renders the expectations for each step. Expected outcomes are checked against the actual step.
 fn expected(story: &Playback, lang: Lang) -> Html {
     let item = |(index, expectation): (usize, &Expectation)| {
-        let recorded = expectation.step.checked_sub(1).and_then(|index| story.timeline.past().get(index));
+        let recorded = expectation
+            .step
+            .checked_sub(1)
+            .and_then(|index| story.timeline.past().get(index));
         let holds = recorded.and_then(|step| expectation.matches_outcome(step.slug()));
-        let label = holds.map(|holds| if holds { StoryLabel::Holds } else { StoryLabel::Fails });
+        let label = holds.map(|holds| {
+            if holds {
+                StoryLabel::Holds
+            } else {
+                StoryLabel::Fails
+            }
+        });
         html! {
             <li key={index} data-holds={holds.map(|holds| holds.to_string())}>
                 { expectation.step }{ ". " }{ &expectation.text }
@@ -212,7 +263,11 @@ fn expected(story: &Playback, lang: Lang) -> Html {
             </li>
         }
     };
-    let expectations: Vec<_> = story.expectations.iter().filter(|expectation| expectation.step <= story.own_steps).collect();
+    let expectations: Vec<_> = story
+        .expectations
+        .iter()
+        .filter(|expectation| expectation.step <= story.own_steps)
+        .collect();
     if expectations.is_empty() {
         return Html::default();
     }

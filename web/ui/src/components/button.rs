@@ -24,7 +24,14 @@ pub struct ButtonProps {
 /// lesson teaches.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
-    let ButtonProps { action, onclick, next, pressed, note, children } = props;
+    let ButtonProps {
+        action,
+        onclick,
+        next,
+        pressed,
+        note,
+        children,
+    } = props;
     html! {
         <span class="press">
             <button

@@ -33,7 +33,15 @@ pub struct ChoiceProps {
 /// A row of radio buttons, navigable with the arrow keys.
 #[component]
 pub fn Choice(props: &ChoiceProps) -> Html {
-    let ChoiceProps { control, legend, options, notes, chosen, onchoose, next } = props;
+    let ChoiceProps {
+        control,
+        legend,
+        options,
+        notes,
+        chosen,
+        onchoose,
+        next,
+    } = props;
     // Radio buttons are grouped by name, so two lessons on one page must not share a name.
     let group = use_memo((), |()| format!("{control}-{}", unique_id()));
     let option = |(index, option): (usize, &ChoiceOption)| {

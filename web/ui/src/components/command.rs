@@ -30,7 +30,12 @@ pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
             });
         })
     };
-    let label = if is_copied { Label::Copied } else { Label::Copy }.text(*lang);
+    let label = if is_copied {
+        Label::Copied
+    } else {
+        Label::Copy
+    }
+    .text(*lang);
     html! {
         <div class="command">
             <code>{ line }</code>

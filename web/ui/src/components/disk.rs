@@ -15,10 +15,16 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
     /// The number of characters that fit on a disk.
     const MAX_LABEL_CHARS: usize = 11;
     let label = volume.as_ref().unwrap_or(empty);
-    let truncated = volume.as_ref().map(|name| match name.char_indices().nth(MAX_LABEL_CHARS) {
-        Some(_) => name.chars().take(MAX_LABEL_CHARS - 1).chain(['…']).collect(),
-        None => name.to_string(),
-    });
+    let truncated = volume
+        .as_ref()
+        .map(|name| match name.char_indices().nth(MAX_LABEL_CHARS) {
+            Some(_) => name
+                .chars()
+                .take(MAX_LABEL_CHARS - 1)
+                .chain(['…'])
+                .collect(),
+            None => name.to_string(),
+        });
     html! {
         <svg class={classes!("disk", volume.is_some().then_some("there"))} viewBox="0 0 128 66" role="img" aria-label={label}>
             <path class="tray" d="M4 34v22a8 8 0 0 0 8 8h104a8 8 0 0 0 8-8V34" />

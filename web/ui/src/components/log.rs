@@ -36,7 +36,17 @@ pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
 
 /// One log line. It is a separate component so that it renders only once.
 #[component]
-fn Line(LogLine { step, text, outcome }: &LogLine) -> Html {
-    let shape = if *outcome == "ok" { Shape::Check } else { Shape::Cross };
+fn Line(
+    LogLine {
+        step,
+        text,
+        outcome,
+    }: &LogLine,
+) -> Html {
+    let shape = if *outcome == "ok" {
+        Shape::Check
+    } else {
+        Shape::Cross
+    };
     html! { <li data-step={step.to_string()} data-outcome={*outcome}><Icon {shape} />{ text }</li> }
 }

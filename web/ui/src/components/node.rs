@@ -30,7 +30,15 @@ pub struct NodeCardProps {
 /// A node with its disk slot and the pods that use the disk.
 #[component]
 pub fn NodeCard(props: &NodeCardProps) -> Html {
-    let NodeCardProps { lang, name, zone, trouble, volume, pods, children } = props;
+    let NodeCardProps {
+        lang,
+        name,
+        zone,
+        trouble,
+        volume,
+        pods,
+        children,
+    } = props;
     html! {
         <section class="node" role="group" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
             <header><b>{ name }</b><span>{ zone.clone() }</span>

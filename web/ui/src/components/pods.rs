@@ -26,7 +26,11 @@ pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
         let (shape, class, label) = match pod.state {
             PodState::Uses => (Shape::Check, None, None),
             PodState::Waits => (Shape::Clock, Some("waits"), Some(Label::Waits)),
-            PodState::Unconfirmed => (Shape::Question, Some("unconfirmed"), Some(Label::Unconfirmed)),
+            PodState::Unconfirmed => (
+                Shape::Question,
+                Some("unconfirmed"),
+                Some(Label::Unconfirmed),
+            ),
         };
         html! {
             <li

@@ -41,11 +41,21 @@ enum CopyResult {
 /// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
 #[component]
 pub fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { lang, full, code, next, onundo, onredo, onreset } = props.clone();
+    let ToolsProps {
+        lang,
+        full,
+        code,
+        next,
+        onundo,
+        onredo,
+        onreset,
+    } = props.clone();
     let copied = use_state(|| None);
     let terminal = use_context::<Terminal>();
     let has_terminal_view = use_memo((terminal, code.clone()), |(terminal, code)| {
-        terminal.as_ref().is_some_and(|terminal| terminal.emit(code.clone()))
+        terminal
+            .as_ref()
+            .is_some_and(|terminal| terminal.emit(code.clone()))
     });
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
@@ -54,7 +64,11 @@ pub fn Tools(props: &ToolsProps) -> Html {
             spawn_local(async move {
                 let url = clipboard::link_to(&code);
                 let is_copied = clipboard::write(&url).await;
-                copied.set(Some(if is_copied { CopyResult::Done(code) } else { CopyResult::Manual(code, url) }));
+                copied.set(Some(if is_copied {
+                    CopyResult::Done(code)
+                } else {
+                    CopyResult::Manual(code, url)
+                }));
             });
         })
     };

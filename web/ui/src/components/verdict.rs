@@ -17,7 +17,14 @@ pub struct VerdictProps {
 
 /// The current status as a bold sentence and a reason. Screen readers announce changes.
 #[component]
-pub fn Verdict(VerdictProps { rejected, tone, sentence, reason }: &VerdictProps) -> Html {
+pub fn Verdict(
+    VerdictProps {
+        rejected,
+        tone,
+        sentence,
+        reason,
+    }: &VerdictProps,
+) -> Html {
     let shape = match tone {
         _ if *rejected => Shape::Cross,
         Tone::Danger => Shape::Question,

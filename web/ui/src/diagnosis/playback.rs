@@ -34,40 +34,64 @@ pub struct TimelineViewProps {
 
 /// The reader's own nodes, disk and pods, with a timeline to scrub through.
 #[component]
-pub fn TimelineView(TimelineViewProps { lang, now, frames, never, span, play }: &TimelineViewProps) -> Html {
+pub fn TimelineView(
+    TimelineViewProps {
+        lang,
+        now,
+        frames,
+        never,
+        span,
+        play,
+    }: &TimelineViewProps,
+) -> Html {
     let lang = *lang;
     let time = use_state(|| 0);
     let scrubbed = use_mut_ref(|| false);
-    use_effect_with((*play, frames.iter().map(|frame| frame.at).collect::<Vec<_>>()), {
-        let (time, scrubbed) = (time.setter(), scrubbed.clone());
-        move |(play, times)| {
-            let reduced_motion = window()
-                .match_media("(prefers-reduced-motion)")
-                .ok()
-                .flatten()
-                .is_some_and(|query| query.matches());
-            let times = if *play { times.clone() } else { Vec::new() };
-            spawn_local(async move {
-                for at in times {
-                    if !reduced_motion {
-                        sleep(FRAME_DURATION).await;
+    use_effect_with(
+        (
+            *play,
+            frames.iter().map(|frame| frame.at).collect::<Vec<_>>(),
+        ),
+        {
+            let (time, scrubbed) = (time.setter(), scrubbed.clone());
+            move |(play, times)| {
+                let reduced_motion = window()
+                    .match_media("(prefers-reduced-motion)")
+                    .ok()
+                    .flatten()
+                    .is_some_and(|query| query.matches());
+                let times = if *play { times.clone() } else { Vec::new() };
+                spawn_local(async move {
+                    for at in times {
+                        if !reduced_motion {
+                            sleep(FRAME_DURATION).await;
+                        }
+                        if !*scrubbed.borrow() {
+                            time.set(at);
+                        }
                     }
-                    if !*scrubbed.borrow() {
-                        time.set(at);
-                    }
-                }
-            });
-        }
-    });
-    let picture = frames.iter().rfind(|frame| frame.at <= *time).map_or(now, |frame| &frame.picture);
-    let waits =
-        |node: &NodePicture| node.disk.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waits);
-    let blocked = matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
+                });
+            }
+        },
+    );
+    let picture = frames
+        .iter()
+        .rfind(|frame| frame.at <= *time)
+        .map_or(now, |frame| &frame.picture);
+    let waits = |node: &NodePicture| {
+        node.disk.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waits)
+    };
+    let blocked =
+        matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
     let oninput = {
         let time = time.setter();
         move |event: InputEvent| {
             scrubbed.replace(true);
-            time.set(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64);
+            time.set(
+                event
+                    .target_unchecked_into::<HtmlInputElement>()
+                    .value_as_number() as u64,
+            );
         }
     };
     let line = frames.last().map(|end| {
@@ -117,8 +141,14 @@ fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html
         NodeState::Unscheduled => (Label::Unscheduled, None),
         NodeState::Storage => (Label::Storage, None),
     };
-    let pods: Vec<_> =
-        node.pods.iter().map(|pod| PodPicture { name: name_or(&pod.name, "Pod"), ..*pod }).collect();
+    let pods: Vec<_> = node
+        .pods
+        .iter()
+        .map(|pod| PodPicture {
+            name: name_or(&pod.name, "Pod"),
+            ..*pod
+        })
+        .collect();
     let volume = node.disk.as_ref().map(|disk| name_or(disk, "PV"));
     html! { <NodeCard key={index} {lang} name={name_or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
 }

@@ -5,7 +5,7 @@ use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodSta
 use crate::diagnostic::{Cause, LocalizedDiagnostic};
 use crate::simulation::Resolution;
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, ObservedState, text};
+use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, Pod, PodStatus, text};
 
 /// Where the volume is.
 #[derive(Clone, Copy, PartialEq)]
@@ -16,19 +16,45 @@ enum VolumeLocation {
     OwnNode,
 }
 
-pub(super) fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
-    let subject = |kind| diagnostic.object.strip_prefix(kind).or_else(|| related_object(diagnostic, kind, ""));
-    let pod = subject("pod/").and_then(|name| observed.pods.get(&diagnostic.namespace, name.trim_end_matches('?')));
+pub(super) fn pictures(
+    observed: &ObservedState,
+    diagnostic: &LocalizedDiagnostic,
+) -> Option<Pictures> {
+    let subject = |kind| {
+        diagnostic
+            .object
+            .strip_prefix(kind)
+            .or_else(|| related_object(diagnostic, kind, ""))
+    };
+    let pod = subject("pod/").and_then(|name| {
+        observed
+            .pods
+            .get(&diagnostic.namespace, name.trim_end_matches('?'))
+    });
     let name = pod.map_or("", |pod| pod.meta.name.as_str());
     let own_node = pod.and_then(|pod| text(&pod.node)).unwrap_or_default();
-    let events = || observed.events.iter().rev().filter(|event| event.kind == Kind::Pod && event.name == name);
+    let events = || {
+        observed
+            .events
+            .iter()
+            .rev()
+            .filter(|event| event.kind == Kind::Pod && event.name == name)
+    };
     let mounted = || Some(pod?.claims.as_ref()?.first()?.value.as_str());
     let claim = subject("pvc/").filter(|name| *name != "?").or_else(mounted);
-    let volume = claim.and_then(|name| text(&observed.claims.get(&diagnostic.namespace, name)?.volume));
+    let volume =
+        claim.and_then(|name| text(&observed.claims.get(&diagnostic.namespace, name)?.volume));
     let from_event = || events().find_map(|event| event.message.get("volume"));
-    let label = claim.or_else(|| subject("pv/")).or_else(from_event).unwrap_or_default();
-    let attachments = observed.attachments.iter().filter(|attachment| attachment.is_attached());
-    let mut attached = attachments.filter(|attachment| volume.is_some() && text(&attachment.volume) == volume);
+    let label = claim
+        .or_else(|| subject("pv/"))
+        .or_else(from_event)
+        .unwrap_or_default();
+    let attachments = observed
+        .attachments
+        .iter()
+        .filter(|attachment| attachment.is_attached());
+    let mut attached =
+        attachments.filter(|attachment| volume.is_some() && text(&attachment.volume) == volume);
     let attached = attached.find_map(|attachment| text(&attachment.node));
     let waiting = pod.is_some_and(is_waiting) && diagnostic.cause != Cause::InUseProtection;
     let has_no_claims = pod.is_some_and(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
@@ -46,9 +72,15 @@ pub(super) fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnosti
         Cause::MountFailed if has_no_claims => return None,
         Cause::MountFailed => VolumeLocation::OwnNode,
         Cause::NodeDead if has_no_claims && !waiting => VolumeLocation::OwnNode,
-        Cause::InUseProtection if pod.is_some_and(|pod| pod.status.is(PodStatus::Running)) => VolumeLocation::OwnNode,
+        Cause::InUseProtection if pod.is_some_and(|pod| pod.status.is(PodStatus::Running)) => {
+            VolumeLocation::OwnNode
+        }
         // An event alone does not show whether the pod is waiting or is itself on that node.
-        Cause::NodeDead if pod?.status.is_none() && related_object(diagnostic, "pod/", name).is_none() => return None,
+        Cause::NodeDead
+            if pod?.status.is_none() && related_object(diagnostic, "pod/", name).is_none() =>
+        {
+            return None;
+        }
         Cause::HeldByRunningPod
         | Cause::NodeDead
         | Cause::ForceDetachWait
@@ -68,20 +100,31 @@ pub(super) fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnosti
             _ if volume == Some("") => VolumeLocation::Nowhere,
             Some(node) if node == own_node => VolumeLocation::OwnNode,
             Some(_) => VolumeLocation::OtherNode,
-            None if events().any(|event| event.message.kind == MessageKind::Attached) => VolumeLocation::OwnNode,
+            None if events().any(|event| event.message.kind == MessageKind::Attached) => {
+                VolumeLocation::OwnNode
+            }
             None if diagnostic.cause == Cause::SlowButNormal => return None,
             None => VolumeLocation::Storage,
         },
         _ => return None,
     };
     let unreachable = diagnostic.cause == Cause::NodeDead && diagnostic.ends != Resolution::Unknown;
-    let (holder, holds) =
-        if unreachable { (NodeState::Silent, PodState::Unconfirmed) } else { (NodeState::Well, PodState::Uses) };
+    let (holder, holds) = if unreachable {
+        (NodeState::Silent, PodState::Unconfirmed)
+    } else {
+        (NodeState::Well, PodState::Uses)
+    };
     let card = |node: &str, state, disk: Option<&str>, pod: Option<(&str, PodState)>| NodePicture {
         name: node.into(),
         state,
         disk: disk.map(Into::into),
-        pods: pod.into_iter().map(|(name, state)| PodPicture { name: name.into(), state }).collect(),
+        pods: pod
+            .into_iter()
+            .map(|(name, state)| PodPicture {
+                name: name.into(),
+                state,
+            })
+            .collect(),
     };
     let unscheduled = pod.is_none_or(|pod: &Pod| text(&pod.node) == Some(""));
     let own = |disk| {
@@ -90,28 +133,57 @@ pub(super) fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnosti
             _ if waiting => NodeState::Well,
             _ => holder,
         };
-        card(own_node, state, disk, pod.map(|_| (name, if waiting { PodState::Waits } else { holds })))
+        card(
+            own_node,
+            state,
+            disk,
+            pod.map(|_| (name, if waiting { PodState::Waits } else { holds })),
+        )
     };
     let nodes = match disk {
         VolumeLocation::Nowhere => vec![card("", NodeState::Storage, None, None), own(None)],
-        VolumeLocation::Storage => vec![card("", NodeState::Storage, subject("pv/").or(Some(label)), None), own(None)],
+        VolumeLocation::Storage => vec![
+            card("", NodeState::Storage, subject("pv/").or(Some(label)), None),
+            own(None),
+        ],
         VolumeLocation::OwnNode => vec![own((!has_no_claims).then_some(label))],
         VolumeLocation::OtherNode => {
             let other = related_object(diagnostic, "pod/", name);
-            let other_pod_node = other.and_then(|other| text(&observed.pods.get(&diagnostic.namespace, other)?.node));
-            let other_node = other_pod_node.or(attached).or_else(|| related_object(diagnostic, "node/", own_node)).unwrap_or_default();
-            vec![card(other_node, holder, Some(label), other.map(|other| (other, holds))), own(None)]
+            let other_pod_node = other
+                .and_then(|other| text(&observed.pods.get(&diagnostic.namespace, other)?.node));
+            let other_node = other_pod_node
+                .or(attached)
+                .or_else(|| related_object(diagnostic, "node/", own_node))
+                .unwrap_or_default();
+            vec![
+                card(
+                    other_node,
+                    holder,
+                    Some(label),
+                    other.map(|other| (other, holds)),
+                ),
+                own(None),
+            ]
         }
     };
     // If two pods need the same volume, a fix may remove this pod instead of starting it.
     let runs = waiting && !matches!(diagnostic.cause, Cause::HeldByRunningPod | Cause::Rwop);
-    let moves = matches!(diagnostic.cause, Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet);
+    let moves = matches!(
+        diagnostic.cause,
+        Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet
+    );
     let end = |after: Option<[u64; 2]>| {
-        let node =
-            card(if moves { "" } else { own_node }, NodeState::Well, Some(label), Some((name, PodState::Uses)));
-        let storage =
-            matches!(disk, VolumeLocation::Nowhere | VolumeLocation::Storage).then(|| card("", NodeState::Storage, None, None));
-        let picture = Picture { nodes: storage.into_iter().chain([node]).collect() };
+        let node = card(
+            if moves { "" } else { own_node },
+            NodeState::Well,
+            Some(label),
+            Some((name, PodState::Uses)),
+        );
+        let storage = matches!(disk, VolumeLocation::Nowhere | VolumeLocation::Storage)
+            .then(|| card("", NodeState::Storage, None, None));
+        let picture = Picture {
+            nodes: storage.into_iter().chain([node]).collect(),
+        };
         Vec::from_iter(after.filter(|_| runs).map(|[_, at]| Frame { at, picture }))
     };
     Some(Pictures {
@@ -122,9 +194,19 @@ pub(super) fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnosti
 }
 
 /// Returns the object of a kind that is closest to the root cause, other than `except`.
-fn related_object<'a>(diagnostic: &'a LocalizedDiagnostic, kind: &str, except: &str) -> Option<&'a str> {
-    let objects = diagnostic.because.iter().rev().flat_map(|reason| &reason.objects);
-    objects.filter_map(|object| object.strip_prefix(kind)).find(|name| !["", "?", except].contains(name))
+fn related_object<'a>(
+    diagnostic: &'a LocalizedDiagnostic,
+    kind: &str,
+    except: &str,
+) -> Option<&'a str> {
+    let objects = diagnostic
+        .because
+        .iter()
+        .rev()
+        .flat_map(|reason| &reason.objects);
+    objects
+        .filter_map(|object| object.strip_prefix(kind))
+        .find(|name| !["", "?", except].contains(name))
 }
 
 /// Returns whether a pod has yet to start.

@@ -28,8 +28,8 @@ const SCHEDULER_WORDS: &str = "node(s) node nodes pod pods pod's didn't did not 
     too many ports requested satisfy existing nvidia.com/gpu amd.com/gpu";
 
 const PSEUDONYMS: [&str; 16] = [
-    "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak", "pine",
-    "rowan", "spruce", "teak", "yew",
+    "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak",
+    "pine", "rowan", "spruce", "teak", "yew",
 ];
 
 /// The characters of generated name suffixes (apimachinery, pkg/util/rand).
@@ -44,7 +44,10 @@ pub(super) struct Anonymizer {
 
 impl Anonymizer {
     pub(super) fn new(names: Names) -> Anonymizer {
-        Anonymizer { names, words: RefCell::default() }
+        Anonymizer {
+            names,
+            words: RefCell::default(),
+        }
     }
 
     /// Anonymizes a name, an address, a label or a list of them.
@@ -54,31 +57,48 @@ impl Anonymizer {
         }
         let is_separator = |c: char| !c.is_alphanumeric();
         // A single small number is an ordinal. Several numbers may be an address.
-        let numbers = name.split(is_separator).filter(|word| word.parse::<u32>().is_ok()).count();
+        let numbers = name
+            .split(is_separator)
+            .filter(|word| word.parse::<u32>().is_ok())
+            .count();
         let piece = |piece: &str| {
             let (word, gap) = piece.split_at(piece.trim_end_matches(is_separator).len());
             let ordinal = numbers == 1 && word.parse::<u8>().is_ok();
-            let keep = word.is_empty() || ordinal || COMMON_WORDS.split(' ').any(|common| common == word);
-            if keep { piece.to_owned() } else { self.word(word) + gap }
+            let keep =
+                word.is_empty() || ordinal || COMMON_WORDS.split(' ').any(|common| common == word);
+            if keep {
+                piece.to_owned()
+            } else {
+                self.word(word) + gap
+            }
         };
         name.split_inclusive(is_separator).map(piece).collect()
     }
 
     fn word(&self, word: &str) -> String {
         let mut words = self.words.borrow_mut();
-        let index = words.iter().position(|known| known == word).unwrap_or_else(|| {
-            words.push(word.to_owned());
-            words.len() - 1
-        });
-        if matches!(word.len(), 5 | 8..=10) && word.bytes().all(|byte| GENERATED_ALPHABET.contains(&byte)) {
+        let index = words
+            .iter()
+            .position(|known| known == word)
+            .unwrap_or_else(|| {
+                words.push(word.to_owned());
+                words.len() - 1
+            });
+        if matches!(word.len(), 5 | 8..=10)
+            && word.bytes().all(|byte| GENERATED_ALPHABET.contains(&byte))
+        {
             // Keep it looking generated, because that identifies the pod of a Deployment.
             let base = GENERATED_ALPHABET.len();
-            let char_at =
-                |position: usize| GENERATED_ALPHABET[(index / base.pow(position as u32 % 3) + 7 * position) % base] as char;
+            let char_at = |position: usize| {
+                GENERATED_ALPHABET[(index / base.pow(position as u32 % 3) + 7 * position) % base]
+                    as char
+            };
             return (0..word.len()).map(char_at).collect();
         }
         match index / PSEUDONYMS.len() {
-            _ if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) => {
+            _ if word.bytes().all(|byte| byte.is_ascii_hexdigit())
+                && word.contains(char::is_numeric) =>
+            {
                 // Larger than any ordinal.
                 (256 + index).to_string()
             }
@@ -89,7 +109,12 @@ impl Anonymizer {
 
     /// Returns the anonymized value for a placeholder of a message pattern.
     pub(super) fn placeholder_value(&self, placeholder: &str, text: &str) -> String {
-        let first = |text: &str| text.split_whitespace().next().unwrap_or_default().to_owned();
+        let first = |text: &str| {
+            text.split_whitespace()
+                .next()
+                .unwrap_or_default()
+                .to_owned()
+        };
         match placeholder {
             "reasons" => self.reasons(text),
             "free" | "total" | "count" => {
@@ -99,19 +124,34 @@ impl Anonymizer {
             "node" if text == "one node" => text.to_owned(),
             // A placeholder at the end of a pattern also captures all the text after the name.
             _ => {
-                let names = text.split_whitespace().take_while(|word| word.ends_with(',')).count() + 1;
-                text.split_whitespace().take(names).map(|name| self.anonymize(name)).collect::<Vec<_>>().join(" ")
+                let names = text
+                    .split_whitespace()
+                    .take_while(|word| word.ends_with(','))
+                    .count()
+                    + 1;
+                text.split_whitespace()
+                    .take(names)
+                    .map(|name| self.anonymize(name))
+                    .collect::<Vec<_>>()
+                    .join(" ")
             }
         }
     }
 
     /// Keeps only the scheduler's own words, numbers and anonymized taints.
     fn reasons(&self, text: &str) -> String {
-        let end = ["preemption:", "no new claims"].iter().filter_map(|words| text.find(words)).min();
+        let end = ["preemption:", "no new claims"]
+            .iter()
+            .filter_map(|words| text.find(words))
+            .min();
         let word = |word: &str| {
             let (trimmed, punctuation) = word.split_at(word.trim_end_matches([',', '.']).len());
-            let mut known = SCHEDULER_WORDS.split(' ').chain(reason_phrases().flat_map(|phrase| phrase.split(' ')));
-            if trimmed.parse::<u16>().is_ok() || known.any(|known| known.eq_ignore_ascii_case(trimmed)) {
+            let mut known = SCHEDULER_WORDS
+                .split(' ')
+                .chain(reason_phrases().flat_map(|phrase| phrase.split(' ')));
+            if trimmed.parse::<u16>().is_ok()
+                || known.any(|known| known.eq_ignore_ascii_case(trimmed))
+            {
                 word.to_owned()
             } else if word.contains(['{', '}']) {
                 self.anonymize(word)
@@ -119,6 +159,10 @@ impl Anonymizer {
                 format!("…{punctuation}")
             }
         };
-        text[..end.unwrap_or(text.len())].split_whitespace().map(word).collect::<Vec<_>>().join(" ")
+        text[..end.unwrap_or(text.len())]
+            .split_whitespace()
+            .map(word)
+            .collect::<Vec<_>>()
+            .join(" ")
     }
 }

@@ -4,7 +4,9 @@
 use super::anonymize::Anonymizer;
 use crate::diagnostic::LocalizedDiagnostic;
 use tsunagu_kubectl::message::Message;
-use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, ObservedState, Table, When, text};
+use tsunagu_kubectl::observed::{
+    self, Kind, Meta, Object, Observation, ObservedState, Table, When, text,
+};
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
@@ -21,7 +23,12 @@ pub(super) struct Item {
 }
 
 enum Output {
-    Row { kind: Kind, name: String, header: Vec<&'static str>, cells: Vec<String> },
+    Row {
+        kind: Kind,
+        name: String,
+        header: Vec<&'static str>,
+        cells: Vec<String>,
+    },
     Text(String),
 }
 
@@ -44,26 +51,66 @@ pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> S
             // A second complete list would replace the first.
             let complete = observed.lists(*kind) && !listed.contains(kind);
             listed.push(*kind);
-            let selection = if complete || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
-            format!("$ kubectl get {} {selection}\n{}", kind.short(), table(header, rows, "  "))
+            let selection = if complete || *kind == Kind::Event {
+                "-A".into()
+            } else {
+                names.join(" ")
+            };
+            format!(
+                "$ kubectl get {} {selection}\n{}",
+                kind.short(),
+                table(header, rows, "  ")
+            )
         }
     };
     let end = if prompt { "\n$\n" } else { "" };
-    items.chunk_by(same_table).map(output).collect::<Vec<_>>().join("\n") + end
+    items
+        .chunk_by(same_table)
+        .map(output)
+        .collect::<Vec<_>>()
+        .join("\n")
+        + end
 }
 
 /// Returns every item that may be relevant to a diagnostic.
-pub(super) fn items(observed: &ObservedState, diagnostic: &LocalizedDiagnostic, names: &Anonymizer) -> Vec<Item> {
+pub(super) fn items(
+    observed: &ObservedState,
+    diagnostic: &LocalizedDiagnostic,
+    names: &Anonymizer,
+) -> Vec<Item> {
     if diagnostic.object == "etcd" {
-        return vec![Item { needed: true, output: Output::Text(etcd(&observed.etcd, names)) }];
+        return vec![Item {
+            needed: true,
+            output: Output::Text(etcd(&observed.etcd, names)),
+        }];
     }
-    let objects = diagnostic.because.iter().flat_map(|reason| &reason.objects).chain([&diagnostic.object]);
-    let named: Vec<_> = objects.filter_map(|object| object.split_once('/')).collect();
+    let objects = diagnostic
+        .because
+        .iter()
+        .flat_map(|reason| &reason.objects)
+        .chain([&diagnostic.object]);
+    let named: Vec<_> = objects
+        .filter_map(|object| object.split_once('/'))
+        .collect();
     let mut related: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
-    for pod in related.clone().into_iter().filter_map(|name| observed.pods.get(&diagnostic.namespace, name)) {
-        related.extend(pod.claims.iter().flatten().map(|claim| claim.value.as_str()).chain(text(&pod.node)));
+    for pod in related
+        .clone()
+        .into_iter()
+        .filter_map(|name| observed.pods.get(&diagnostic.namespace, name))
+    {
+        related.extend(
+            pod.claims
+                .iter()
+                .flatten()
+                .map(|claim| claim.value.as_str())
+                .chain(text(&pod.node)),
+        );
     }
-    for claim in related.clone().into_iter().filter_map(|name| observed.claims.get(&diagnostic.namespace, name)) {
+    for claim in related
+        .clone()
+        .into_iter()
+        .filter_map(|name| observed.claims.get(&diagnostic.namespace, name))
+    {
         related.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
     }
     for item in observed.attachments.iter() {
@@ -71,19 +118,34 @@ pub(super) fn items(observed: &ObservedState, diagnostic: &LocalizedDiagnostic, 
             related.push(&item.meta.name);
         }
     }
-    let mut out = Printer { names, named, related, items: Vec::new() };
+    let mut out = Printer {
+        names,
+        named,
+        related,
+        items: Vec::new(),
+    };
     out.each(&observed.pods, Printer::pod);
     out.each(&observed.claims, Printer::claim);
     out.each(&observed.volumes, Printer::volume);
     out.each(&observed.nodes, Printer::node);
     out.each(&observed.classes, Printer::class);
     out.each(&observed.attachments, Printer::attachment);
-    for kind in observed.listed.iter().filter(|kind| !matches!(kind, Kind::Other | Kind::Event)) {
-        if !out.items.iter().any(|item| matches!(item.output, Output::Row { kind: row_kind, .. } if row_kind == *kind)) {
-            out.text(format!("$ kubectl get {} -A\nNo resources found\n", kind.short()));
+    for kind in observed
+        .listed
+        .iter()
+        .filter(|kind| !matches!(kind, Kind::Other | Kind::Event))
+    {
+        if !out.items.iter().any(
+            |item| matches!(item.output, Output::Row { kind: row_kind, .. } if row_kind == *kind),
+        ) {
+            out.text(format!(
+                "$ kubectl get {} -A\nNo resources found\n",
+                kind.short()
+            ));
         }
     }
-    out.items.sort_by_key(|item| matches!(item.output, Output::Text(_)));
+    out.items
+        .sort_by_key(|item| matches!(item.output, Output::Text(_)));
     out.events(observed, diagnostic);
     out.items
 }
@@ -99,9 +161,14 @@ struct Printer<'s> {
 
 impl Printer<'_> {
     fn each<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
-        let mut all: Vec<&T> = table.iter().filter(|item| !item.meta().name.is_empty()).collect();
+        let mut all: Vec<&T> = table
+            .iter()
+            .filter(|item| !item.meta().name.is_empty())
+            .collect();
         all.sort_by_key(|item| !self.related.contains(&item.meta().name.as_str()));
-        all.into_iter().take(MAX_OBJECTS).for_each(|item| print(self, item));
+        all.into_iter()
+            .take(MAX_OBJECTS)
+            .for_each(|item| print(self, item));
     }
 
     fn name(&self, name: Option<&str>) -> Option<String> {
@@ -110,7 +177,11 @@ impl Printer<'_> {
 
     /// Formats values one per line, as `describe` prints labels.
     fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
-        cell_text(Some(&all.map(|item| self.names.anonymize(&item)).collect::<Vec<_>>().join("\n    ")))
+        cell_text(Some(
+            &all.map(|item| self.names.anonymize(&item))
+                .collect::<Vec<_>>()
+                .join("\n    "),
+        ))
     }
 
     fn message(&self, message: &Message) -> Option<String> {
@@ -118,7 +189,10 @@ impl Printer<'_> {
     }
 
     fn text(&mut self, text: String) {
-        self.items.push(Item { needed: false, output: Output::Text(text) });
+        self.items.push(Item {
+            needed: false,
+            output: Output::Text(text),
+        });
     }
 
     fn namespace(&self, namespace: &str) -> Option<String> {
@@ -131,12 +205,27 @@ impl Printer<'_> {
             return;
         }
         let name = self.names.anonymize(&meta.name);
-        let first =
-            [("NAMESPACE", self.namespace(&meta.namespace)), ("NAME", Some(format!("{name}{suffix}")))];
-        let all = first.into_iter().chain(cells.iter().cloned()).chain([("AGE", Some(ago(meta.creation_timestamp)))]);
-        let (header, cells) = all.filter_map(|(column, cell)| Some((column, cell?))).unzip();
+        let first = [
+            ("NAMESPACE", self.namespace(&meta.namespace)),
+            ("NAME", Some(format!("{name}{suffix}"))),
+        ];
+        let all = first
+            .into_iter()
+            .chain(cells.iter().cloned())
+            .chain([("AGE", Some(ago(meta.creation_timestamp)))]);
+        let (header, cells) = all
+            .filter_map(|(column, cell)| Some((column, cell?)))
+            .unzip();
         let needed = self.named.contains(&(kind.short(), &meta.name));
-        self.items.push(Item { needed, output: Output::Row { kind, name, header, cells } });
+        self.items.push(Item {
+            needed,
+            output: Output::Row {
+                kind,
+                name,
+                header,
+                cells,
+            },
+        });
     }
 
     fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
@@ -147,11 +236,15 @@ impl Printer<'_> {
             ("Namespace", self.namespace(&meta.namespace)),
             (
                 "Status",
-                meta.deleted.as_ref().map(|since| format!("Terminating (lasts {})", ago(since.value))),
+                meta.deleted
+                    .as_ref()
+                    .map(|since| format!("Terminating (lasts {})", ago(since.value))),
             ),
             (
                 "Finalizers",
-                meta.finalizers.as_ref().map(|all| format!("[{}]", self.names.anonymize(&all.value.join(" ")))),
+                meta.finalizers
+                    .as_ref()
+                    .map(|all| format!("[{}]", self.names.anonymize(&all.value.join(" ")))),
             ),
         ];
         let lines = first
@@ -162,7 +255,10 @@ impl Printer<'_> {
     }
 
     fn pod(&mut self, pod: &observed::Pod) {
-        let ready = pod.ready.as_ref().map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
+        let ready = pod
+            .ready
+            .as_ref()
+            .map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
         let node = self.name(text(&pod.node));
         let cells = [
             ("STATUS", cell_text(pod.status.display().as_deref())),
@@ -171,16 +267,42 @@ impl Printer<'_> {
         ];
         self.row(Kind::Pod, &pod.meta, "", &cells);
         let owner = pod.controller();
-        let claim =
-            |claim: &observed::Fact<String>| format!("\n  ClaimName: {}", self.names.anonymize(&claim.value));
-        let selector = pod.selector.iter().map(|item| format!("{}={}", item.value.0, item.value.1));
+        let claim = |claim: &observed::Fact<String>| {
+            format!("\n  ClaimName: {}", self.names.anonymize(&claim.value))
+        };
+        let selector = pod
+            .selector
+            .iter()
+            .map(|item| format!("{}={}", item.value.0, item.value.1));
         let entries = [
             ("Node", node),
-            ("Controlled By", owner.map(|(kind, name)| format!("{}/{}", kind.short(), self.names.anonymize(name)))),
-            ("Conditions", pod.node_unreachable.as_ref().map(|_| "\n  Ready False\n  ContainersReady True".into())),
-            ("Volumes", pod.claims.as_ref().map(|all| all.iter().map(claim).collect())),
-            ("Node-Selectors", self.list(selector).filter(|_| !pod.selector.is_empty())),
-            ("Scheduling Gates", pod.gates.as_ref().map(|all| self.names.anonymize(&all.value.join(", ")))),
+            (
+                "Controlled By",
+                owner
+                    .map(|(kind, name)| format!("{}/{}", kind.short(), self.names.anonymize(name))),
+            ),
+            (
+                "Conditions",
+                pod.node_unreachable
+                    .as_ref()
+                    .map(|_| "\n  Ready False\n  ContainersReady True".into()),
+            ),
+            (
+                "Volumes",
+                pod.claims
+                    .as_ref()
+                    .map(|all| all.iter().map(claim).collect()),
+            ),
+            (
+                "Node-Selectors",
+                self.list(selector).filter(|_| !pod.selector.is_empty()),
+            ),
+            (
+                "Scheduling Gates",
+                pod.gates
+                    .as_ref()
+                    .map(|all| self.names.anonymize(&all.value.join(", "))),
+            ),
         ];
         self.describe(Kind::Pod, &pod.meta, &entries);
     }
@@ -192,7 +314,10 @@ impl Printer<'_> {
             ("CAPACITY", cell_text(claim.capacity.display().as_deref())),
             ("ACCESS MODES", cell_text(claim.modes.display().as_deref())),
             ("STORAGECLASS", self.name(text(&claim.class))),
-            ("VOLUMEMODE", cell_text(claim.volume_mode.display().as_deref())),
+            (
+                "VOLUMEMODE",
+                cell_text(claim.volume_mode.display().as_deref()),
+            ),
         ];
         self.row(Kind::Pvc, &claim.meta, "", &cells);
         let entries = [
@@ -202,14 +327,22 @@ impl Printer<'_> {
                     .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
             ),
             ("Access Modes", cell_text(claim.modes.display().as_deref())),
-            ("Used By", claim.used_by.as_ref().and_then(|all| self.list(all.value.iter().cloned()))),
+            (
+                "Used By",
+                claim
+                    .used_by
+                    .as_ref()
+                    .and_then(|all| self.list(all.value.iter().cloned())),
+            ),
         ];
         self.describe(Kind::Pvc, &claim.meta, &entries);
     }
 
     fn volume(&mut self, volume: &observed::Volume) {
-        let (modes, reclaim) =
-            (cell_text(volume.modes.display().as_deref()), cell_text(volume.reclaim.display().as_deref()));
+        let (modes, reclaim) = (
+            cell_text(volume.modes.display().as_deref()),
+            cell_text(volume.reclaim.display().as_deref()),
+        );
         let cells = [
             ("STATUS", cell_text(volume.status.display().as_deref())),
             ("CAPACITY", cell_text(volume.capacity.display().as_deref())),
@@ -217,15 +350,32 @@ impl Printer<'_> {
             ("RECLAIM POLICY", reclaim.clone()),
             ("CLAIM", self.name(text(&volume.claim))),
             ("STORAGECLASS", self.name(text(&volume.class))),
-            ("VOLUMEMODE", cell_text(volume.volume_mode.display().as_deref())),
+            (
+                "VOLUMEMODE",
+                cell_text(volume.volume_mode.display().as_deref()),
+            ),
         ];
         self.row(Kind::Pv, &volume.meta, "", &cells);
         let term = |(index, (key, values)): (usize, &(String, Vec<String>))| {
-            let values: Vec<String> = values.iter().map(|value| self.names.anonymize(value)).collect();
-            format!("\n  Term {index}: {} in [{}]", self.names.anonymize(key), values.join(", "))
+            let values: Vec<String> = values
+                .iter()
+                .map(|value| self.names.anonymize(value))
+                .collect();
+            format!(
+                "\n  Term {index}: {} in [{}]",
+                self.names.anonymize(key),
+                values.join(", ")
+            )
         };
-        let terms = volume.topology.as_ref().map(|all| all.value.iter().enumerate().map(term).collect());
-        let entries = [("Access Modes", modes), ("Reclaim Policy", reclaim), ("Node Affinity", terms)];
+        let terms = volume
+            .topology
+            .as_ref()
+            .map(|all| all.value.iter().enumerate().map(term).collect());
+        let entries = [
+            ("Access Modes", modes),
+            ("Reclaim Policy", reclaim),
+            ("Node Affinity", terms),
+        ];
         self.describe(Kind::Pv, &volume.meta, &entries);
     }
 
@@ -235,16 +385,26 @@ impl Printer<'_> {
             Kind::Node,
             &node.meta,
             "",
-            &[("STATUS", cell_text(node.status.display().as_deref())), ("ROLES", roles.clone())],
+            &[
+                ("STATUS", cell_text(node.status.display().as_deref())),
+                ("ROLES", roles.clone()),
+            ],
         );
-        let topology_labels =
-            node.labels.iter().filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
+        let topology_labels = node
+            .labels
+            .iter()
+            .filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
         let entries = [
             ("Roles", roles),
-            ("Labels", self.list(topology_labels.map(|(key, value)| format!("{key}={value}")))),
+            (
+                "Labels",
+                self.list(topology_labels.map(|(key, value)| format!("{key}={value}"))),
+            ),
             (
                 "Taints",
-                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|item| item.value.to_string()))),
+                node.taints
+                    .as_ref()
+                    .and_then(|all| self.list(all.iter().map(|item| item.value.to_string()))),
             ),
         ];
         self.describe(Kind::Node, &node.meta, &entries);
@@ -253,13 +413,23 @@ impl Printer<'_> {
     fn class(&mut self, class: &observed::StorageClass) {
         let cells = [
             ("PROVISIONER", self.name(text(&class.provisioner))),
-            ("VOLUMEBINDINGMODE", cell_text(class.binding.display().as_deref())),
-            ("ALLOWVOLUMEEXPANSION", class.allow_expansion.map(|allowed| allowed.to_string())),
+            (
+                "VOLUMEBINDINGMODE",
+                cell_text(class.binding.display().as_deref()),
+            ),
+            (
+                "ALLOWVOLUMEEXPANSION",
+                class.allow_expansion.map(|allowed| allowed.to_string()),
+            ),
         ];
         self.row(
             Kind::StorageClass,
             &class.meta,
-            if class.default == Some(true) { " (default)" } else { "" },
+            if class.default == Some(true) {
+                " (default)"
+            } else {
+                ""
+            },
             &cells,
         );
     }
@@ -269,7 +439,13 @@ impl Printer<'_> {
             ("ATTACHER", self.name(text(&attachment.driver))),
             ("PV", self.name(text(&attachment.volume))),
             ("NODE", self.name(text(&attachment.node))),
-            ("ATTACHED", attachment.attached.as_ref().map(|attached| attached.value.to_string())),
+            (
+                "ATTACHED",
+                attachment
+                    .attached
+                    .as_ref()
+                    .map(|attached| attached.value.to_string()),
+            ),
         ];
         self.row(Kind::VolumeAttachment, &attachment.meta, "", &cells);
         let error = |_| format!("\n  Message: {}", Message::OMITTED);
@@ -287,24 +463,63 @@ impl Printer<'_> {
             all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
         };
         let mut events: Vec<_> = observed.events.iter().rev().collect();
-        events.sort_by_cached_key(|event| (!is_cited(event), !self.related.contains(&event.name.as_str())));
+        events.sort_by_cached_key(|event| {
+            (
+                !is_cited(event),
+                !self.related.contains(&event.name.as_str()),
+            )
+        });
         events.truncate(2 * MAX_OBJECTS);
         events.sort_by_key(|event| event.lines);
         for event in events {
-            let Some(message) = self.message(&event.message) else { continue };
-            let reason = if event.reason.is_empty() { "Unknown" } else { &event.reason };
+            let Some(message) = self.message(&event.message) else {
+                continue;
+            };
+            let reason = if event.reason.is_empty() {
+                "Unknown"
+            } else {
+                &event.reason
+            };
             let cells = [
                 ("NAMESPACE", self.namespace(&event.namespace)),
                 ("LAST SEEN", Some(ago(event.last))),
                 ("FIRST SEEN", Some(ago(event.first))),
-                ("TYPE", Some(if reason.contains("Failed") { "Warning" } else { "Normal" }.into())),
+                (
+                    "TYPE",
+                    Some(
+                        if reason.contains("Failed") {
+                            "Warning"
+                        } else {
+                            "Normal"
+                        }
+                        .into(),
+                    ),
+                ),
                 ("REASON", Some(reason.into())),
-                ("OBJECT", Some(format!("{}/{}", event.kind.short(), self.names.anonymize(&event.name)))),
+                (
+                    "OBJECT",
+                    Some(format!(
+                        "{}/{}",
+                        event.kind.short(),
+                        self.names.anonymize(&event.name)
+                    )),
+                ),
                 ("MESSAGE", Some(message)),
             ];
-            let (header, cells) = cells.into_iter().filter_map(|(column, cell)| Some((column, cell?))).unzip();
-            let output = Output::Row { kind: Kind::Event, name: String::new(), header, cells };
-            self.items.push(Item { needed: false, output });
+            let (header, cells) = cells
+                .into_iter()
+                .filter_map(|(column, cell)| Some((column, cell?)))
+                .unzip();
+            let output = Output::Row {
+                kind: Kind::Event,
+                name: String::new(),
+                header,
+                cells,
+            };
+            self.items.push(Item {
+                needed: false,
+                output,
+            });
         }
     }
 }
@@ -319,7 +534,9 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
     for (member, id) in etcd.members.iter().zip(1..) {
         let (name, learner) = (names.anonymize(&member.name), member.learner);
         text += &match member.started {
-            true => format!("{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"),
+            true => format!(
+                "{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"
+            ),
             false => format!("{name}, unstarted, , https://{name}:2380, , {learner}\n"),
         };
     }
@@ -327,11 +544,25 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
         text += "\n$ etcdctl endpoint status\n";
     }
     for endpoint in etcd.endpoints.iter().filter(|endpoint| !endpoint.up) {
-        text += &format!("Failed to get the status of endpoint {} (no answer)\n", names.anonymize(&endpoint.address));
+        text += &format!(
+            "Failed to get the status of endpoint {} (no answer)\n",
+            names.anonymize(&endpoint.address)
+        );
     }
-    for (endpoint, id) in etcd.endpoints.iter().filter(|endpoint| endpoint.up).zip(1..) {
-        let (address, error) =
-            (names.anonymize(&endpoint.address), if endpoint.leaderless { "etcdserver: no leader" } else { "" });
+    for (endpoint, id) in etcd
+        .endpoints
+        .iter()
+        .filter(|endpoint| endpoint.up)
+        .zip(1..)
+    {
+        let (address, error) = (
+            names.anonymize(&endpoint.address),
+            if endpoint.leaderless {
+                "etcdserver: no leader"
+            } else {
+                ""
+            },
+        );
         text += &match endpoint.healthy {
             true => format!("{address} is healthy: successfully committed proposal\n"),
             false => {
@@ -351,5 +582,6 @@ fn cell_text(word: Option<&str>) -> Option<String> {
 }
 
 fn ago(when: When) -> String {
-    when.ago.map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
+    when.ago
+        .map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
 }

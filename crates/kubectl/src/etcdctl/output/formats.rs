@@ -5,7 +5,14 @@ use crate::syntax::lines::Line;
 use crate::syntax::tree::{Node, Value};
 use crate::syntax::yaml::parse_json;
 
-const MEMBER_COLUMNS: [&str; 6] = ["ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER"];
+const MEMBER_COLUMNS: [&str; 6] = [
+    "ID",
+    "STATUS",
+    "NAME",
+    "PEER ADDRS",
+    "CLIENT ADDRS",
+    "IS LEARNER",
+];
 
 const STATUS_COLUMNS: [&str; 10] = [
     "ENDPOINT",
@@ -34,40 +41,63 @@ pub(super) fn parse(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
 fn parse_simple(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     // A list of URLs has commas too, but no space after them.
     match Vec::from_iter(lines[0].text.split(", "))[..] {
-        [_, "started" | "unstarted", ..] => {
-            parse_rows(lines, |text, line| member_row(&split_cells(text, ", "), line)).map(Output::Members)
-        }
+        [_, "started" | "unstarted", ..] => parse_rows(lines, |text, line| {
+            member_row(&split_cells(text, ", "), line)
+        })
+        .map(Output::Members),
         [_, id, ref rest @ ..] if rest.len() >= 7 && parse_hex(id).is_some() => {
-            parse_rows(lines, |text, line| status_row(&split_cells(text, ","), line)).map(status_output)
+            parse_rows(lines, |text, line| {
+                status_row(&split_cells(text, ","), line)
+            })
+            .map(status_output)
         }
         _ => Err(ParseError::UnknownFormat),
     }
 }
 
 fn parse_table(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
-    let lines = Vec::from_iter(lines.iter().copied().filter(|line| !line.trimmed().starts_with('+')));
+    let lines = Vec::from_iter(
+        lines
+            .iter()
+            .copied()
+            .filter(|line| !line.trimmed().starts_with('+')),
+    );
     let (header, rows) = lines.split_first().ok_or(ParseError::UnknownFormat)?;
-    let header = table_cells(header.trimmed()).ok_or(ParseError::Malformed { line: header.number })?;
+    let header = table_cells(header.trimmed()).ok_or(ParseError::Malformed {
+        line: header.number,
+    })?;
     if header.starts_with(&["ENDPOINT", "HEALTH"]) {
         // The last column is a long error message, which terminals wrap or cut.
         let health_row = |line: &&Line<'_>| {
             let mut cells = line.trimmed().strip_prefix('|')?.split('|').map(str::trim);
             let endpoint = cells.next()?.into();
-            Some(HealthRow { endpoint, healthy: cells.next()?.parse().ok()?, line: line.number })
+            Some(HealthRow {
+                endpoint,
+                healthy: cells.next()?.parse().ok()?,
+                line: line.number,
+            })
         };
         return Ok(Output::Health(rows.iter().filter_map(health_row).collect()));
     }
     let find_columns = |names: &[&str]| -> Option<Vec<usize>> {
-        names.iter().map(|name| header.iter().position(|column| column == name)).collect()
+        names
+            .iter()
+            .map(|name| header.iter().position(|column| column == name))
+            .collect()
     };
     // `IS LEARNER` was added in 3.4.
-    if let Some(columns) = find_columns(&MEMBER_COLUMNS).or_else(|| find_columns(&MEMBER_COLUMNS[..5])) {
-        let parse_row = |text: &str, line| member_row(&select_cells(text, header.len(), &columns)?, line);
+    if let Some(columns) =
+        find_columns(&MEMBER_COLUMNS).or_else(|| find_columns(&MEMBER_COLUMNS[..5]))
+    {
+        let parse_row =
+            |text: &str, line| member_row(&select_cells(text, header.len(), &columns)?, line);
         return parse_rows(rows, parse_row).map(Output::Members);
     }
     let columns = find_columns(&STATUS_COLUMNS).ok_or(ParseError::UnknownFormat)?;
-    parse_rows(rows, |text, line| status_row(&select_cells(text, header.len(), &columns)?, line))
-        .map(status_output)
+    parse_rows(rows, |text, line| {
+        status_row(&select_cells(text, header.len(), &columns)?, line)
+    })
+    .map(status_output)
 }
 
 /// Parses `"Key" : value` lines. A member starts with its `ID`, and a status ends with its `Endpoint`.
@@ -111,7 +141,11 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             _ => {}
         }
     }
-    Ok(if rows.is_empty() { Output::Members(members) } else { status_output(rows) })
+    Ok(if rows.is_empty() {
+        Output::Members(members)
+    } else {
+        status_output(rows)
+    })
 }
 
 /// `member list` prints an object with `members`, and `endpoint status` an array.
@@ -119,14 +153,26 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let text = Vec::from_iter(lines.iter().map(|line| line.trimmed())).join("\n");
     // Standard error was removed from `lines`, so their numbers are not consecutive.
     let input_line = |line: u32| lines[(line as usize).clamp(1, lines.len()) - 1].number;
-    let root = parse_json(&text, 1).map_err(|line| ParseError::Malformed { line: input_line(line) })?;
+    let root = parse_json(&text, 1).map_err(|line| ParseError::Malformed {
+        line: input_line(line),
+    })?;
     // `--hex` prints IDs as strings instead of numbers.
-    let hex = ["\"member_id\":\"", "\"member_id\": \""].iter().any(|key| text.contains(key));
+    let hex = ["\"member_id\":\"", "\"member_id\": \""]
+        .iter()
+        .any(|key| text.contains(key));
     let id_at = |node: &Node<'_>, path: &[&str]| {
-        if hex { parse_hex(node.text_at(path)?) } else { node.parsed_at(path) }
+        if hex {
+            parse_hex(node.text_at(path)?)
+        } else {
+            node.parsed_at(path)
+        }
     };
     let strings = |node: &Node<'_>, key: &str| -> Vec<String> {
-        node.list_at(&[key]).iter().filter_map(Node::text).map(String::from).collect()
+        node.list_at(&[key])
+            .iter()
+            .filter_map(Node::text)
+            .map(String::from)
+            .collect()
     };
     let status = |row: &Node<'_>| {
         let status = row.at(&["Status"])?;
@@ -154,10 +200,17 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
         })
     };
     let output = match &root.value {
-        Value::List(rows) => rows.iter().map(status).collect::<Option<_>>().map(status_output),
-        _ if root.at(&["header"]).is_some() => {
-            root.list_at(&["members"]).iter().map(member).collect::<Option<_>>().map(Output::Members)
-        }
+        Value::List(rows) => rows
+            .iter()
+            .map(status)
+            .collect::<Option<_>>()
+            .map(status_output),
+        _ if root.at(&["header"]).is_some() => root
+            .list_at(&["members"])
+            .iter()
+            .map(member)
+            .collect::<Option<_>>()
+            .map(Output::Members),
         _ => None,
     };
     output.ok_or(ParseError::UnknownFormat)
@@ -175,14 +228,21 @@ fn parse_rows<T>(
 
 /// Converts cells in the order of [`MEMBER_COLUMNS`].
 fn member_row(cells: &[&str], line: u32) -> Option<MemberRow> {
-    let [id, status, name, peer_urls, client_urls, rest @ ..] = cells else { return None };
+    let [id, status, name, peer_urls, client_urls, rest @ ..] = cells else {
+        return None;
+    };
     let is_learner = match rest {
         [] => false,
         [is_learner] => is_learner.parse().ok()?,
         _ => return None,
     };
-    let urls =
-        |cell: &str| cell.split(',').map(str::trim).filter(|url| !url.is_empty()).map(String::from).collect();
+    let urls = |cell: &str| {
+        cell.split(',')
+            .map(str::trim)
+            .filter(|url| !url.is_empty())
+            .map(String::from)
+            .collect()
+    };
     let member = MemberRow {
         id: parse_hex(id)?,
         name: (*name).into(),
@@ -191,15 +251,25 @@ fn member_row(cells: &[&str], line: u32) -> Option<MemberRow> {
         is_learner: Some(is_learner),
         line,
     };
-    let expected_status = if member.has_started() { "started" } else { "unstarted" };
+    let expected_status = if member.has_started() {
+        "started"
+    } else {
+        "unstarted"
+    };
     (*status == expected_status).then_some(member)
 }
 
 /// Converts cells in the order of [`STATUS_COLUMNS`]. 3.6 adds four cells before `IS LEADER` and two at the end.
 fn status_row(cells: &[&str], line: u32) -> Option<StatusRow> {
-    let leader_column = cells.iter().position(|cell| matches!(*cell, "true" | "false"))?;
-    let end = cells.len().checked_sub(if leader_column > 4 { 2 } else { 0 })?;
-    let [endpoint, id, version, ..] = cells else { return None };
+    let leader_column = cells
+        .iter()
+        .position(|cell| matches!(*cell, "true" | "false"))?;
+    let end = cells
+        .len()
+        .checked_sub(if leader_column > 4 { 2 } else { 0 })?;
+    let [endpoint, id, version, ..] = cells else {
+        return None;
+    };
     let [is_leader, is_learner, term, _, _, errors @ ..] = cells.get(leader_column..end)? else {
         return None;
     };
@@ -216,7 +286,10 @@ fn status_row(cells: &[&str], line: u32) -> Option<StatusRow> {
 }
 
 fn status_output(rows: Vec<StatusRow>) -> Output {
-    Output::Status { rows, unreachable: Vec::new() }
+    Output::Status {
+        rows,
+        unreachable: Vec::new(),
+    }
 }
 
 fn split_cells<'t>(text: &'t str, separator: &str) -> Vec<&'t str> {

@@ -3,13 +3,17 @@
 use super::resources::{PodResources, Requirements};
 use std::sync::Arc;
 use tsunagu_model::cluster::{
-    TaintEffect, Label, POD_INDEX_LABEL, POD_NAME_LABEL, QuotaUsage, ResourceList, Scheduling, Taint, NoExecuteToleration,
+    Label, NoExecuteToleration, POD_INDEX_LABEL, POD_NAME_LABEL, QuotaUsage, ResourceList,
+    Scheduling, Taint, TaintEffect,
 };
 use tsunagu_model::time::Millis;
 
 /// Labels that differ between the pods of one template, so that it does not show which pods a selector matches.
-pub const PER_POD_LABELS: [&str; 3] =
-    [POD_NAME_LABEL, POD_INDEX_LABEL, "batch.kubernetes.io/job-completion-index"];
+pub const PER_POD_LABELS: [&str; 3] = [
+    POD_NAME_LABEL,
+    POD_INDEX_LABEL,
+    "batch.kubernetes.io/job-completion-index",
+];
 
 /// The taint key of a node whose Ready condition is Unknown.
 pub const UNREACHABLE: &str = Taint::UNREACHABLE;
@@ -66,12 +70,19 @@ impl Constraints {
 
     /// Returns how long the pod tolerates an unreachable node.
     pub fn tolerates(&self) -> NoExecuteToleration {
-        let toleration = |key, value| self.scheduling.toleration(key, value, TaintEffect::NoExecute);
+        let toleration = |key, value| {
+            self.scheduling
+                .toleration(key, value, TaintEffect::NoExecute)
+        };
         match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
             None => NoExecuteToleration::default(),
             // The model's `Forever` includes the out-of-service taint.
-            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => NoExecuteToleration::Forever,
-            Some(seconds) => NoExecuteToleration::For(Millis::secs(seconds.unwrap_or(u32::MAX).into())),
+            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => {
+                NoExecuteToleration::Forever
+            }
+            Some(seconds) => {
+                NoExecuteToleration::For(Millis::secs(seconds.unwrap_or(u32::MAX).into()))
+            }
         }
     }
 
@@ -80,14 +91,36 @@ impl Constraints {
     /// Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core/pods.go`.
     pub fn quota_usage(&self) -> QuotaUsage {
         let Requirements { requests, limits } = self.resources.total();
-        let requests = requests.iter().map(|(name, amount)| (format!("requests.{name}"), amount));
-        let limits = limits.iter().map(|(name, amount)| (format!("limits.{name}"), amount));
+        let requests = requests
+            .iter()
+            .map(|(name, amount)| (format!("requests.{name}"), amount));
+        let limits = limits
+            .iter()
+            .map(|(name, amount)| (format!("limits.{name}"), amount));
         let counts = ["pods", "count/pods"].map(|name| (name.into(), ResourceList::UNIT));
         let mut scopes = vec![
-            Label::new(if self.resources.is_best_effort() { "BestEffort" } else { "NotBestEffort" }, ""),
-            Label::new(if self.has_deadline { "Terminating" } else { "NotTerminating" }, ""),
+            Label::new(
+                if self.resources.is_best_effort() {
+                    "BestEffort"
+                } else {
+                    "NotBestEffort"
+                },
+                "",
+            ),
+            Label::new(
+                if self.has_deadline {
+                    "Terminating"
+                } else {
+                    "NotTerminating"
+                },
+                "",
+            ),
         ];
-        scopes.extend(self.priority_class.as_ref().map(|class| Label::new("PriorityClass", class)));
+        scopes.extend(
+            self.priority_class
+                .as_ref()
+                .map(|class| Label::new("PriorityClass", class)),
+        );
         QuotaUsage {
             amounts: requests.chain(limits).chain(counts).collect(),
             unspecified: self.resources.unspecified(),

@@ -47,6 +47,9 @@ impl Event {
 
     /// Returns whether it is known to have last occurred before `other`.
     pub fn older_than(&self, other: &Event) -> bool {
-        self.last.ago.zip(other.last.ago).is_some_and(|(ours, theirs)| ours > theirs)
+        self.last
+            .ago
+            .zip(other.last.ago)
+            .is_some_and(|(ours, theirs)| ours > theirs)
     }
 }

@@ -33,7 +33,11 @@ impl Meta {
 
     /// The namespace, or `default` if the input does not show one.
     pub fn namespace_or_default(&self) -> &str {
-        if self.namespace.is_empty() { "default" } else { &self.namespace }
+        if self.namespace.is_empty() {
+            "default"
+        } else {
+            &self.namespace
+        }
     }
 
     /// Returns its finalizers other than PVC and PV protection, which Kubernetes removes once the
@@ -41,7 +45,12 @@ impl Meta {
     pub fn foreign_finalizers(&self) -> Option<String> {
         let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
         let foreign: Vec<&str> = all
-            .filter(|finalizer| !matches!(*finalizer, "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"))
+            .filter(|finalizer| {
+                !matches!(
+                    *finalizer,
+                    "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"
+                )
+            })
             .collect();
         (!foreign.is_empty()).then(|| foreign.join(", "))
     }

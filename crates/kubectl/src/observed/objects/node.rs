@@ -33,14 +33,16 @@ objects! {
 impl Node {
     /// Returns whether the node is known to be Ready.
     pub fn ready(&self) -> bool {
-        self.status.value().is_some_and(|status| status.readiness == Readiness::Ready)
+        self.status
+            .value()
+            .is_some_and(|status| status.readiness == Readiness::Ready)
     }
 
     /// Returns whether the node is known to be NotReady or Unknown.
     pub fn is_not_ready(&self) -> bool {
-        self.status
-            .value()
-            .is_some_and(|status| matches!(status.readiness, Readiness::NotReady | Readiness::Unknown))
+        self.status.value().is_some_and(|status| {
+            matches!(status.readiness, Readiness::NotReady | Readiness::Unknown)
+        })
     }
 
     /// Whether the node is marked unschedulable.
@@ -55,12 +57,18 @@ impl Node {
 
     /// Returns its out-of-service taint, if it is known to have one.
     pub fn out_of_service(&self) -> Option<&Fact<NodeTaint>> {
-        self.taints.iter().flatten().find(|taint| taint.value.key == OUT_OF_SERVICE)
+        self.taints
+            .iter()
+            .flatten()
+            .find(|taint| taint.value.key == OUT_OF_SERVICE)
     }
 
     /// The value of the `topology.kubernetes.io/zone` label.
     pub fn zone(&self) -> Option<&str> {
-        self.labels.iter().find(|(key, _)| key == ZONE).map(|(_, zone)| zone.as_str())
+        self.labels
+            .iter()
+            .find(|(key, _)| key == ZONE)
+            .map(|(_, zone)| zone.as_str())
     }
 
     /// Returns the taints that prevent scheduling, except those that the model derives from the
@@ -68,7 +76,11 @@ impl Node {
     pub fn custom_taints(&self) -> impl Iterator<Item = Taint> {
         let taints = self.taints.iter().flatten().filter_map(|taint| {
             let NodeTaint { key, value, effect } = &taint.value;
-            Some(Taint { key: key.as_str().into(), value: value.as_str().into(), effect: effect.to_model()? })
+            Some(Taint {
+                key: key.as_str().into(),
+                value: value.as_str().into(),
+                effect: effect.to_model()?,
+            })
         });
         taints.filter(|taint| {
             ![UNREACHABLE, NOT_READY, OUT_OF_SERVICE, Taint::UNSCHEDULABLE].contains(&&*taint.key)
@@ -78,17 +90,28 @@ impl Node {
     /// Returns how many volumes of a driver the CSINode allows (`allocatable.count`), if it sets a
     /// limit.
     pub fn attach_limit(&self, driver: &str) -> Option<u32> {
-        self.drivers.as_ref()?.value.iter().find(|(name, _)| name == driver)?.1
+        self.drivers
+            .as_ref()?
+            .value
+            .iter()
+            .find(|(name, _)| name == driver)?
+            .1
     }
 
     /// Whether its CSINode is in the input and does not list a driver.
     pub fn lacks_driver(&self, driver: &str) -> bool {
-        self.drivers.as_ref().is_some_and(|drivers| drivers.value.iter().all(|(name, _)| name != driver))
+        self.drivers
+            .as_ref()
+            .is_some_and(|drivers| drivers.value.iter().all(|(name, _)| name != driver))
     }
 
     /// The labels as the model's type. `kubernetes.io/hostname` defaults to the node name.
     pub fn model_labels(&self) -> Vec<Label> {
-        let mut labels: Vec<Label> = self.labels.iter().map(|(key, value)| Label::new(key, value)).collect();
+        let mut labels: Vec<Label> = self
+            .labels
+            .iter()
+            .map(|(key, value)| Label::new(key, value))
+            .collect();
         if Label::find(&labels, HOSTNAME).is_none() {
             labels.push(Label::new(HOSTNAME, &self.meta.name));
         }

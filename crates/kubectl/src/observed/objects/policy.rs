@@ -59,7 +59,9 @@ pub struct LimitRangeItem {
 impl ResourceQuota {
     /// Whether the quota controller has yet to compute the usage of some resource.
     pub fn status_outdated(&self) -> bool {
-        self.hard.iter().any(|(name, _)| !name.starts_with("count/") && self.used.get(name).is_none())
+        self.hard
+            .iter()
+            .any(|(name, _)| !name.starts_with("count/") && self.used.get(name).is_none())
     }
 }
 
@@ -71,15 +73,19 @@ impl LimitRange {
     /// Fills in the requests and limits that a new pod's containers omit.
     pub fn apply_defaults(&self, pod: &mut PodResources) {
         for item in self.items("Container") {
-            pod.containers.iter_mut().for_each(|container| container.resources.default_to(&item.defaults));
+            pod.containers
+                .iter_mut()
+                .for_each(|container| container.resources.default_to(&item.defaults));
         }
     }
 
     /// Whether a pod, with its defaults applied, is within `min` and `max`.
     pub fn admits_pod(&self, pod: &PodResources) -> bool {
-        self.items("Container")
-            .all(|item| pod.containers.iter().all(|container| item.admits(&container.resources)))
-            && self.items("Pod").all(|item| item.admits(&pod.total()))
+        self.items("Container").all(|item| {
+            pod.containers
+                .iter()
+                .all(|container| item.admits(&container.resources))
+        }) && self.items("Pod").all(|item| item.admits(&pod.total()))
     }
 
     /// Whether it restricts the size of new PVCs.

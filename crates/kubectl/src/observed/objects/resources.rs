@@ -51,7 +51,9 @@ impl Requirements {
     /// Returns only the requests and limits that `other` also sets.
     pub fn restricted_to(&self, other: &Requirements) -> Requirements {
         let shared = |ours: &ResourceList, theirs: &ResourceList| {
-            ours.iter().filter(|(name, _)| theirs.get(name).is_some()).collect()
+            ours.iter()
+                .filter(|(name, _)| theirs.get(name).is_some())
+                .collect()
         };
         Requirements {
             requests: shared(&self.requests, &other.requests),
@@ -73,7 +75,10 @@ impl Requirements {
 impl PodResources {
     /// The effective requests and limits of the whole pod.
     pub(crate) fn total(&self) -> Requirements {
-        Requirements { requests: self.sum(|resources| &resources.requests), limits: self.sum(|resources| &resources.limits) }
+        Requirements {
+            requests: self.sum(|resources| &resources.requests),
+            limits: self.sum(|resources| &resources.limits),
+        }
     }
 
     /// What the pod takes from a node's `allocatable`.
@@ -105,13 +110,28 @@ impl PodResources {
 
     /// The CPU and memory requests and limits that some container omits. Pod-level resources waive them.
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
-        let waived = self.pod_level.compute().iter().any(|(_, amount)| amount.is_some());
-        let amounts = self.containers.iter().flat_map(|container| container.resources.compute());
-        amounts.filter(|(_, amount)| amount.is_none() && !waived).map(|(name, _)| name).collect()
+        let waived = self
+            .pod_level
+            .compute()
+            .iter()
+            .any(|(_, amount)| amount.is_some());
+        let amounts = self
+            .containers
+            .iter()
+            .flat_map(|container| container.resources.compute());
+        amounts
+            .filter(|(_, amount)| amount.is_none() && !waived)
+            .map(|(name, _)| name)
+            .collect()
     }
 
     pub(super) fn is_best_effort(&self) -> bool {
-        let all = self.containers.iter().map(|container| &container.resources).chain([&self.pod_level]);
-        all.flat_map(Requirements::compute).all(|(_, amount)| amount.unwrap_or(0) == 0)
+        let all = self
+            .containers
+            .iter()
+            .map(|container| &container.resources)
+            .chain([&self.pod_level]);
+        all.flat_map(Requirements::compute)
+            .all(|(_, amount)| amount.unwrap_or(0) == 0)
     }
 }

@@ -2,12 +2,12 @@
 
 use super::meta::{Meta, Object, objects};
 use crate::observed::values::{
-    AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Topology, Size, TextFact, VolumeMode,
-    VolumeStatus, text,
+    AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Size, TextFact, Topology,
+    VolumeMode, VolumeStatus, text,
 };
 use crate::placeholder;
-use tsunagu_model::cluster::{Label, Requirement, NodeSelectorTerm};
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::cluster::{Label, NodeSelectorTerm, Requirement};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 /// The provisioner of a StorageClass whose PVs are statically provisioned.
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
@@ -119,7 +119,9 @@ impl Claim {
 
     /// Whether a Job owns it, so that it is garbage-collected with that Job.
     pub fn is_owned_by_job(&self) -> bool {
-        self.owner.value().is_some_and(|owner| owner.kind == Kind::Job)
+        self.owner
+            .value()
+            .is_some_and(|owner| owner.kind == Kind::Job)
     }
 }
 
@@ -147,6 +149,8 @@ impl StorageClass {
 impl Attachment {
     /// Whether `status.attached` was observed to be true.
     pub fn is_attached(&self) -> bool {
-        self.attached.as_ref().is_some_and(|attached| attached.value)
+        self.attached
+            .as_ref()
+            .is_some_and(|attached| attached.value)
     }
 }

@@ -12,7 +12,10 @@ pub struct Table<T> {
 
 impl<T> Default for Table<T> {
     fn default() -> Table<T> {
-        Table { objects: Vec::new(), by_name: HashMap::new() }
+        Table {
+            objects: Vec::new(),
+            by_name: HashMap::new(),
+        }
     }
 }
 
@@ -48,7 +51,9 @@ impl<T: Object> Table<T> {
 
     /// The objects whose namespace is exactly `namespace`.
     pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &T> {
-        self.objects.iter().filter(move |object| object.meta().namespace == namespace)
+        self.objects
+            .iter()
+            .filter(move |object| object.meta().namespace == namespace)
     }
 
     /// Returns whether the table is empty.
@@ -64,14 +69,19 @@ impl<T: Object> Table<T> {
 
     /// Returns the object with this name for modification.
     pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
-        self.find(namespace, name).map(|index| &mut self.objects[index])
+        self.find(namespace, name)
+            .map(|index| &mut self.objects[index])
     }
 
     fn find(&self, namespace: &str, name: &str) -> Option<usize> {
         let named = self.by_name.get(name)?;
         let fits = |index: &&usize| self.objects[**index].meta().may_be_in(namespace);
         let same = |index: &&usize| self.objects[**index].meta().namespace == namespace;
-        named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
+        named
+            .iter()
+            .find(same)
+            .or_else(|| named.iter().find(fits))
+            .copied()
     }
 
     /// Adds an object, or replaces the one with the same name. Returns its index.
@@ -99,10 +109,17 @@ impl<T: Object> Table<T> {
     fn find_or_insert(&mut self, namespace: &str, name: &str, line: u32) -> usize {
         self.find(namespace, name).unwrap_or_else(|| {
             let mut new = T::default();
-            *new.meta_mut() =
-                Meta { namespace: namespace.into(), name: name.into(), line, ..Meta::default() };
+            *new.meta_mut() = Meta {
+                namespace: namespace.into(),
+                name: name.into(),
+                line,
+                ..Meta::default()
+            };
             self.objects.push(new);
-            self.by_name.entry(name.into()).or_default().push(self.objects.len() - 1);
+            self.by_name
+                .entry(name.into())
+                .or_default()
+                .push(self.objects.len() - 1);
             self.objects.len() - 1
         })
     }

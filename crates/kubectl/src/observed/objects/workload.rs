@@ -6,7 +6,7 @@ use super::node::Node;
 use super::policy::JobPolicy;
 use super::storage::Claim;
 use crate::observed::values::{
-    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, non_empty, lines, text,
+    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, lines, non_empty, text,
 };
 use crate::placeholder;
 use crate::syntax::lines::Lines;
@@ -110,7 +110,11 @@ impl Pod {
 
     /// Returns the line of its status, or else the line on which it first appears.
     pub fn lines(&self) -> Lines {
-        if self.status.is_some() { lines(&self.status) } else { (self.meta.line, self.meta.line) }
+        if self.status.is_some() {
+            lines(&self.status)
+        } else {
+            (self.meta.line, self.meta.line)
+        }
     }
 
     /// Returns its scheduler, unless that is the default one.
@@ -125,7 +129,10 @@ impl Pod {
 
     /// Returns the names of the PVCs that it is known to mount.
     pub fn claim_names(&self) -> impl Iterator<Item = &str> {
-        self.claims.iter().flatten().map(|claim| claim.value.as_str())
+        self.claims
+            .iter()
+            .flatten()
+            .map(|claim| claim.value.as_str())
     }
 
     /// Whether the pod is known to mount the PVC with this name.
@@ -135,7 +142,8 @@ impl Pod {
 
     /// Returns whether its containers have terminated and will not be restarted.
     pub fn finished(&self) -> bool {
-        self.terminal.unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
+        self.terminal
+            .unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
     }
 
     /// Whether it was observed to be Ready and is not Terminating.
@@ -147,14 +155,23 @@ impl Pod {
 
     /// Returns the kind and name of its controller.
     pub fn controller(&self) -> Option<(Kind, &str)> {
-        self.owner.value()?.as_ref().map(|owner| (owner.kind, owner.name.as_str()))
+        self.owner
+            .value()?
+            .as_ref()
+            .map(|owner| (owner.kind, owner.name.as_str()))
     }
 
     /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels match the selector.
     pub fn allows(&self, node: &Node) -> bool {
         let scheduling = &self.constraints.scheduling;
-        (node.labels.is_empty() || self.selector.iter().all(|wanted| node.labels.contains(&wanted.value)))
-            && node.custom_taints().all(|taint| scheduling.tolerates(&taint))
+        (node.labels.is_empty()
+            || self
+                .selector
+                .iter()
+                .all(|wanted| node.labels.contains(&wanted.value)))
+            && node
+                .custom_taints()
+                .all(|taint| scheduling.tolerates(&taint))
             && (scheduling.node_affinity.is_none()
                 || scheduling.matches_node(&node.meta.name, &node.model_labels()))
     }
@@ -175,27 +192,40 @@ impl Workload {
     /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
     pub fn creates_claim(&self, claim: &str) -> bool {
         self.claim_templates.iter().any(|template| {
-            let ordinal = claim.strip_prefix(&format!("{}-{}-", template.meta.name, self.meta.name));
+            let ordinal =
+                claim.strip_prefix(&format!("{}-{}-", template.meta.name, self.meta.name));
             ordinal.is_some_and(|ordinal| ordinal.parse::<u32>().is_ok())
         })
     }
 
     /// Returns the name of the Deployment that owns this ReplicaSet.
     pub fn deployment(&self) -> Option<&str> {
-        self.owner.value().filter(|owner| owner.kind == Kind::Deployment).map(|owner| owner.name.as_str())
+        self.owner
+            .value()
+            .filter(|owner| owner.kind == Kind::Deployment)
+            .map(|owner| owner.name.as_str())
     }
 
     /// Identifies a Deployment or StatefulSet.
     pub fn key(&self) -> WorkloadKey<'_> {
         let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
-        (if stateful { Kind::StatefulSet } else { Kind::Deployment }, &self.meta.namespace, &self.meta.name)
+        (
+            if stateful {
+                Kind::StatefulSet
+            } else {
+                Kind::Deployment
+            },
+            &self.meta.namespace,
+            &self.meta.name,
+        )
     }
 
     /// Whether a pod is known to come from the current template.
     pub fn created(&self, pod: &Pod) -> bool {
         match pod.controller() {
             Some((Kind::StatefulSet, _)) => {
-                self.update_revision.is_some() && self.update_revision.as_deref() == pod.revision_hash()
+                self.update_revision.is_some()
+                    && self.update_revision.as_deref() == pod.revision_hash()
             }
             // Only a ReplicaSet without an owner is edited in place.
             Some((Kind::ReplicaSet, name)) => name == self.meta.name && self.owner.is_some(),

@@ -76,7 +76,10 @@ pub fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
 
 /// Creates a string fact.
 pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
-    Some(Fact { value: value.into(), line })
+    Some(Fact {
+        value: value.into(),
+        line,
+    })
 }
 
 /// The uncertainty of ages that are derived from timestamps, in seconds. The input does not say
@@ -97,12 +100,19 @@ pub struct When {
 
 impl When {
     pub(crate) fn ago(seconds: Option<u64>) -> When {
-        When { ago: seconds, uncertainty: Some(0), at: None }
+        When {
+            ago: seconds,
+            uncertainty: Some(0),
+            at: None,
+        }
     }
 
     /// From a Unix timestamp in seconds. The age is computed once the whole input has been read.
     pub fn at(seconds: Option<i64>) -> When {
-        When { at: seconds, ..When::default() }
+        When {
+            at: seconds,
+            ..When::default()
+        }
     }
 
     /// Returns the maximum age in seconds.
@@ -113,12 +123,16 @@ impl When {
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
     /// each other.
     pub fn update(&mut self, later: When) {
-        *self = When { at: later.at.or(self.at), ..if later.ago.is_some() { later } else { *self } };
+        *self = When {
+            at: later.at.or(self.at),
+            ..if later.ago.is_some() { later } else { *self }
+        };
     }
 
     pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
         if let (None, Some(index), Some(now)) = (self.ago, self.at, now) {
-            (self.ago, self.uncertainty) = (Some(u64::try_from(now - index).unwrap_or(0)), uncertainty);
+            (self.ago, self.uncertainty) =
+                (Some(u64::try_from(now - index).unwrap_or(0)), uncertainty);
         }
     }
 }

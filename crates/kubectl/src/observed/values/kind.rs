@@ -46,8 +46,13 @@ pub enum Kind {
 
 impl Kind {
     /// The kinds that are read as a [`Workload`].
-    pub const WORKLOADS: [Kind; 5] =
-        [Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::DaemonSet, Kind::Job];
+    pub const WORKLOADS: [Kind; 5] = [
+        Kind::Deployment,
+        Kind::StatefulSet,
+        Kind::ReplicaSet,
+        Kind::DaemonSet,
+        Kind::Job,
+    ];
 
     /// Parses any name that kubectl accepts for a kind.
     #[must_use]
@@ -77,7 +82,11 @@ impl Kind {
 
     /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn object(self, name: &str) -> String {
-        format!("{}/{}", self.short(), placeholder::or(placeholder::observed_name(name), "?"))
+        format!(
+            "{}/{}",
+            self.short(),
+            placeholder::or(placeholder::observed_name(name), "?")
+        )
     }
 
     /// Returns the name of the kind for use in kubectl commands.

@@ -15,12 +15,16 @@ pub struct Owner {
 impl Owner {
     /// The object with this kind and name.
     pub fn new(kind: Kind, name: &str) -> Self {
-        Self { kind, name: name.into() }
+        Self {
+            kind,
+            name: name.into(),
+        }
     }
 
     /// Parses `ReplicaSet/web-5d7` or `rs/web-5d7`. Returns `None` if there is no slash.
     pub fn parse(text: &str) -> Option<Self> {
-        text.split_once('/').map(|(kind, name)| Self::new(Kind::from_name(kind), name))
+        text.split_once('/')
+            .map(|(kind, name)| Self::new(Kind::from_name(kind), name))
     }
 }
 

@@ -14,7 +14,8 @@ pub enum Parsed<T> {
 
 impl<T: FromStr> From<&str> for Parsed<T> {
     fn from(text: &str) -> Self {
-        text.parse().map_or_else(|_| Parsed::Unrecognized(text.into()), Parsed::Known)
+        text.parse()
+            .map_or_else(|_| Parsed::Unrecognized(text.into()), Parsed::Known)
     }
 }
 
@@ -40,7 +41,10 @@ mod tests {
 
     #[test]
     fn an_unrecognized_value_is_kept_and_equals_no_known_value() {
-        assert_eq!(Parsed::<ReclaimPolicy>::from("Retain"), ReclaimPolicy::Retain);
+        assert_eq!(
+            Parsed::<ReclaimPolicy>::from("Retain"),
+            ReclaimPolicy::Retain
+        );
         let recycle = Parsed::<ReclaimPolicy>::from("Recycle");
         assert_eq!(recycle.to_string(), "Recycle");
         assert_ne!(recycle, ReclaimPolicy::Retain);

@@ -68,17 +68,24 @@ impl PodStatus {
     /// Whether the status is usually that of a pod in the Succeeded or Failed phase.
     pub(crate) fn is_terminal(&self) -> bool {
         use PodStatus::{Completed, Error, Evicted, Failed, NodeShutdown, Shutdown, Succeeded};
-        matches!(self, Completed | Succeeded | Evicted | Error | Failed | Shutdown | NodeShutdown)
+        matches!(
+            self,
+            Completed | Succeeded | Evicted | Error | Failed | Shutdown | NodeShutdown
+        )
     }
 
     /// Whether the pod is Pending or its containers are being created.
     pub fn is_starting(&self) -> bool {
-        matches!(self, Self::Pending | Self::ContainerCreating | Self::PodInitializing)
+        matches!(
+            self,
+            Self::Pending | Self::ContainerCreating | Self::PodInitializing
+        )
     }
 
     /// Whether the status has the `Init:` prefix.
     pub(crate) fn is_initializing(&self) -> bool {
-        matches!(self, Self::InitError | Self::InitCrashLoopBackOff) || self.other().starts_with("Init:")
+        matches!(self, Self::InitError | Self::InitCrashLoopBackOff)
+            || self.other().starts_with("Init:")
     }
 
     /// Whether the status counts the finished init containers, as `Init:0/2` does.
@@ -93,7 +100,10 @@ impl PodStatus {
 
     /// Whether a container cannot be started or has failed.
     pub fn is_container_failure(&self) -> bool {
-        self.has_crashed() || FAILURE_SUFFIXES.iter().any(|reason| self.other().ends_with(reason))
+        self.has_crashed()
+            || FAILURE_SUFFIXES
+                .iter()
+                .any(|reason| self.other().ends_with(reason))
     }
 
     /// Whether the reason is an error or a back-off, which the kubelet keeps retrying.
@@ -112,7 +122,11 @@ impl PodStatus {
 
     /// The text of [`PodStatus::Other`]; empty for any other variant.
     fn other(&self) -> &str {
-        if let Self::Other(reason) = self { reason } else { "" }
+        if let Self::Other(reason) = self {
+            reason
+        } else {
+            ""
+        }
     }
 }
 
@@ -182,7 +196,14 @@ impl NodeStatus {
     pub const CORDONED: Self = Self::new(true, true);
 
     pub(crate) const fn new(ready: bool, cordoned: bool) -> Self {
-        Self { readiness: if ready { Readiness::Ready } else { Readiness::NotReady }, cordoned }
+        Self {
+            readiness: if ready {
+                Readiness::Ready
+            } else {
+                Readiness::NotReady
+            },
+            cordoned,
+        }
     }
 }
 
@@ -195,13 +216,25 @@ impl From<&str> for NodeStatus {
             suffix if suffix.starts_with("Unknown") => Readiness::Unknown,
             suffix => Readiness::Other(suffix.into()),
         };
-        Self { readiness, cordoned: text.contains("SchedulingDisabled") }
+        Self {
+            readiness,
+            cordoned: text.contains("SchedulingDisabled"),
+        }
     }
 }
 
 impl fmt::Display for NodeStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{}", self.readiness, if self.cordoned { ",SchedulingDisabled" } else { "" })
+        write!(
+            f,
+            "{}{}",
+            self.readiness,
+            if self.cordoned {
+                ",SchedulingDisabled"
+            } else {
+                ""
+            }
+        )
     }
 }
 
@@ -211,7 +244,13 @@ mod tests {
 
     #[test]
     fn pod_statuses_round_trip() {
-        for text in ["Running", "Init:Error", "Init:0/2", "ImagePullBackOff", "Runn"] {
+        for text in [
+            "Running",
+            "Init:Error",
+            "Init:0/2",
+            "ImagePullBackOff",
+            "Runn",
+        ] {
             assert_eq!(PodStatus::from(text).to_string(), text);
         }
         assert!(PodStatus::from("Init:0/2").is_init_progress());
@@ -220,7 +259,13 @@ mod tests {
 
     #[test]
     fn a_truncated_node_status_is_not_ready() {
-        assert_eq!(NodeStatus::from("Ready,SchedulingDisabled"), NodeStatus::CORDONED);
-        assert_eq!(NodeStatus::from("Rea").readiness, Readiness::Other("Rea".into()));
+        assert_eq!(
+            NodeStatus::from("Ready,SchedulingDisabled"),
+            NodeStatus::CORDONED
+        );
+        assert_eq!(
+            NodeStatus::from("Rea").readiness,
+            Readiness::Other("Rea".into())
+        );
     }
 }

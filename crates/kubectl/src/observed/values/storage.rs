@@ -110,7 +110,10 @@ impl Size {
 
 impl From<&str> for Size {
     fn from(text: &str) -> Self {
-        Self { text: text.into(), quantity: Quantity::parse(text).ok() }
+        Self {
+            text: text.into(),
+            quantity: Quantity::parse(text).ok(),
+        }
     }
 }
 
@@ -127,7 +130,10 @@ mod tests {
 
     #[test]
     fn access_modes_are_abbreviated_and_unrecognized_ones_are_kept() {
-        assert_eq!(AccessModeList::from("ReadWriteOnce,RWX,RW").to_string(), "RWO,RWX,RW");
+        assert_eq!(
+            AccessModeList::from("ReadWriteOnce,RWX,RW").to_string(),
+            "RWO,RWX,RW"
+        );
         assert_eq!(AccessModeList::from("RWOP"), AccessMode::ReadWriteOncePod);
         assert_ne!(AccessModeList::from("RWO,RWX"), AccessMode::ReadWriteOnce);
         assert!(AccessModeList::from("").is_empty());

@@ -44,13 +44,21 @@ impl From<&str> for NodeTaint {
     fn from(text: &str) -> Self {
         let (pair, effect) = text.rsplit_once(':').unwrap_or((text, ""));
         let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
-        Self { key: key.into(), value: value.into(), effect: effect.into() }
+        Self {
+            key: key.into(),
+            value: value.into(),
+            effect: effect.into(),
+        }
     }
 }
 
 impl fmt::Display for NodeTaint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { key, value, effect } = self;
-        if value.is_empty() { write!(f, "{key}:{effect}") } else { write!(f, "{key}={value}:{effect}") }
+        if value.is_empty() {
+            write!(f, "{key}:{effect}")
+        } else {
+            write!(f, "{key}={value}:{effect}")
+        }
     }
 }

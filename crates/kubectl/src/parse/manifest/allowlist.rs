@@ -12,8 +12,7 @@ type Rule = (&'static str, &'static str);
 
 const AFFINITY_TERM: &str =
     "labelSelector namespaces namespaceSelector topologyKey matchLabelKeys mismatchLabelKeys";
-const AFFINITY: &str =
-    "requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution";
+const AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution";
 
 const POD: &[Rule] = &[
     (
@@ -30,11 +29,20 @@ const POD: &[Rule] = &[
     ("spec.affinity.nodeAffinity", AFFINITY),
     ("spec.affinity.podAffinity", AFFINITY),
     ("spec.affinity.podAntiAffinity", AFFINITY),
-    ("spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution", AFFINITY_TERM),
-    ("spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution", AFFINITY_TERM),
+    (
+        "spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+        AFFINITY_TERM,
+    ),
+    (
+        "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution",
+        AFFINITY_TERM,
+    ),
     ("spec.containers.resources", "limits requests"),
     ("spec.initContainers.resources", "limits requests"),
-    ("spec.tolerations", "effect key operator=Equal|Exists tolerationSeconds value"),
+    (
+        "spec.tolerations",
+        "effect key operator=Equal|Exists tolerationSeconds value",
+    ),
     (
         "spec.topologySpreadConstraints",
         "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy topologyKey \
@@ -45,7 +53,10 @@ const POD: &[Rule] = &[
         "name configMap csi downwardAPI emptyDir ephemeral hostPath image nfs persistentVolumeClaim \
          projected secret",
     ),
-    ("spec.volumes.ephemeral.volumeClaimTemplate.spec", "accessModes resources storageClassName volumeMode"),
+    (
+        "spec.volumes.ephemeral.volumeClaimTemplate.spec",
+        "accessModes resources storageClassName volumeMode",
+    ),
 ];
 
 const WORKLOAD: &[Rule] = &[
@@ -57,7 +68,10 @@ const WORKLOAD: &[Rule] = &[
     ),
     ("spec.ordinals", "start=0"),
     ("spec.strategy", "rollingUpdate type=RollingUpdate|Recreate"),
-    ("spec.updateStrategy", "rollingUpdate type=RollingUpdate|OnDelete"),
+    (
+        "spec.updateStrategy",
+        "rollingUpdate type=RollingUpdate|OnDelete",
+    ),
 ];
 
 const JOB: &[Rule] = &[(
@@ -68,7 +82,10 @@ const JOB: &[Rule] = &[(
 )];
 
 /// Applies only to a PVC that still has to be provisioned.
-const CLAIM: &[Rule] = &[("spec", "accessModes resources selector storageClassName volumeMode volumeName")];
+const CLAIM: &[Rule] = &[(
+    "spec",
+    "accessModes resources selector storageClassName volumeMode volumeName",
+)];
 
 /// Other volume sources are accepted when a VolumeAttachment shows that they were migrated to CSI.
 const VOLUME: &[Rule] = &[(
@@ -89,15 +106,20 @@ const BUDGET: &[Rule] = &[(
 )];
 
 const QUOTA: &[Rule] = &[
-    ("spec", "hard scopeSelector scopes=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass"),
+    (
+        "spec",
+        "hard scopeSelector scopes=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
+    ),
     (
         "spec.scopeSelector.matchExpressions",
         "operator values scopeName=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
     ),
 ];
 
-const LIMIT_RANGE: &[Rule] =
-    &[("spec.limits", "default defaultRequest max min type=Container|Pod|PersistentVolumeClaim")];
+const LIMIT_RANGE: &[Rule] = &[(
+    "spec.limits",
+    "default defaultRequest max min type=Container|Pod|PersistentVolumeClaim",
+)];
 
 /// Returns the paths of the fields of `object` that are not on the allowlist, such as
 /// `spec.resourceClaims`.
@@ -126,7 +148,11 @@ pub(crate) fn unmodelled(kind: Kind, object: &Node<'_>) -> Vec<String> {
 
 fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
     path.split('.').fold(vec![object], |nodes, key| {
-        nodes.into_iter().filter_map(|node| node.at(&[key])).flat_map(items).collect()
+        nodes
+            .into_iter()
+            .filter_map(|node| node.at(&[key]))
+            .flat_map(items)
+            .collect()
     })
 }
 
@@ -146,5 +172,7 @@ fn is_allowed(allowed: &str, key: &str, value: &Node<'_>) -> bool {
             .and_then(|rest| rest.strip_prefix('='))
             .is_some_and(|values| values.split('|').any(|value| item.text() == Some(value))),
     };
-    items(value).iter().all(|item| allowed.split(' ').any(|entry| accepts(entry, item)))
+    items(value)
+        .iter()
+        .all(|item| allowed.split(' ').any(|entry| accepts(entry, item)))
 }

@@ -8,7 +8,9 @@ use tsunagu_model::cluster::{Quantity, ResourceList};
 pub(super) fn resource_list(node: Option<&Node<'_>>) -> ResourceList {
     let pairs = node.map(Node::pairs).unwrap_or_default().iter();
     pairs
-        .filter_map(|(name, amount)| Some((name, Quantity::parse(amount.text()?).ok()?.milli_value())))
+        .filter_map(|(name, amount)| {
+            Some((name, Quantity::parse(amount.text()?).ok()?.milli_value()))
+        })
         .collect()
 }
 
@@ -26,15 +28,22 @@ impl PodResources {
             let mut resources = Requirements::read(node);
             // A missing request defaults to its limit when the pod is created.
             resources.requests.default_to(&resources.limits);
-            Container { name: node.text_at(&["name"]).unwrap_or_default().into(), kind, resources }
+            Container {
+                name: node.text_at(&["name"]).unwrap_or_default().into(),
+                kind,
+                resources,
+            }
         };
-        let init =
-            spec.list_at(&["initContainers"]).iter().map(|node| match node.text_at(&["restartPolicy"]) {
+        let init = spec.list_at(&["initContainers"]).iter().map(|node| {
+            match node.text_at(&["restartPolicy"]) {
                 Some("Always") => container(node, ContainerType::Sidecar),
                 _ => container(node, ContainerType::Init),
-            });
-        let regular =
-            spec.list_at(&["containers"]).iter().map(|node| container(node, ContainerType::Regular));
+            }
+        });
+        let regular = spec
+            .list_at(&["containers"])
+            .iter()
+            .map(|node| container(node, ContainerType::Regular));
         PodResources {
             containers: init.chain(regular).collect(),
             pod_level: Requirements::read(spec),

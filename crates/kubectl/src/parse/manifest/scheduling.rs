@@ -1,11 +1,11 @@
 //! Reads the scheduling fields of a pod spec.
 
 use super::selector::{optional_selector, requirement};
-use crate::observed::{PER_POD_LABELS, ObservedEffect};
+use crate::observed::{ObservedEffect, PER_POD_LABELS};
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{
-    HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement, Scheduling,
-    SpreadConstraint, NodeSelectorTerm, Toleration,
+    HostPort, Label, NAMESPACE_NAME_LABEL, NodeSelectorTerm, Operator, PodAffinityTerm,
+    PodSelector, Requirement, Scheduling, SpreadConstraint, Toleration,
 };
 use tsunagu_model::place::Name;
 
@@ -23,8 +23,12 @@ impl SchedulingReader<'_> {
     /// Reads everything but the requests.
     pub(super) fn read(mut self, spec: &Node<'_>) -> Scheduling {
         let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
-        let preferred =
-            |item: &Node<'_>| Some((item.parsed_at(&["weight"])?, node_term(item.at(&["preference"])?)));
+        let preferred = |item: &Node<'_>| {
+            Some((
+                item.parsed_at(&["weight"])?,
+                node_term(item.at(&["preference"])?),
+            ))
+        };
         Scheduling {
             host_ports: host_ports(spec),
             node_affinity: required.map(|terms| terms.list().iter().map(node_term).collect()),
@@ -33,7 +37,11 @@ impl SchedulingReader<'_> {
                 .iter()
                 .filter_map(preferred)
                 .collect(),
-            tolerations: spec.list_at(&["tolerations"]).iter().filter_map(toleration).collect(),
+            tolerations: spec
+                .list_at(&["tolerations"])
+                .iter()
+                .filter_map(toleration)
+                .collect(),
             pod_affinity: self.affinity_terms(spec, "podAffinity"),
             pod_anti_affinity: self.affinity_terms(spec, "podAntiAffinity"),
             spread: spec
@@ -51,14 +59,25 @@ impl SchedulingReader<'_> {
         let read = |term: &Node<'_>| {
             let path = format!("spec.affinity.{field}");
             let mut pods = self.pod_selector(term, &path);
-            if pods.namespace_selector.iter().flatten().any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL) {
+            if pods
+                .namespace_selector
+                .iter()
+                .flatten()
+                .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL)
+            {
                 self.unmodelled.push(format!("{path}.namespaceSelector"));
                 // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts certain.
                 pods.namespace_selector = (field == "podAffinity").then(Vec::new);
             }
-            Some(PodAffinityTerm { pods, topology_key: term.text_at(&["topologyKey"])?.into() })
+            Some(PodAffinityTerm {
+                pods,
+                topology_key: term.text_at(&["topologyKey"])?.into(),
+            })
         };
-        spec.list_at(&["affinity", field, REQUIRED]).iter().filter_map(read).collect()
+        spec.list_at(&["affinity", field, REQUIRED])
+            .iter()
+            .filter_map(read)
+            .collect()
     }
 
     fn spread(&mut self, node: &Node<'_>) -> Option<SpreadConstraint> {
@@ -79,30 +98,52 @@ impl SchedulingReader<'_> {
         let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
         let mut labels = optional_selector(term.at(&["labelSelector"]));
         if let Some(requirements) = &mut labels {
-            for (field, operator) in
-                [("matchLabelKeys", Operator::In), ("mismatchLabelKeys", Operator::NotIn)]
-            {
-                let own = self.labels.iter().filter(|label| texts(field).any(|key| *key == *label.key));
-                requirements
-                    .extend(own.map(|label| Requirement { operator, ..Requirement::from_label(label.clone()) }));
+            for (field, operator) in [
+                ("matchLabelKeys", Operator::In),
+                ("mismatchLabelKeys", Operator::NotIn),
+            ] {
+                let own = self
+                    .labels
+                    .iter()
+                    .filter(|label| texts(field).any(|key| *key == *label.key));
+                requirements.extend(own.map(|label| Requirement {
+                    operator,
+                    ..Requirement::from_label(label.clone())
+                }));
             }
-            if requirements.iter().any(|requirement| PER_POD_LABELS.contains(&&*requirement.key)) {
+            if requirements
+                .iter()
+                .any(|requirement| PER_POD_LABELS.contains(&&*requirement.key))
+            {
                 self.unmodelled.push(format!("{path}.labelSelector"));
             }
         }
         let namespace_selector = optional_selector(term.at(&["namespaceSelector"]));
-        let mut namespaces: Vec<Name> = texts("namespaces").filter_map(|name| Name::new(name).ok()).collect();
+        let mut namespaces: Vec<Name> = texts("namespaces")
+            .filter_map(|name| Name::new(name).ok())
+            .collect();
         if namespaces.is_empty() && namespace_selector.is_none() {
             namespaces.extend(self.namespace.clone());
         }
-        PodSelector { namespaces, namespace_selector, labels }
+        PodSelector {
+            namespaces,
+            namespace_selector,
+            labels,
+        }
     }
 }
 
 /// Parses a node selector term, treating `matchFields` as labels.
 fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
-    let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
-    NodeSelectorTerm { expressions: all.filter_map(|expression| requirement(expression, "key")).collect(), has_match_fields: false }
+    let all = ["matchExpressions", "matchFields"]
+        .into_iter()
+        .flat_map(|key| term.list_at(&[key]));
+    NodeSelectorTerm {
+        expressions: all
+            .filter_map(|expression| requirement(expression, "key"))
+            .collect(),
+        has_match_fields: false,
+    }
 }
 
 fn toleration(node: &Node<'_>) -> Option<Toleration> {
@@ -119,17 +160,28 @@ fn toleration(node: &Node<'_>) -> Option<Toleration> {
 }
 
 fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
-    let field = if spec.bool_at(&["hostNetwork"]) == Some(true) { "containerPort" } else { "hostPort" };
+    let field = if spec.bool_at(&["hostNetwork"]) == Some(true) {
+        "containerPort"
+    } else {
+        "hostPort"
+    };
     let sidecars = spec
         .list_at(&["initContainers"])
         .iter()
         .filter(|container| container.text_at(&["restartPolicy"]) == Some("Always"));
-    let ports = spec.list_at(&["containers"]).iter().chain(sidecars).flat_map(|container| container.list_at(&["ports"]));
+    let ports = spec
+        .list_at(&["containers"])
+        .iter()
+        .chain(sidecars)
+        .flat_map(|container| container.list_at(&["ports"]));
     let read = |node: &Node<'_>| {
         Some(HostPort {
             port: node.parsed_at(&[field]).filter(|port| *port > 0)?,
             protocol: node.text_at(&["protocol"]).unwrap_or("TCP").into(),
-            ip: node.text_at(&["hostIP"]).filter(|ip| *ip != "0.0.0.0").map(Into::into),
+            ip: node
+                .text_at(&["hostIP"])
+                .filter(|ip| *ip != "0.0.0.0")
+                .map(Into::into),
         })
     };
     ports.filter_map(read).collect()

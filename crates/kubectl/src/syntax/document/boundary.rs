@@ -48,7 +48,12 @@ impl Extent {
         };
         // The parser needs the directives, but not the markers of empty documents.
         let directives = preamble.iter().position(|line| is_directive(&line.text));
-        Some(Extent { start: directives.unwrap_or(body), body, end: body + length, style })
+        Some(Extent {
+            start: directives.unwrap_or(body),
+            body,
+            end: body + length,
+            style,
+        })
     }
 }
 
@@ -56,7 +61,8 @@ impl Extent {
 pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
     let separators = count_separators(&lines[..lines.len().min(MAX_LOOKAHEAD_LINES)]);
     let rest = &lines[separators..];
-    lines.first().is_some_and(|line| !line.text.is_empty()) && (starts_block(rest) || starts_flow(rest))
+    lines.first().is_some_and(|line| !line.text.is_empty())
+        && (starts_block(rest) || starts_flow(rest))
 }
 
 /// The number of leading lines that are blank, comments, directives or document markers.
@@ -79,20 +85,31 @@ pub(super) fn has_complete_value(text: &str) -> bool {
 }
 
 fn starts_block(lines: &[Line<'_>]) -> bool {
-    let Some(first) = lines.first() else { return false };
-    if is_identifying(first.trimmed().strip_prefix("- ").unwrap_or(first.trimmed())) {
+    let Some(first) = lines.first() else {
+        return false;
+    };
+    if is_identifying(
+        first
+            .trimmed()
+            .strip_prefix("- ")
+            .unwrap_or(first.trimmed()),
+    ) {
         return true;
     }
     // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A value of several words
     // is more likely a log line, such as `mount: permission denied`.
-    let is_terse =
-        |value: &str| !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\'']);
+    let is_terse = |value: &str| {
+        !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\''])
+    };
     if first.indent() > 0 || !field(first).is_some_and(|(_, value)| is_terse(value)) {
         return false;
     }
-    let top_level = lines.iter().filter(|line| line.indent() == 0 && !is_blank(&line.text));
-    let mut keys =
-        top_level.take_while(|line| is_item(&line.text) || field(line).is_some()).take(MAX_LEADING_KEYS);
+    let top_level = lines
+        .iter()
+        .filter(|line| line.indent() == 0 && !is_blank(&line.text));
+    let mut keys = top_level
+        .take_while(|line| is_item(&line.text) || field(line).is_some())
+        .take(MAX_LEADING_KEYS);
     keys.any(|line| field(line).is_some_and(|(key, _)| key == "apiVersion" || key == "kind"))
 }
 
@@ -101,33 +118,46 @@ fn is_identifying(text: &str) -> bool {
     match key_value(text).map(|(key, value)| (key, without_comment(value))) {
         // With a trailing comma it is a line from the middle of a JSON document.
         Some(("apiVersion" | "kind", value)) => !value.is_empty() && !value.contains([' ', ',']),
-        Some(("metadata" | "spec" | "status" | "items", value)) => value.is_empty() || value == "[]",
+        Some(("metadata" | "spec" | "status" | "items", value)) => {
+            value.is_empty() || value == "[]"
+        }
         _ => false,
     }
 }
 
 fn starts_flow(lines: &[Line<'_>]) -> bool {
     let is_bracket = |letter| matches!(letter, '{' | '[' | ' ');
-    let Some(first) =
-        lines.first().map(|line| content(line.trimmed())).filter(|text| text.starts_with(['{', '[']))
+    let Some(first) = lines
+        .first()
+        .map(|line| content(line.trimmed()))
+        .filter(|text| text.starts_with(['{', '[']))
     else {
         return false;
     };
     let starts_with_known_key = |text: &str| {
-        let text = text.trim_start_matches(is_bracket).trim_start_matches(['"', '\'']);
-        let mut rests =
-            ["apiVersion", "kind", "items", "metadata"].into_iter().filter_map(|key| text.strip_prefix(key));
+        let text = text
+            .trim_start_matches(is_bracket)
+            .trim_start_matches(['"', '\'']);
+        let mut rests = ["apiVersion", "kind", "items", "metadata"]
+            .into_iter()
+            .filter_map(|key| text.strip_prefix(key));
         rests.any(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
     };
     // A structured log line is a whole object on one line, and may mention a kind as well.
     if first.ends_with(['}', ']']) {
-        let is_log = ["\"level\":", "\"msg\":"].iter().any(|key| first.contains(key));
+        let is_log = ["\"level\":", "\"msg\":"]
+            .iter()
+            .any(|key| first.contains(key));
         return starts_with_known_key(first)
             || (!is_log && first.contains("apiVersion") && first.contains("metadata"));
     }
-    let inner = lines[1..].iter().take(MAX_LOOKAHEAD_LINES).take_while(|line| !line.text.is_empty());
+    let inner = lines[1..]
+        .iter()
+        .take(MAX_LOOKAHEAD_LINES)
+        .take_while(|line| !line.text.is_empty());
     let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
-    starts_with_known_key(first) || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
+    starts_with_known_key(first)
+        || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
 }
 
 /// The number of lines of a block mapping or sequence. A repeated key starts the next object, since the `---` is
@@ -215,7 +245,8 @@ impl Brackets {
                 (None, '}' | ']') => _ = self.closers.pop(),
                 (None, _) => {}
             }
-            let ends_token = self.quote.is_none() && matches!(next, '{' | '[' | '}' | ']' | ',' | '"' | '\'');
+            let ends_token =
+                self.quote.is_none() && matches!(next, '{' | '[' | '}' | ']' | ',' | '"' | '\'');
             self.in_plain_scalar = !ends_token && next != ':';
             if ends_token {
                 safe_end = Some(offset + 1);
@@ -229,28 +260,45 @@ impl Brackets {
 /// `error:` is the prefix of kubectl's own messages.
 fn field<'l>(line: &'l Line<'_>) -> Option<(&'l str, &'l str)> {
     let (key, value) = key_value(line.trimmed())?;
-    let is_name = key.starts_with(|first: char| first.is_ascii_lowercase() || matches!(first, '.' | '_'))
-        && key.bytes().skip(1).all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
+    let is_name = key
+        .starts_with(|first: char| first.is_ascii_lowercase() || matches!(first, '.' | '_'))
+        && key
+            .bytes()
+            .skip(1)
+            .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
     (line.indent() > 0 || key == "<<" || (is_name && key != "error")).then_some((key, value))
 }
 
 /// Splits `key: value`, dropping anchors, tags and the quotes around the key.
 pub(super) fn key_value(text: &str) -> Option<(&str, &str)> {
     let text = content(text.trim_start());
-    let (key, value) = text.split_once(": ").or_else(|| Some((text.strip_suffix(':')?, "")))?;
-    Some((key.trim_end().trim_matches(['"', '\'']), content(value.trim_start())))
+    let (key, value) = text
+        .split_once(": ")
+        .or_else(|| Some((text.strip_suffix(':')?, "")))?;
+    Some((
+        key.trim_end().trim_matches(['"', '\'']),
+        content(value.trim_start()),
+    ))
 }
 
 /// `text` without a leading document marker, anchor or tag.
 fn content(mut text: &str) -> &str {
     while text.starts_with(['&', '!']) || text == "---" || text.starts_with("--- ") {
-        text = text.split_once(' ').map_or("", |(_, rest)| rest.trim_start());
+        text = text
+            .split_once(' ')
+            .map_or("", |(_, rest)| rest.trim_start());
     }
     text
 }
 
 fn without_comment(value: &str) -> &str {
-    if is_blank(value) { "" } else { value.split_once(" #").map_or(value, |(value, _)| value.trim_end()) }
+    if is_blank(value) {
+        ""
+    } else {
+        value
+            .split_once(" #")
+            .map_or(value, |(value, _)| value.trim_end())
+    }
 }
 
 /// Whether unindented text is empty or a comment.

@@ -24,18 +24,31 @@ pub(super) fn close_brackets(text: &str) -> Option<String> {
 
 /// Splits a document into entries by indentation and parses each separately, subdividing those that fail. This
 /// works for indented JSON too. Returns the tree and the lines that are not in it.
-pub(super) fn salvage<'t>(text: &'t str, first_line: u32, loader: &mut Loader) -> (Node<'t>, Vec<u32>) {
+pub(super) fn salvage<'t>(
+    text: &'t str,
+    first_line: u32,
+    loader: &mut Loader,
+) -> (Node<'t>, Vec<u32>) {
     let mut rows = Vec::new();
     let mut offset = 0;
     for (number, line) in (first_line..).zip(text.split('\n')) {
         let content = line.trim_start();
         let indent = line.len() - content.len();
         if !is_blank(content) {
-            rows.push(Row { number, indent, offset: offset + indent, text: content });
+            rows.push(Row {
+                number,
+                indent,
+                offset: offset + indent,
+                text: content,
+            });
         }
         offset += line.len() + 1;
     }
-    let mut salvager = Salvager { text, loader, skipped_lines: Vec::new() };
+    let mut salvager = Salvager {
+        text,
+        loader,
+        skipped_lines: Vec::new(),
+    };
     let root = match rows.first() {
         Some(first) if first.text.starts_with(['{', '[']) => salvager.flow_collection(&rows, 0),
         _ => salvager.block_collection(&rows, 0),
@@ -67,10 +80,16 @@ impl<'t> Salvager<'_, 't> {
                 self.skip(rows);
                 Value::Null
             }
-            Some(first) if is_item(first.text) => {
-                Value::List(split(rows).filter_map(|item| self.block_item(item, depth)).collect())
-            }
-            Some(_) => Value::Map(split(rows).flat_map(|entry| self.entry(entry, depth)).collect()),
+            Some(first) if is_item(first.text) => Value::List(
+                split(rows)
+                    .filter_map(|item| self.block_item(item, depth))
+                    .collect(),
+            ),
+            Some(_) => Value::Map(
+                split(rows)
+                    .flat_map(|entry| self.entry(entry, depth))
+                    .collect(),
+            ),
             None => Value::Null,
         }
     }
@@ -81,7 +100,11 @@ impl<'t> Salvager<'_, 't> {
         if !opener.text.ends_with(['{', '[']) || depth > MAX_SPLIT_DEPTH {
             // There is no indentation to follow, so keep what precedes the error.
             self.skip(rows);
-            return self.loader.parse(self.source(rows), opener.number).root.value;
+            return self
+                .loader
+                .parse(self.source(rows), opener.number)
+                .root
+                .value;
         }
         if let [rest @ .., last] = inner
             && last.indent <= opener.indent
@@ -89,7 +112,11 @@ impl<'t> Salvager<'_, 't> {
             inner = rest;
         }
         if opener.text.ends_with('{') {
-            return Value::Map(split(inner).flat_map(|entry| self.entry(entry, depth)).collect());
+            return Value::Map(
+                split(inner)
+                    .flat_map(|entry| self.entry(entry, depth))
+                    .collect(),
+            );
         }
         let item = |rows: &[Row<'t>]| {
             self.parse(rows)
@@ -104,20 +131,40 @@ impl<'t> Salvager<'_, 't> {
             self.skip(rows);
             return None;
         }
-        if let Some(Node { value: Value::List(mut items), .. }) = self.parse(rows) {
+        if let Some(Node {
+            value: Value::List(mut items),
+            ..
+        }) = self.parse(rows)
+        {
             return items.pop();
         }
         let text = first.text[1..].trim_start();
         let dash = first.text.len() - text.len();
-        let content = Row { indent: first.indent + dash, offset: first.offset + dash, text, ..first };
-        let rows =
-            Vec::from_iter((!is_blank(text)).then_some(content).into_iter().chain(rows[1..].iter().copied()));
-        Some(Node::new(first.number, self.block_collection(&rows, depth + 1)))
+        let content = Row {
+            indent: first.indent + dash,
+            offset: first.offset + dash,
+            text,
+            ..first
+        };
+        let rows = Vec::from_iter(
+            (!is_blank(text))
+                .then_some(content)
+                .into_iter()
+                .chain(rows[1..].iter().copied()),
+        );
+        Some(Node::new(
+            first.number,
+            self.block_collection(&rows, depth + 1),
+        ))
     }
 
     /// Salvages one `key: value` and the rows below it.
     fn entry(&mut self, rows: &[Row<'t>], depth: usize) -> Vec<Entry<'t>> {
-        if let Some(Node { value: Value::Map(entries), .. }) = self.parse(rows) {
+        if let Some(Node {
+            value: Value::Map(entries),
+            ..
+        }) = self.parse(rows)
+        {
             return entries;
         }
         let first = rows[0];
@@ -167,8 +214,8 @@ fn split<'r, 't>(mut rows: &'r [Row<'t>]) -> impl Iterator<Item = &'r [Row<'t>]>
     std::iter::from_fn(move || {
         let (first, rest) = rows.split_first()?;
         let belongs = |row: &&Row<'_>| {
-            let is_unindented_child =
-                row.text.starts_with(['}', ']']) || (is_item(row.text) && first.text.ends_with(':'));
+            let is_unindented_child = row.text.starts_with(['}', ']'])
+                || (is_item(row.text) && first.text.ends_with(':'));
             row.indent > first.indent || (row.indent == first.indent && is_unindented_child)
         };
         let (entry, remaining) = rows.split_at(1 + rest.iter().take_while(belongs).count());

@@ -27,7 +27,10 @@ fn visit_all(text: &str, mut visit: impl FnMut(&Document<'_>)) {
 fn summarize(text: &str) -> Summary {
     let mut summary = Summary::default();
     visit_all(text, |document| {
-        let names = document.objects().iter().filter_map(|object| object.text_at(&["metadata", "name"]));
+        let names = document
+            .objects()
+            .iter()
+            .filter_map(|object| object.text_at(&["metadata", "name"]));
         summary.names.extend(names.map(String::from));
         summary.incomplete |= !document.is_complete();
         summary.skipped_lines.extend(&document.skipped_lines);
@@ -36,7 +39,10 @@ fn summarize(text: &str) -> Summary {
 }
 
 fn complete(names: &[&str]) -> Summary {
-    Summary { names: names.iter().map(|name| name.to_string()).collect(), ..Summary::default() }
+    Summary {
+        names: names.iter().map(|name| name.to_string()).collect(),
+        ..Summary::default()
+    }
 }
 
 const YAML_LIST: &str = r#"apiVersion: v1
@@ -87,8 +93,14 @@ fn list_items_keep_their_values_and_lines() {
     visit_all(YAML_LIST, |document| {
         let pod = &document.objects()[0];
         let volume = &pod.list_at(&["spec", "volumes"])[0];
-        assert_eq!(volume.text_at(&["persistentVolumeClaim", "claimName"]), Some("d"));
-        assert_eq!((volume.line, pod.list_at(&["spec", "modes"])[1].text()), (14, Some("it's")));
+        assert_eq!(
+            volume.text_at(&["persistentVolumeClaim", "claimName"]),
+            Some("d")
+        );
+        assert_eq!(
+            (volume.line, pod.list_at(&["spec", "modes"])[1].text()),
+            (14, Some("it's"))
+        );
         assert_eq!(pod.text_at(&["status", "message"]), Some("one: two three"));
         assert_eq!(pod.text_at(&["status", "note"]), Some("four five"));
     });
@@ -112,8 +124,14 @@ fn documents_are_found_between_other_output() {
         "{\n\t\"kind\": \"Pod\",\n\t\"note\": \"“x”\",\n\t\"metadata\": {\"name\": \"a\"}\n}",
         r#"[{"data":{},"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}]"#,
     ] {
-        for other in ["Here's mine:", "$ kubectl get pods", "NAME   READY", "Name:  c", "error: a: b", "---"]
-        {
+        for other in [
+            "Here's mine:",
+            "$ kubectl get pods",
+            "NAME   READY",
+            "Name:  c",
+            "error: a: b",
+            "---",
+        ] {
             let text = format!("{other}\n{document}\n{other}\n{document}\n{other}\n");
             assert_eq!(summarize(&text), complete(&["a", "a"]), "{text}");
         }
@@ -123,14 +141,25 @@ fn documents_are_found_between_other_output() {
 #[test]
 fn concatenated_documents_need_no_separator() {
     for list in [YAML_LIST, JSON_LIST, &(JSON_LIST.replace('\n', "") + "\n")] {
-        assert_eq!(summarize(&list.repeat(2)), complete(&["a", "b", "a", "b"]), "{list}");
+        assert_eq!(
+            summarize(&list.repeat(2)),
+            complete(&["a", "b", "a", "b"]),
+            "{list}"
+        );
     }
 }
 
 #[test]
 fn log_lines_are_not_documents() {
-    for line in [r#"{"level":"error","kind":"Pod"}"#, "mount: permission denied", "[INFO] kind: Pod"] {
-        assert!(!starts_document(&clean(&format!("{line}\nkind: Pod\n"))), "{line}");
+    for line in [
+        r#"{"level":"error","kind":"Pod"}"#,
+        "mount: permission denied",
+        "[INFO] kind: Pod",
+    ] {
+        assert!(
+            !starts_document(&clean(&format!("{line}\nkind: Pod\n"))),
+            "{line}"
+        );
     }
 }
 
@@ -142,7 +171,11 @@ fn a_truncated_list_is_never_complete() {
                 assert!(!(document.is_list() && document.is_complete()), "{cut}")
             });
             let summary = summarize(&list[..cut]);
-            assert!(summary.incomplete || summary.names.is_empty(), "{}", &list[..cut]);
+            assert!(
+                summary.incomplete || summary.names.is_empty(),
+                "{}",
+                &list[..cut]
+            );
             summarize(&list[cut..]);
         }
     }
@@ -153,7 +186,13 @@ fn truncated_json_keeps_what_precedes_the_cut() {
     for list in [JSON_LIST, &JSON_LIST.replace('\n', "")] {
         let head = &list[..list.find("Node").expect("a Node item")];
         let summary = summarize(&format!("{head}\n$ kubectl get pods -o yaml\n{YAML_LIST}"));
-        assert_eq!(summary, Summary { incomplete: true, ..complete(&["a", "a", "b"]) });
+        assert_eq!(
+            summary,
+            Summary {
+                incomplete: true,
+                ..complete(&["a", "a", "b"])
+            }
+        );
     }
 }
 
@@ -164,15 +203,28 @@ fn a_malformed_line_is_skipped_and_reported() {
         (YAML_LIST, "{claimName: \"d\"}", "{claimName: \"d", 15),
         (JSON_LIST, "\"note\": \"}]\",", "\"note\": \"x,", 6),
     ] {
-        let expected = Summary { incomplete: true, skipped_lines: vec![line], ..complete(&["a", "b"]) };
+        let expected = Summary {
+            incomplete: true,
+            skipped_lines: vec![line],
+            ..complete(&["a", "b"])
+        };
         assert_eq!(summarize(&list.replace(old, new)), expected, "{new}");
     }
 }
 
 #[test]
 fn an_unterminated_last_line_is_used_only_if_it_is_visibly_complete() {
-    assert_eq!(summarize("kind: Pod\nmetadata:\n  name: \"a\""), complete(&["a"]));
-    assert_eq!(summarize("kind: Pod\nmetadata:\n  name: a"), Summary { incomplete: true, ..complete(&[]) });
+    assert_eq!(
+        summarize("kind: Pod\nmetadata:\n  name: \"a\""),
+        complete(&["a"])
+    );
+    assert_eq!(
+        summarize("kind: Pod\nmetadata:\n  name: a"),
+        Summary {
+            incomplete: true,
+            ..complete(&[])
+        }
+    );
 }
 
 #[test]

@@ -4,8 +4,9 @@
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    MountMethod, Command, Event, ReadyLocation, MountMode, FileOwner, Pod, PodId, MountPropagation, Rule, Runtime, MountView, TamperAction, MountTarget,
-    Template, VolumeId, VolumeSpec, Wiped, World, presets,
+    Command, Event, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, MountView,
+    Pod, PodId, ReadyLocation, Rule, Runtime, TamperAction, Template, VolumeId, VolumeSpec, Wiped,
+    World, presets,
 };
 
 pub(crate) struct Harness {
@@ -22,7 +23,12 @@ pub(crate) fn linux_template(id: &str) -> Template {
         }
         _ => MountPropagation::HostToContainer,
     };
-    Template { runtime: Runtime::Runc, propagation, privileged: true, ..Template::LATE_BINDING }
+    Template {
+        runtime: Runtime::Runc,
+        propagation,
+        privileged: true,
+        ..Template::LATE_BINDING
+    }
 }
 
 impl Harness {
@@ -30,15 +36,29 @@ impl Harness {
         Harness::with_options(template, access, true, false)
     }
 
-    pub(crate) fn with_options(template: Template, access: MountMethod, shared: bool, squash: bool) -> Harness {
+    pub(crate) fn with_options(
+        template: Template,
+        access: MountMethod,
+        shared: bool,
+        squash: bool,
+    ) -> Harness {
         let mut setup = presets::setup();
-        (setup.template, setup.storage.mount_method, setup.storage.root_squash) = (template, access, squash);
+        (
+            setup.template,
+            setup.storage.mount_method,
+            setup.storage.root_squash,
+        ) = (template, access, squash);
         setup.nodes.truncate(1);
         setup.nodes[0].shared_mounts = shared;
         let mut world = World::new(setup);
         world.run_until_stable();
         for guard in Rule::GUARDS {
-            world.apply(&Command::BypassGuard { guard: *guard, bypass: true }).unwrap();
+            world
+                .apply(&Command::BypassGuard {
+                    guard: *guard,
+                    bypass: true,
+                })
+                .unwrap();
         }
         let pod = world.pod_ids().next().unwrap();
         Harness { world, pod }
@@ -54,8 +74,19 @@ impl Harness {
         self.volume_owned_by(name, files, nested, FileOwner::Agent)
     }
 
-    pub(crate) fn volume_owned_by(&mut self, name: &str, files: u32, nested: bool, owner: FileOwner) -> VolumeId {
-        let spec = VolumeSpec { files, nested, owner, ..VolumeSpec::new(Name::new(name).unwrap()) };
+    pub(crate) fn volume_owned_by(
+        &mut self,
+        name: &str,
+        files: u32,
+        nested: bool,
+        owner: FileOwner,
+    ) -> VolumeId {
+        let spec = VolumeSpec {
+            files,
+            nested,
+            owner,
+            ..VolumeSpec::new(Name::new(name).unwrap())
+        };
         self.apply(Command::CreateVolume { spec });
         let volume = self.world.volume_ids().last().unwrap();
         self.apply(Command::BindVolume { volume });
@@ -63,42 +94,77 @@ impl Harness {
     }
 
     pub(crate) fn apply(&mut self, command: Command) -> Vec<Event> {
-        self.world.apply(&command).unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"))
+        self.world
+            .apply(&command)
+            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"))
     }
 
     /// Applies a command and returns `ok`, or the rule that rejected it.
     pub(crate) fn try_apply(&mut self, command: Command) -> &'static str {
-        self.world.apply(&command).map_or_else(|rejection| rejection.rule.as_str(), |_| "ok")
+        self.world
+            .apply(&command)
+            .map_or_else(|rejection| rejection.rule.as_str(), |_| "ok")
     }
 
     pub(crate) fn bind(&mut self, volume: VolumeId) -> Vec<Event> {
         self.bind_as(volume, MountMode::ReadWrite, MountTarget::Subdirectory)
     }
 
-    pub(crate) fn bind_as(&mut self, volume: VolumeId, mode: MountMode, target: MountTarget) -> Vec<Event> {
-        self.apply(Command::BindMount { pod: self.pod, volume, mode, target })
+    pub(crate) fn bind_as(
+        &mut self,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+    ) -> Vec<Event> {
+        self.apply(Command::BindMount {
+            pod: self.pod,
+            volume,
+            mode,
+            target,
+        })
     }
 
     pub(crate) fn bind_second(&mut self, volume: VolumeId) {
-        let (pod, mode, target) = (self.second_pod(), MountMode::ReadWrite, MountTarget::Subdirectory);
-        self.apply(Command::BindMount { pod, volume, mode, target });
+        let (pod, mode, target) = (
+            self.second_pod(),
+            MountMode::ReadWrite,
+            MountTarget::Subdirectory,
+        );
+        self.apply(Command::BindMount {
+            pod,
+            volume,
+            mode,
+            target,
+        });
     }
 
     pub(crate) fn umount(&mut self) -> &'static str {
-        self.try_apply(Command::Unmount { pod: self.pod, lazy: false })
+        self.try_apply(Command::Unmount {
+            pod: self.pod,
+            lazy: false,
+        })
     }
 
     pub(crate) fn umount_lazy(&mut self) -> &'static str {
-        self.try_apply(Command::Unmount { pod: self.pod, lazy: true })
+        self.try_apply(Command::Unmount {
+            pod: self.pod,
+            lazy: true,
+        })
     }
 
     pub(crate) fn signal_ready(&mut self, mark: ReadyLocation) {
-        self.apply(Command::SignalReady { pod: self.pod, mark });
+        self.apply(Command::SignalReady {
+            pod: self.pod,
+            mark,
+        });
     }
 
     /// Starts the agent in whatever `user_data` currently resolves to.
     pub(crate) fn start_agent(&mut self, pod: PodId) {
-        self.apply(Command::SignalReady { pod, mark: ReadyLocation::Directory });
+        self.apply(Command::SignalReady {
+            pod,
+            mark: ReadyLocation::Directory,
+        });
         self.apply(Command::WakeAgent { pod });
     }
 
@@ -107,7 +173,10 @@ impl Harness {
     }
 
     pub(crate) fn tamper(&mut self, tamper_kind: TamperAction) -> &'static str {
-        self.try_apply(Command::Tamper { pod: self.pod, action: tamper_kind })
+        self.try_apply(Command::Tamper {
+            pod: self.pod,
+            action: tamper_kind,
+        })
     }
 
     /// Terminates the pod, up to the point where the removal of its emptyDir starts.
@@ -146,7 +215,10 @@ impl Harness {
     }
 
     pub(crate) fn pod_sees_volume(&self, pod: PodId) -> bool {
-        matches!(self.world.mount_view(&self.world.pods()[pod.index()]), MountView::Volume(_))
+        matches!(
+            self.world.mount_view(&self.world.pods()[pod.index()]),
+            MountView::Volume(_)
+        )
     }
 
     pub(crate) fn sees_ready(&self) -> bool {
@@ -164,6 +236,8 @@ impl Harness {
 
     /// Returns whether this pod's writes reached the volume.
     pub(crate) fn wrote(&self, pod: PodId, volume: VolumeId) -> bool {
-        self.world.volumes()[volume.index()].written_by.contains(&pod)
+        self.world.volumes()[volume.index()]
+            .written_by
+            .contains(&pod)
     }
 }

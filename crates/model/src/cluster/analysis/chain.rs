@@ -57,7 +57,11 @@ impl BlockerChain {
     }
 
     pub(crate) fn push_resolved(&mut self, rule: Rule, refs: ObjectRefs, resolution: Resolution) {
-        let blocker = Blocker { rule, refs, resolution };
+        let blocker = Blocker {
+            rule,
+            refs,
+            resolution,
+        };
         self.has_cycle |= self.blockers.contains(&blocker);
         if !self.has_cycle {
             self.blockers.push(blocker);

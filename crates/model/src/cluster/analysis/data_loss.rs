@@ -1,7 +1,7 @@
 //! Detects data loss by comparing the volumes of a cluster at two points in time.
 
 use crate::cluster::api::id::VolumeId;
-use crate::cluster::api::object::{Claim, WriteSession, Volume};
+use crate::cluster::api::object::{Claim, Volume, WriteSession};
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::state::world::World;
@@ -47,39 +47,61 @@ impl World {
     /// on.
     #[must_use]
     pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
-        let kinds = [LossKind::Deleted, LossKind::Doomed, LossKind::Replaced, LossKind::ConcurrentWriters];
+        let kinds = [
+            LossKind::Deleted,
+            LossKind::Doomed,
+            LossKind::Replaced,
+            LossKind::ConcurrentWriters,
+        ];
         let volumes = before.volumes().filter(|(_, volume)| volume.exists());
-        let candidates = volumes.flat_map(|(volume, _)| kinds.map(|kind| DataLoss { volume, kind }));
-        candidates.filter(|loss| self.has_loss(*loss, before) && !before.has_loss(*loss, before)).collect()
+        let candidates =
+            volumes.flat_map(|(volume, _)| kinds.map(|kind| DataLoss { volume, kind }));
+        candidates
+            .filter(|loss| self.has_loss(*loss, before) && !before.has_loss(*loss, before))
+            .collect()
     }
 
     /// Whether a PV has the reclaim policy `Delete` and its PVC is Terminating, or is owned by a pod that is.
     /// Such a deletion cannot be cancelled; only changing the policy saves the data.
     #[must_use]
     pub fn is_doomed(&self, id: VolumeId) -> bool {
-        let garbage = |claim: &Claim| claim.owning_pod.is_some_and(|pod| !self.pods[pod.index()].is_active());
-        let volume = self.volume(id).filter(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Delete);
+        let garbage = |claim: &Claim| {
+            claim
+                .owning_pod
+                .is_some_and(|pod| !self.pods[pod.index()].is_active())
+        };
+        let volume = self
+            .volume(id)
+            .filter(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Delete);
         let claim = volume.and_then(|volume| self.claim(volume.claim?));
-        claim.is_some_and(|claim| !claim.removed && (claim.deletion_timestamp.is_some() || garbage(claim)))
+        claim.is_some_and(|claim| {
+            !claim.removed && (claim.deletion_timestamp.is_some() || garbage(claim))
+        })
     }
 
     fn has_loss(&self, loss: DataLoss, before: &World) -> bool {
-        let Some(volume) = self.volume(loss.volume) else { return false };
+        let Some(volume) = self.volume(loss.volume) else {
+            return false;
+        };
         match loss.kind {
             LossKind::Deleted => {
-                volume.should_delete_backing_volume() || !volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete
+                volume.should_delete_backing_volume()
+                    || !volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete
             }
             LossKind::Doomed => self.is_doomed(loss.volume),
             LossKind::Replaced => self.replacement(loss.volume, before).is_some(),
             LossKind::ConcurrentWriters => {
-                volume.damage() == Some(Damage::ConcurrentWriters) || self.has_duplicate_writer(volume)
+                volume.damage() == Some(Damage::ConcurrentWriters)
+                    || self.has_duplicate_writer(volume)
             }
         }
     }
 
     /// The other volume that now backs the PVC name to which `id` was bound.
     fn replacement(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
-        let old = before.claim(before.volume(id)?.claim?).filter(|claim| !claim.removed)?;
+        let old = before
+            .claim(before.volume(id)?.claim?)
+            .filter(|claim| !claim.removed)?;
         let new = self.claim(self.claim_named(&old.spec.namespace, &old.spec.name)?)?;
         new.volume.filter(|volume| *volume != id)
     }
@@ -88,13 +110,21 @@ impl World {
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &WriteSession| {
             let owner = self.pods[session.pod.index()].owner?;
-            let stateful = self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
+            let stateful =
+                self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
             stateful.then_some((owner.workload, owner.ordinal))
         };
-        volume.writes.iter().filter(|session| identity(session).is_some()).any(|session| {
-            let mut others = volume.writes.iter().filter(|other| other.pod != session.pod);
-            others.any(|other| identity(session) == identity(other) && session.overlaps(other))
-        })
+        volume
+            .writes
+            .iter()
+            .filter(|session| identity(session).is_some())
+            .any(|session| {
+                let mut others = volume
+                    .writes
+                    .iter()
+                    .filter(|other| other.pod != session.pod);
+                others.any(|other| identity(session) == identity(other) && session.overlaps(other))
+            })
     }
 }
 
@@ -102,7 +132,7 @@ impl World {
 mod tests {
     use super::LossKind::{self, ConcurrentWriters, Deleted, Doomed, Replaced};
     use crate::Model;
-    use crate::cluster::{ClaimId, Command, TaintEffect, PodId, VolumeId, World, examples};
+    use crate::cluster::{ClaimId, Command, PodId, TaintEffect, VolumeId, World, examples};
     use crate::time::Millis;
     use crate::volume::ReclaimPolicy;
     use alloc::vec::Vec;
@@ -115,15 +145,28 @@ mod tests {
         let mut world = running();
         for command in commands {
             world.apply(command).expect("the command is valid");
-            world.apply(&Command::Advance(Millis::minutes(20))).expect("time can always advance");
+            world
+                .apply(&Command::Advance(Millis::minutes(20)))
+                .expect("time can always advance");
         }
-        world.data_loss_since(&running()).iter().map(|loss| loss.kind).collect()
+        world
+            .data_loss_since(&running())
+            .iter()
+            .map(|loss| loss.kind)
+            .collect()
     }
 
     #[test]
     fn a_deleted_pvc_loses_its_volume_when_the_pod_restarts() {
-        let (delete, restart) = (Command::DeleteClaim(ClaimId::from_index(0)), Command::DeletePod(PodId::from_index(0)));
-        let commands = [Command::SetReclaimPolicy(VolumeId::from_index(0), ReclaimPolicy::Retain), delete, restart];
+        let (delete, restart) = (
+            Command::DeleteClaim(ClaimId::from_index(0)),
+            Command::DeletePod(PodId::from_index(0)),
+        );
+        let commands = [
+            Command::SetReclaimPolicy(VolumeId::from_index(0), ReclaimPolicy::Retain),
+            delete,
+            restart,
+        ];
         assert_eq!(losses(&commands[2..]), []);
         assert_eq!(losses(&commands[1..2]), [Doomed]);
         assert_eq!(losses(&commands[1..]), [Deleted, Replaced]);
@@ -132,9 +175,15 @@ mod tests {
 
     #[test]
     fn out_of_service_causes_two_writers_only_on_a_partitioned_node() {
-        let node = running().pods().find_map(|(_, pod)| pod.node_id()).expect("the pod runs");
+        let node = running()
+            .pods()
+            .find_map(|(_, pod)| pod.node_id())
+            .expect("the pod runs");
         let taint = Command::TaintOutOfService(node, TaintEffect::NoExecute);
         assert_eq!(losses(&[Command::PowerOff(node), taint.clone()]), []);
-        assert_eq!(losses(&[Command::Disconnect(node), taint]), [ConcurrentWriters]);
+        assert_eq!(
+            losses(&[Command::Disconnect(node), taint]),
+            [ConcurrentWriters]
+        );
     }
 }

@@ -1,9 +1,9 @@
 //! The goals that a user waits for, whether they are reached, and what blocks them.
 
-use super::chain::{BlockerChain, Resolution, Blocker, finish_chain};
+use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
 use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
-use crate::cluster::api::object::{VolumeAttachment, Pod, Workload};
+use crate::cluster::api::object::{Pod, VolumeAttachment, Workload};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
@@ -35,28 +35,44 @@ impl World {
     pub fn is_goal_reached(&self, goal: Goal, before: &World) -> bool {
         match goal {
             Goal::Pod(id) => self.is_pod_goal_reached(id, before),
-            Goal::Claim(id) => before.claim(id).is_some_and(|claim| match claim.deletion_timestamp {
-                Some(_) => self.claims[id.index()].removed,
-                None => self.claim_named(&claim.spec.namespace, &claim.spec.name).is_some_and(|id| {
-                    let claim = &self.claims[id.index()];
-                    claim.bound && !claim.claim_ref_mismatch && claim.deletion_timestamp.is_none() && !claim.needs_expansion()
-                }),
-            }),
+            Goal::Claim(id) => {
+                before
+                    .claim(id)
+                    .is_some_and(|claim| match claim.deletion_timestamp {
+                        Some(_) => self.claims[id.index()].removed,
+                        None => self
+                            .claim_named(&claim.spec.namespace, &claim.spec.name)
+                            .is_some_and(|id| {
+                                let claim = &self.claims[id.index()];
+                                claim.bound
+                                    && !claim.claim_ref_mismatch
+                                    && claim.deletion_timestamp.is_none()
+                                    && !claim.needs_expansion()
+                            }),
+                    })
+            }
             Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
-                let is_kept = volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
+                let is_kept =
+                    volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
                 !volume.exists() || is_kept && self.stale_attachment(id).is_none()
             }),
         }
     }
 
     fn is_pod_goal_reached(&self, id: PodId, before: &World) -> bool {
-        let Some(pod) = self.pod(id) else { return false };
+        let Some(pod) = self.pod(id) else {
+            return false;
+        };
         if pod.is_active() {
             return pod.ready || pod.is_finished();
         }
-        let was_terminating = before.pod(id).is_some_and(|pod| pod.deletion_timestamp.is_some());
-        let is_recreated =
-            || self.pod_named(&pod.spec.namespace, &pod.name).is_some_and(|id| self.pods[id.index()].ready);
+        let was_terminating = before
+            .pod(id)
+            .is_some_and(|pod| pod.deletion_timestamp.is_some());
+        let is_recreated = || {
+            self.pod_named(&pod.spec.namespace, &pod.name)
+                .is_some_and(|id| self.pods[id.index()].ready)
+        };
         let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
         match workload.filter(|workload| !workload.removed) {
             Some(workload) => pod.removed && self.is_rolled_out(workload),
@@ -70,15 +86,25 @@ impl World {
         let policy = workload.spec.stateful_set_policy;
         let is_current = |pod: &&Pod| {
             pod.owner.is_some_and(|owner| {
-                owner.revision == workload.revision || policy.on_delete || owner.ordinal < policy.partition
+                owner.revision == workload.revision
+                    || policy.on_delete
+                    || owner.ordinal < policy.partition
             })
         };
-        let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.is_active());
+        let pods = workload
+            .pods
+            .iter()
+            .map(|id| &self.pods[id.index()])
+            .filter(|pod| pod.is_active());
         pods.filter(|pod| pod.ready).filter(is_current).count() as u32 >= workload.spec.replicas
     }
 
     fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
-        self.attachments_of(id).find(|candidate| self.controller.scheduled_pods(candidate.node, id).is_empty())
+        self.attachments_of(id).find(|candidate| {
+            self.controller
+                .scheduled_pods(candidate.node, id)
+                .is_empty()
+        })
     }
 
     /// Returns the chain of blockers for a goal. It continues from a deleted pod to its workload,
@@ -86,16 +112,27 @@ impl World {
     #[must_use]
     pub fn goal_blockers(&self, goal: Goal) -> Vec<Blocker> {
         match goal {
-            Goal::Pod(id) => match self.pod(id).filter(|pod| pod.removed).and_then(|pod| pod.owner) {
+            Goal::Pod(id) => match self
+                .pod(id)
+                .filter(|pod| pod.removed)
+                .and_then(|pod| pod.owner)
+            {
                 Some(owner) => self.workload_blockers(owner.workload),
                 None => self.pod_blockers(id),
             },
             Goal::Claim(id) => {
                 let mut blockers = self.claim_blockers(id);
-                let mut pods = self.pods().filter(|(_, pod)| pod.is_active() && !pod.is_finished());
-                if let [blocker @ Blocker { rule: Rule::WaitForFirstConsumer, .. }] = &mut blockers[..]
-                    && let Some((consumer, _)) =
-                        pods.find(|(_, pod)| self.claims_of(pod).any(|candidate| candidate == Some(id)))
+                let mut pods = self
+                    .pods()
+                    .filter(|(_, pod)| pod.is_active() && !pod.is_finished());
+                if let [
+                    blocker @ Blocker {
+                        rule: Rule::WaitForFirstConsumer,
+                        ..
+                    },
+                ] = &mut blockers[..]
+                    && let Some((consumer, _)) = pods
+                        .find(|(_, pod)| self.claims_of(pod).any(|candidate| candidate == Some(id)))
                 {
                     (blocker.refs.pod, blocker.resolution) = (Some(consumer), Resolution::WithNext);
                     blockers.extend(self.pod_blockers(consumer));
@@ -108,11 +145,19 @@ impl World {
 
     fn volume_blockers(&self, id: VolumeId) -> Vec<Blocker> {
         let mut chain = BlockerChain::default();
-        let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else { return Vec::new() };
+        let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else {
+            return Vec::new();
+        };
         let node = self.stale_attachment(id).map(|candidate| candidate.node);
         if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
             match self.volume_delete_blocker(id) {
-                Some(rule) => chain.push(rule, ObjectRefs { claim: volume.claim, ..ObjectRefs::volume(id).with_node(node) }),
+                Some(rule) => chain.push(
+                    rule,
+                    ObjectRefs {
+                        claim: volume.claim,
+                        ..ObjectRefs::volume(id).with_node(node)
+                    },
+                ),
                 None => _ = self.explain_stall(Operation::FinalizeVolume(id), None, &mut chain),
             }
         }

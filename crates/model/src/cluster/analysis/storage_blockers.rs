@@ -1,6 +1,6 @@
 //! Finds what blocks a volume expansion, a snapshot, or a PVC with a data source.
 
-use super::chain::{BlockerChain, Resolution, Blocker, finish_chain};
+use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
 use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, SnapshotId};
 use crate::cluster::api::object::{Claim, DriverCall};
@@ -14,7 +14,9 @@ impl World {
     /// Appends the reason why a PVC is smaller than requested.
     pub(crate) fn explain_expansion(&self, id: ClaimId, chain: &mut BlockerChain) {
         let claim = &self.claims[id.index()];
-        let Some((volume_id, volume, driver)) = self.expansion_target(claim) else { return };
+        let Some((volume_id, volume, driver)) = self.expansion_target(claim) else {
+            return;
+        };
         let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
         if self.explain_stall(Operation::Expand(id), None, chain) {
             return;
@@ -24,11 +26,16 @@ impl World {
         } else if volume.spec.size < claim.spec.size {
             match (claim.last_error, claim.driver_call) {
                 (Some(rule), _) => chain.push_resolved(rule, refs, Resolution::Never),
-                (None, Some(DriverCall::InFlight(end))) => chain.push_resolved(Rule::Resizing, refs, Resolution::Between(end, end)),
+                (None, Some(DriverCall::InFlight(end))) => {
+                    chain.push_resolved(Rule::Resizing, refs, Resolution::Between(end, end))
+                }
                 (None, _) => {}
             }
         } else if let Some(pending) = claim.fs_resize_pending_since {
-            let mounted = self.expandable_mounts(claim).map(|(_, since)| since.max(pending)).min();
+            let mounted = self
+                .expandable_mounts(claim)
+                .map(|(_, since)| since.max(pending))
+                .min();
             match mounted {
                 Some(_) if driver.expansion == ExpansionSupport::Offline => {
                     chain.push_resolved(Rule::OfflineExpansionOnly, refs, Resolution::Never);
@@ -69,14 +76,23 @@ impl World {
     }
 
     fn explain_snapshot(&self, id: SnapshotId, chain: &mut BlockerChain) {
-        let existing = self.snapshot(id).filter(|snapshot| !snapshot.removed && !chain.is_full());
+        let existing = self
+            .snapshot(id)
+            .filter(|snapshot| !snapshot.removed && !chain.is_full());
         let Some(snapshot) = existing else { return };
         let refs = ObjectRefs::snapshot(id);
         if let Some(DriverCall::InFlight(time)) = snapshot.driver_call {
-            chain.push_resolved(Rule::SnapshotInProgress, refs, Resolution::Between(time, time));
+            chain.push_resolved(
+                Rule::SnapshotInProgress,
+                refs,
+                Resolution::Between(time, time),
+            );
         } else if snapshot.deletion_timestamp.is_some() {
             if let Some(claim) = self.claim_restoring_from(id) {
-                let refs = ObjectRefs { snapshot: Some(id), ..ObjectRefs::claim(claim) };
+                let refs = ObjectRefs {
+                    snapshot: Some(id),
+                    ..ObjectRefs::claim(claim)
+                };
                 chain.push(Rule::SnapshotInUse, refs);
                 self.explain_unbound_claim(claim, chain);
             }

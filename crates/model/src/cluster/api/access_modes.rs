@@ -28,7 +28,9 @@ impl AccessModes {
 
     /// Returns the modes in the order of the Kubernetes documentation.
     pub fn iter(self) -> impl Iterator<Item = AccessMode> {
-        AccessMode::ALL.into_iter().filter(move |&mode| self.contains(mode))
+        AccessMode::ALL
+            .into_iter()
+            .filter(move |&mode| self.contains(mode))
     }
 
     /// Returns `true` if the volume may be attached to several nodes at once, because the set is
@@ -38,7 +40,8 @@ impl AccessModes {
     /// Source: Kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
     #[must_use]
     pub const fn is_multi_attach_allowed(self) -> bool {
-        let single_node = 1 << AccessMode::ReadWriteOnce as u8 | 1 << AccessMode::ReadWriteOncePod as u8;
+        let single_node =
+            1 << AccessMode::ReadWriteOnce as u8 | 1 << AccessMode::ReadWriteOncePod as u8;
         self.0 == 0 || self.0 & !single_node != 0
     }
 

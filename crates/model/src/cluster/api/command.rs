@@ -6,7 +6,9 @@ use super::object::TaintEffect;
 use super::operation::Operation;
 use super::quantity::Quantity;
 use super::snapshot::SnapshotSpec;
-use super::spec::{ClaimSpec, StorageClass, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
+use super::spec::{
+    ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
+};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use crate::variants::variants;
@@ -271,7 +273,9 @@ impl ControllerAction {
             | ControllerAction::StopContainer(_)
             | ControllerAction::Unmount(_) => Actor::Kubelet,
             ControllerAction::WriteBack(_) => Actor::Environment,
-            ControllerAction::MarkNodeUnreachable(_) | ControllerAction::TaintNode(_) => Actor::NodeLifecycle,
+            ControllerAction::MarkNodeUnreachable(_) | ControllerAction::TaintNode(_) => {
+                Actor::NodeLifecycle
+            }
             ControllerAction::Evict(_) => Actor::TaintEviction,
             ControllerAction::GarbageCollectPod(_) => Actor::PodGc,
             ControllerAction::AcquireLeadership => Actor::Environment,

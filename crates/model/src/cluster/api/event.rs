@@ -54,27 +54,45 @@ pub struct ObjectRefs {
 /// Constructors and builder methods.
 impl ObjectRefs {
     pub(crate) fn pod(pod: PodId) -> ObjectRefs {
-        ObjectRefs { pod: Some(pod), ..ObjectRefs::default() }
+        ObjectRefs {
+            pod: Some(pod),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn node(node: NodeId) -> ObjectRefs {
-        ObjectRefs { node: Some(node), ..ObjectRefs::default() }
+        ObjectRefs {
+            node: Some(node),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn volume(volume: VolumeId) -> ObjectRefs {
-        ObjectRefs { volume: Some(volume), ..ObjectRefs::default() }
+        ObjectRefs {
+            volume: Some(volume),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn claim(claim: ClaimId) -> ObjectRefs {
-        ObjectRefs { claim: Some(claim), ..ObjectRefs::default() }
+        ObjectRefs {
+            claim: Some(claim),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn snapshot(snapshot: SnapshotId) -> ObjectRefs {
-        ObjectRefs { snapshot: Some(snapshot), ..ObjectRefs::default() }
+        ObjectRefs {
+            snapshot: Some(snapshot),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn workload(workload: WorkloadId) -> ObjectRefs {
-        ObjectRefs { workload: Some(workload), ..ObjectRefs::default() }
+        ObjectRefs {
+            workload: Some(workload),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn with_node(mut self, node: Option<NodeId>) -> ObjectRefs {
@@ -82,7 +100,11 @@ impl ObjectRefs {
         self
     }
 
-    pub(crate) fn with_holder(mut self, other_node: Option<NodeId>, other_pod: Option<PodId>) -> ObjectRefs {
+    pub(crate) fn with_holder(
+        mut self,
+        other_node: Option<NodeId>,
+        other_pod: Option<PodId>,
+    ) -> ObjectRefs {
         (self.other_node, self.other_pod) = (other_node, other_pod);
         self
     }

@@ -169,7 +169,8 @@ impl Pod {
     /// Source: Kubernetes `pkg/volume/util/util.go`, `IsPodTerminated`.
     #[must_use]
     pub fn needs_volumes(&self) -> bool {
-        let terminated = self.is_finished_or_removed() || self.deletion_timestamp.is_some() && self.phase != PodPhase::Running;
+        let terminated = self.is_finished_or_removed()
+            || self.deletion_timestamp.is_some() && self.phase != PodPhase::Running;
         !terminated && self.node.is_some()
     }
 
@@ -357,7 +358,10 @@ impl Workload {
 
     /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
-        let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful_set_policy.partition);
+        let old = self
+            .old_templates
+            .first()
+            .filter(|_| ordinal < self.spec.stateful_set_policy.partition);
         old.map_or(self.revision, |(revision, _)| *revision)
     }
 
@@ -405,7 +409,12 @@ impl Claim {
     /// Returns `true` if `spec.resources` requests more than `status.capacity`.
     #[must_use]
     pub fn needs_expansion(&self) -> bool {
-        self.bound && !self.removed && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
+        self.bound
+            && !self.removed
+            && self
+                .capacity
+                .as_ref()
+                .is_some_and(|capacity| *capacity < self.spec.size)
     }
 
     /// Returns the condition of an expansion in progress.

@@ -38,12 +38,14 @@
 //! all of them were seen.
 
 use super::access_modes::AccessModes;
-use super::object::{TaintEffect, PodPhase, ReplicaSet, VolumePhase, DriverCall};
+use super::object::{DriverCall, PodPhase, ReplicaSet, TaintEffect, VolumePhase};
 use super::quantity::Quantity;
 use super::quota::ResourceQuota;
 use super::rule::Rule;
 use super::snapshot::{Snapshot, SnapshotClass};
-use super::spec::{ClaimRef, ClaimSpec, StorageClass, CsiDriver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
+use super::spec::{
+    ClaimRef, ClaimSpec, CsiDriver, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadSpec,
+};
 use super::timings::Timings;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
@@ -96,7 +98,10 @@ impl ClusterSnapshot {
     /// Creates an empty snapshot with the given time.
     #[must_use]
     pub fn empty_at(now: Millis) -> ClusterSnapshot {
-        ClusterSnapshot { now, ..ClusterSnapshot::default() }
+        ClusterSnapshot {
+            now,
+            ..ClusterSnapshot::default()
+        }
     }
 }
 
@@ -155,14 +160,25 @@ impl Node {
     /// still be running.
     #[must_use]
     pub fn unreachable(name: Name, last_transition_time: Millis) -> Node {
-        let unreachable_since = Some(last_transition_time - Timings::default().node_unreachable.typical);
-        Node { ready: false, last_transition_time, unreachable_since, no_execute_since: Some(last_transition_time), ..Node::ready(name) }
+        let unreachable_since =
+            Some(last_transition_time - Timings::default().node_unreachable.typical);
+        Node {
+            ready: false,
+            last_transition_time,
+            unreachable_since,
+            no_execute_since: Some(last_transition_time),
+            ..Node::ready(name)
+        }
     }
 
     /// Creates a node whose Node object was deleted at the given time.
     #[must_use]
     pub fn removed(name: Name, last_transition_time: Millis) -> Node {
-        Node { removed: Some(last_transition_time), unreachable_since: Some(last_transition_time), ..Node::ready(name) }
+        Node {
+            removed: Some(last_transition_time),
+            unreachable_since: Some(last_transition_time),
+            ..Node::ready(name)
+        }
     }
 }
 
@@ -191,13 +207,20 @@ impl Volume {
             access_modes: AccessMode::ReadWriteOnce.into(),
             block: false,
             attributes_class: None,
-            claim_ref: Some(ClaimRef { namespace, name: claim }),
+            claim_ref: Some(ClaimRef {
+                namespace,
+                name: claim,
+            }),
             node_affinity: None,
             labels: Vec::new(),
             reclaim_policy: ReclaimPolicy::Delete,
             read_only: false,
         };
-        Volume { spec, phase: VolumePhase::Bound, deletion_timestamp: None }
+        Volume {
+            spec,
+            phase: VolumePhase::Bound,
+            deletion_timestamp: None,
+        }
     }
 }
 
@@ -373,13 +396,21 @@ impl Pod {
     /// Creates a pod that was scheduled to a node at the given time and has not started.
     #[must_use]
     pub fn scheduled(spec: PodSpec, node: Name, since: Millis) -> Pod {
-        Pod { node: Some((node, since)), ..Pod::pending(spec) }
+        Pod {
+            node: Some((node, since)),
+            ..Pod::pending(spec)
+        }
     }
 
     /// Creates a Ready pod that has been running since the given time.
     #[must_use]
     pub fn running(spec: PodSpec, node: Name, since: Millis) -> Pod {
-        Pod { phase: PodPhase::Running, ready: true, started_at: Some(since), ..Pod::scheduled(spec, node, since) }
+        Pod {
+            phase: PodPhase::Running,
+            ready: true,
+            started_at: Some(since),
+            ..Pod::scheduled(spec, node, since)
+        }
     }
 }
 
@@ -440,13 +471,21 @@ impl Attachment {
     /// Creates an attachment that has been attaching since the given time (`creationTimestamp`).
     #[must_use]
     pub fn attaching(volume: Name, node: Name, since: Millis) -> Attachment {
-        Attachment { attached: false, call_started_at: Some(since), ..Attachment::attached(volume, node) }
+        Attachment {
+            attached: false,
+            call_started_at: Some(since),
+            ..Attachment::attached(volume, node)
+        }
     }
 
     /// Creates an attachment that has been detaching since the given time (`deletionTimestamp`).
     #[must_use]
     pub fn detaching(volume: Name, node: Name, since: Millis) -> Attachment {
-        Attachment { deleting: true, call_started_at: Some(since), ..Attachment::attached(volume, node) }
+        Attachment {
+            deleting: true,
+            call_started_at: Some(since),
+            ..Attachment::attached(volume, node)
+        }
     }
 }
 

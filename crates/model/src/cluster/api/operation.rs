@@ -49,9 +49,9 @@ impl Operation {
             // `pkg/util/goroutinemap/exponentialbackoff`
             Operation::Mount(_) | Operation::Unmount(_) => Timing::secs(0, 61, 122),
             // An estimate.
-            Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_) => {
-                Timing::secs(1, 5, 30)
-            }
+            Operation::FinalizePod(_)
+            | Operation::FinalizeClaim(_)
+            | Operation::FinalizeVolume(_) => Timing::secs(1, 5, 30),
         }
     }
 
@@ -62,12 +62,17 @@ impl Operation {
             | Operation::Start(pod)
             | Operation::Unmount(pod)
             | Operation::FinalizePod(pod) => ObjectRefs::pod(pod),
-            Operation::Provision(claim) | Operation::Expand(claim) | Operation::FinalizeClaim(claim) => {
-                ObjectRefs::claim(claim)
-            }
+            Operation::Provision(claim)
+            | Operation::Expand(claim)
+            | Operation::FinalizeClaim(claim) => ObjectRefs::claim(claim),
             Operation::Attach(volume, node) => ObjectRefs::volume(volume).with_node(Some(node)),
-            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => ObjectRefs::volume(volume),
+            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => {
+                ObjectRefs::volume(volume)
+            }
         };
-        ObjectRefs { operation: Some(self), ..object_refs }
+        ObjectRefs {
+            operation: Some(self),
+            ..object_refs
+        }
     }
 }

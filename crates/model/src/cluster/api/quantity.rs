@@ -69,12 +69,18 @@ impl Quantity {
             None => ("", rest),
         };
         let (_, rest) = split_prefix(suffix, |byte| b"eEinumkKMGTP".contains(&byte));
-        let (_, rest) = split_prefix(rest.strip_prefix(['-', '+']).unwrap_or(rest), |byte| byte.is_ascii_digit());
+        let (_, rest) = split_prefix(rest.strip_prefix(['-', '+']).unwrap_or(rest), |byte| {
+            byte.is_ascii_digit()
+        });
         if !rest.is_empty() {
             return Err(ParseQuantityError::Format);
         }
         let (format, power) = parse_suffix(suffix).ok_or(ParseQuantityError::Suffix)?;
-        let mut digits: Vec<u8> = integer.bytes().chain(fraction.bytes()).map(|byte| byte - b'0').collect();
+        let mut digits: Vec<u8> = integer
+            .bytes()
+            .chain(fraction.bytes())
+            .map(|byte| byte - b'0')
+            .collect();
         let mut exponent = -(fraction.len() as i64);
         if format == Format::BinarySI {
             (0..power).for_each(|_| double(&mut digits));
@@ -83,9 +89,17 @@ impl Quantity {
         }
         let amount = Quantity::rounded(negative, digits, exponent, NANO, format);
         // Only amounts with a binary suffix are capped.
-        let max = Quantity { negative, ..Quantity::from_bytes(i64::MAX as u64) };
-        let overflows = format == Format::BinarySI && amount.cmp_magnitude(&max) == Ordering::Greater;
-        Ok(if overflows { Quantity { format, ..max } } else { amount })
+        let max = Quantity {
+            negative,
+            ..Quantity::from_bytes(i64::MAX as u64)
+        };
+        let overflows =
+            format == Format::BinarySI && amount.cmp_magnitude(&max) == Ordering::Greater;
+        Ok(if overflows {
+            Quantity { format, ..max }
+        } else {
+            amount
+        })
     }
 
     /// Creates a quantity from a number of bytes.
@@ -129,7 +143,12 @@ impl Quantity {
         if digits.is_empty() {
             exponent = 0;
         }
-        Quantity { negative: negative && !digits.is_empty(), digits: digits.into(), exponent, format }
+        Quantity {
+            negative: negative && !digits.is_empty(),
+            digits: digits.into(),
+            exponent,
+            format,
+        }
     }
 
     /// Returns the sign: -1, 0 or 1.
@@ -159,7 +178,11 @@ impl Quantity {
     #[must_use]
     pub fn value(&self) -> Option<i64> {
         let rounded = self.round_to_bytes();
-        let digits = rounded.digits.iter().copied().chain((0..rounded.exponent).map(|_| 0));
+        let digits = rounded
+            .digits
+            .iter()
+            .copied()
+            .chain((0..rounded.exponent).map(|_| 0));
         let mut value = 0_i64;
         for digit in digits.take(20) {
             let digit = i64::from(digit) * i64::from(rounded.sign());
@@ -175,14 +198,23 @@ impl Quantity {
         if self.sign() <= 0 {
             return 0;
         }
-        let scaled = Quantity { exponent: self.exponent.saturating_add(3), ..self.clone() };
+        let scaled = Quantity {
+            exponent: self.exponent.saturating_add(3),
+            ..self.clone()
+        };
         scaled.value().map_or(u64::MAX, i64::unsigned_abs)
     }
 
     /// Returns the quantity rounded away from zero to whole bytes.
     #[must_use]
     pub fn round_to_bytes(&self) -> Quantity {
-        Quantity::rounded(self.negative, self.digits.to_vec(), self.exponent, 0, self.format)
+        Quantity::rounded(
+            self.negative,
+            self.digits.to_vec(),
+            self.exponent,
+            0,
+            self.format,
+        )
     }
 
     fn cmp_magnitude(&self, other: &Quantity) -> Ordering {
@@ -190,7 +222,9 @@ impl Quantity {
             0 => i64::MIN,
             count => count + item.exponent,
         };
-        magnitude(self).cmp(&magnitude(other)).then_with(|| self.digits.cmp(&other.digits))
+        magnitude(self)
+            .cmp(&magnitude(other))
+            .then_with(|| self.digits.cmp(&other.digits))
     }
 }
 
@@ -198,7 +232,11 @@ impl Ord for Quantity {
     fn cmp(&self, other: &Quantity) -> Ordering {
         let by_sign = self.sign().cmp(&other.sign());
         by_sign.then_with(|| {
-            let (small, large) = if self.negative { (other, self) } else { (self, other) };
+            let (small, large) = if self.negative {
+                (other, self)
+            } else {
+                (self, other)
+            };
             small.cmp_magnitude(large)
         })
     }
@@ -229,7 +267,9 @@ impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut digits = self.digits.to_vec();
         if self.format == Format::BinarySI && self.exponent >= 0 {
-            let mut value = self.value().unwrap_or(if self.negative { i64::MIN } else { i64::MAX });
+            let mut value = self
+                .value()
+                .unwrap_or(if self.negative { i64::MIN } else { i64::MAX });
             let mut suffix = 0;
             if value.unsigned_abs() >= 1024 {
                 while value % 1024 == 0 && suffix + 1 < BINARY_SUFFIXES.len() {
@@ -243,13 +283,20 @@ impl fmt::Display for Quantity {
             return f.write_str("0");
         }
         let si_exponent = self.exponent.div_euclid(3) * 3;
-        let largest = if self.format == Format::DecimalExponent { i64::MAX } else { 18 };
+        let largest = if self.format == Format::DecimalExponent {
+            i64::MAX
+        } else {
+            18
+        };
         let exponent = si_exponent.min(largest);
         digits.extend((exponent..self.exponent).map(|_| 0));
         if self.negative {
             f.write_str("-")?;
         }
-        let text: String = digits.iter().map(|digit| char::from(b'0' + digit)).collect();
+        let text: String = digits
+            .iter()
+            .map(|digit| char::from(b'0' + digit))
+            .collect();
         f.write_str(&text)?;
         match self.format {
             Format::DecimalExponent if exponent == 0 => Ok(()),

@@ -35,7 +35,10 @@ pub struct QuotaUsage {
 impl ResourceQuota {
     pub(crate) fn covers(&self, pod: &PodSpec) -> bool {
         pod.namespace == self.namespace
-            && self.scopes.iter().all(|scope| scope.matches(&pod.quota_usage.scopes))
+            && self
+                .scopes
+                .iter()
+                .all(|scope| scope.matches(&pod.quota_usage.scopes))
     }
 
     /// Returns the total that this quota charges for the given pods and PVCs, counting only those
@@ -46,9 +49,12 @@ impl ResourceQuota {
         claims: impl IntoIterator<Item = &'a ClaimSpec>,
     ) -> ResourceList {
         let mut total = ResourceList::default();
-        pods.into_iter().filter(|pod| self.covers(pod)).for_each(|pod| total.add(&pod.quota_usage.amounts));
-        let claims =
-            claims.into_iter().filter(|claim| claim.namespace == self.namespace && self.scopes.is_empty());
+        pods.into_iter()
+            .filter(|pod| self.covers(pod))
+            .for_each(|pod| total.add(&pod.quota_usage.amounts));
+        let claims = claims
+            .into_iter()
+            .filter(|claim| claim.namespace == self.namespace && self.scopes.is_empty());
         claims.for_each(|claim| total.add(&claim_usage(claim)));
         total
     }
@@ -57,12 +63,16 @@ impl ResourceQuota {
 fn claim_usage(claim: &ClaimSpec) -> ResourceList {
     let mut usage = ResourceList::default();
     usage.set("count/persistentvolumeclaims", ResourceList::UNIT);
-    for (name, amount) in
-        [("persistentvolumeclaims", ResourceList::UNIT), ("requests.storage", claim.size.milli_value())]
-    {
+    for (name, amount) in [
+        ("persistentvolumeclaims", ResourceList::UNIT),
+        ("requests.storage", claim.size.milli_value()),
+    ] {
         usage.set(name, amount);
         if let Some(class) = &claim.class {
-            usage.set(&[class.as_str(), ".storageclass.storage.k8s.io/", name].concat(), amount);
+            usage.set(
+                &[class.as_str(), ".storageclass.storage.k8s.io/", name].concat(),
+                amount,
+            );
         }
     }
     usage

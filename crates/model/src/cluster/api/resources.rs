@@ -16,7 +16,9 @@ impl ResourceList {
     /// Returns the amount of a resource, or `None` if it is not listed.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<u64> {
-        self.iter().find(|(key, _)| *key == name).map(|(_, amount)| amount)
+        self.iter()
+            .find(|(key, _)| *key == name)
+            .map(|(_, amount)| amount)
     }
 
     /// Returns the amount of a resource, or 0 if it is not listed.
@@ -55,18 +57,24 @@ impl ResourceList {
 
     /// Copies the resources that are not listed yet from `defaults`.
     pub fn default_to(&mut self, defaults: &ResourceList) {
-        defaults.iter().for_each(|(name, amount)| self.set(name, self.get(name).unwrap_or(amount)));
+        defaults
+            .iter()
+            .for_each(|(name, amount)| self.set(name, self.get(name).unwrap_or(amount)));
     }
 
     fn merge(&mut self, other: &ResourceList, combine: fn(u64, u64) -> u64) {
-        other.iter().for_each(|(name, amount)| self.set(name, combine(self.amount(name), amount)));
+        other
+            .iter()
+            .for_each(|(name, amount)| self.set(name, combine(self.amount(name), amount)));
     }
 }
 
 impl<S: AsRef<str>> FromIterator<(S, u64)> for ResourceList {
     fn from_iter<I: IntoIterator<Item = (S, u64)>>(amounts: I) -> ResourceList {
         let mut list = ResourceList::default();
-        amounts.into_iter().for_each(|(name, amount)| list.set(name.as_ref(), amount));
+        amounts
+            .into_iter()
+            .for_each(|(name, amount)| list.set(name.as_ref(), amount));
         list
     }
 }

@@ -4,7 +4,7 @@
 
 use super::object::TaintEffect;
 use super::resources::ResourceList;
-use super::selector::{Requirement, NodeSelectorTerm, matches_any_term};
+use super::selector::{NodeSelectorTerm, Requirement, matches_any_term};
 use super::spec::Label;
 use crate::place::Name;
 use alloc::sync::Arc;
@@ -54,9 +54,15 @@ impl Scheduling {
     #[must_use]
     pub fn matches_node(&self, name: &str, labels: &[Label]) -> bool {
         let terms = self.node_affinity.as_deref();
-        let mut requirements = terms.into_iter().flatten().flat_map(|term| &term.expressions);
+        let mut requirements = terms
+            .into_iter()
+            .flatten()
+            .flat_map(|term| &term.expressions);
         if requirements.any(|requirement| *requirement.key == *NODE_NAME_FIELD) {
-            return matches_any_term(terms, &[labels, &[Label::new(NODE_NAME_FIELD, name)]].concat());
+            return matches_any_term(
+                terms,
+                &[labels, &[Label::new(NODE_NAME_FIELD, name)]].concat(),
+            );
         }
         matches_any_term(terms, labels)
     }
@@ -65,8 +71,14 @@ impl Scheduling {
     #[must_use]
     pub fn toleration(&self, key: &str, value: &str, effect: TaintEffect) -> Option<&Toleration> {
         self.tolerations.iter().find(|toleration| {
-            toleration.key.as_deref().is_none_or(|expected| expected == key)
-                && toleration.value.as_deref().is_none_or(|expected| expected == value)
+            toleration
+                .key
+                .as_deref()
+                .is_none_or(|expected| expected == key)
+                && toleration
+                    .value
+                    .as_deref()
+                    .is_none_or(|expected| expected == value)
                 && toleration.effect.is_none_or(|expected| expected == effect)
         })
     }
@@ -74,7 +86,8 @@ impl Scheduling {
     /// Returns `true` if the pod tolerates a taint.
     #[must_use]
     pub fn tolerates(&self, taint: &Taint) -> bool {
-        self.toleration(&taint.key, &taint.value, taint.effect).is_some()
+        self.toleration(&taint.key, &taint.value, taint.effect)
+            .is_some()
     }
 
     /// Returns `true` if any of the pod's own constraints refers to other pods.
@@ -93,7 +106,9 @@ impl Scheduling {
             (a.port, &a.protocol) == (b.port, &b.protocol)
                 && (a.ip.is_none() || b.ip.is_none() || a.ip == b.ip)
         };
-        self.host_ports.iter().any(|a| other.host_ports.iter().any(|b| conflict(a, b)))
+        self.host_ports
+            .iter()
+            .any(|a| other.host_ports.iter().any(|b| conflict(a, b)))
     }
 }
 
@@ -158,10 +173,20 @@ impl PodSelector {
     /// Returns `true` if a pod with this namespace and these labels is selected.
     #[must_use]
     pub fn matches(&self, namespace: &str, labels: &[Label]) -> bool {
-        let all_match = |requirements: &[Requirement], labels: &[Label]| requirements.iter().all(|requirement| requirement.matches(labels));
-        let by_label = |requirements| all_match(requirements, &[Label::new(NAMESPACE_NAME_LABEL, namespace)]);
-        self.labels.as_deref().is_some_and(|requirements| all_match(requirements, labels))
-            && (self.namespaces.iter().any(|name| name.as_str() == namespace)
+        let all_match = |requirements: &[Requirement], labels: &[Label]| {
+            requirements
+                .iter()
+                .all(|requirement| requirement.matches(labels))
+        };
+        let by_label =
+            |requirements| all_match(requirements, &[Label::new(NAMESPACE_NAME_LABEL, namespace)]);
+        self.labels
+            .as_deref()
+            .is_some_and(|requirements| all_match(requirements, labels))
+            && (self
+                .namespaces
+                .iter()
+                .any(|name| name.as_str() == namespace)
                 || self.namespace_selector.as_deref().is_some_and(by_label))
     }
 }

@@ -52,14 +52,19 @@ impl Requirement {
     /// Creates a requirement that matches exactly this label.
     #[must_use]
     pub fn from_label(label: Label) -> Requirement {
-        Requirement { key: label.key, operator: Operator::In, values: Vec::from([label.value]) }
+        Requirement {
+            key: label.key,
+            operator: Operator::In,
+            values: Vec::from([label.value]),
+        }
     }
 
     /// Returns `true` if the labels satisfy the requirement.
     #[must_use]
     pub fn matches(&self, labels: &[Label]) -> bool {
         let actual = Label::find(labels, &self.key);
-        let listed = || actual.is_some_and(|actual| self.values.iter().any(|value| **value == *actual));
+        let listed =
+            || actual.is_some_and(|actual| self.values.iter().any(|value| **value == *actual));
         let numbers = || {
             let value = self.values.first()?.parse::<i64>().ok()?;
             Some((actual?.parse::<i64>().ok()?, value))
@@ -91,7 +96,11 @@ impl NodeSelectorTerm {
     #[must_use]
     pub fn matches(&self, node: &[Label]) -> bool {
         let empty = self.expressions.is_empty() && !self.has_match_fields;
-        !empty && self.expressions.iter().all(|requirement| requirement.matches(node))
+        !empty
+            && self
+                .expressions
+                .iter()
+                .all(|requirement| requirement.matches(node))
     }
 }
 
@@ -107,5 +116,8 @@ pub fn terms_for_any_label(labels: Vec<Label>) -> Option<Vec<NodeSelectorTerm>> 
     let mut labels = labels.into_iter();
     let mut requirement = Requirement::from_label(labels.next()?);
     requirement.values.extend(labels.map(|label| label.value));
-    Some(Vec::from([NodeSelectorTerm { expressions: Vec::from([requirement]), has_match_fields: false }]))
+    Some(Vec::from([NodeSelectorTerm {
+        expressions: Vec::from([requirement]),
+        has_match_fields: false,
+    }]))
 }

@@ -6,10 +6,10 @@ use super::quota::QuotaUsage;
 use super::resources::ResourceList;
 use super::rule::Rule;
 use super::scheduling::{Background, Scheduling, Taint};
-use super::selector::{Requirement, NodeSelectorTerm};
+use super::selector::{NodeSelectorTerm, Requirement};
 use crate::place::{Name, Zone};
 use crate::time::Millis;
-use crate::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -32,13 +32,19 @@ impl Label {
     /// Creates a label.
     #[must_use]
     pub fn new(key: &str, value: &str) -> Label {
-        Label { key: key.into(), value: value.into() }
+        Label {
+            key: key.into(),
+            value: value.into(),
+        }
     }
 
     /// Returns the value of the label with the given key.
     #[must_use]
     pub fn find<'l>(labels: &'l [Label], key: &str) -> Option<&'l str> {
-        labels.iter().find(|label| *label.key == *key).map(|label| &*label.value)
+        labels
+            .iter()
+            .find(|label| *label.key == *key)
+            .map(|label| &*label.value)
     }
 }
 
@@ -148,11 +154,18 @@ impl CsiDriver {
             MultiNodeSupport::Block => claim.block,
             MultiNodeSupport::Never => false,
         };
-        if self.max_size.as_ref().is_some_and(|max_size| *max_size < claim.size) {
+        if self
+            .max_size
+            .as_ref()
+            .is_some_and(|max_size| *max_size < claim.size)
+        {
             Some(Rule::SizeOutOfRange)
         } else if claim.access_modes.contains(AccessMode::ReadWriteMany) && !multi_node {
             Some(Rule::MultiNodeUnsupported)
-        } else if claim.access_modes.contains(AccessMode::ReadOnlyMany) && !multi_node && claim.data_source.is_none() {
+        } else if claim.access_modes.contains(AccessMode::ReadOnlyMany)
+            && !multi_node
+            && claim.data_source.is_none()
+        {
             Some(Rule::ReadOnlyWithoutSource)
         } else {
             None
@@ -331,10 +344,16 @@ impl ClaimSpec {
     /// Returns the rule that the PVC violates.
     pub fn validate(&self) -> Result<(), Rule> {
         let has_rwop = self.access_modes.contains(AccessMode::ReadWriteOncePod);
-        if self.access_modes.is_empty() || (has_rwop && self.access_modes != AccessMode::ReadWriteOncePod.into()) {
+        if self.access_modes.is_empty()
+            || (has_rwop && self.access_modes != AccessMode::ReadWriteOncePod.into())
+        {
             return Err(Rule::InvalidAccessModes);
         }
-        if self.size.sign() <= 0 { Err(Rule::InvalidSize) } else { Ok(()) }
+        if self.size.sign() <= 0 {
+            Err(Rule::InvalidSize)
+        } else {
+            Ok(())
+        }
     }
 }
 

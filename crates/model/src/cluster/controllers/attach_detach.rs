@@ -13,13 +13,13 @@ use super::sidecar_backoff::MAX_INTERVAL;
 use super::work_queue::Agenda;
 use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::VolumeAttachment;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::attach::reconciler::{MultiAttachCause, next_loop_tick};
 use crate::cluster::state::attach::{RECONCILER_LOOP_PERIOD, ScheduledPod};
-use crate::cluster::state::world::{CallFault, InFlightCall, EventLog, World};
+use crate::cluster::state::world::{CallFault, EventLog, InFlightCall, World};
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -30,25 +30,39 @@ const NODE_READ_LATENCY: Millis = Millis(10);
 impl World {
     pub(crate) fn plan_attach(&self, plans: &mut Agenda) {
         for in_flight in &self.in_flight_calls {
-            plans.add(Some(in_flight.ends_at), ControllerAction::CompleteCall(in_flight.call));
+            plans.add(
+                Some(in_flight.ends_at),
+                ControllerAction::CompleteCall(in_flight.call),
+            );
         }
-        plans.add(self.next_reconcile_at(), ControllerAction::ReconcileAttachments);
+        plans.add(
+            self.next_reconcile_at(),
+            ControllerAction::ReconcileAttachments,
+        );
     }
 
     /// Returns the time of the next reconciliation: aligned to the loop period, and at least one
     /// period after the last.
     pub(crate) fn next_reconcile_at(&self) -> Option<Millis> {
         let requested = next_loop_tick(self.reconcile_requested_at?);
-        Some(self.last_reconcile_at.map_or(requested, |last| requested.max(last + RECONCILER_LOOP_PERIOD)))
+        Some(self.last_reconcile_at.map_or(requested, |last| {
+            requested.max(last + RECONCILER_LOOP_PERIOD)
+        }))
     }
 
     pub(crate) fn call_end_at(&self, call: &AttachOperation) -> Option<Millis> {
-        self.in_flight_calls.iter().find(|in_flight| in_flight.call == *call).map(|in_flight| in_flight.ends_at)
+        self.in_flight_calls
+            .iter()
+            .find(|in_flight| in_flight.call == *call)
+            .map(|in_flight| in_flight.ends_at)
     }
 
     /// Requests a reconciliation as soon as possible.
     pub(crate) fn request_reconcile(&mut self) {
-        self.reconcile_requested_at = Some(self.reconcile_requested_at.map_or(self.now, |requested| requested.min(self.now)));
+        self.reconcile_requested_at = Some(
+            self.reconcile_requested_at
+                .map_or(self.now, |requested| requested.min(self.now)),
+        );
     }
 
     /// Updates the controller's desired state if the pod has started or stopped needing its
@@ -56,7 +70,9 @@ impl World {
     pub(crate) fn sync_desired_state(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         let needs_volumes = pod.needs_volumes() && pod.volumes.is_some();
-        let (Some(node), true) = (pod.node_id(), needs_volumes != pod.in_desired_state) else { return };
+        let (Some(node), true) = (pod.node_id(), needs_volumes != pod.in_desired_state) else {
+            return;
+        };
         let namespace = pod.spec.namespace.clone();
         for volume in pod.volumes.clone().unwrap_or_default() {
             if !self.is_attachable(volume) {
@@ -64,8 +80,12 @@ impl World {
             }
             let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
             if needs_volumes {
-                let scheduled_pod = ScheduledPod { pod: id, namespace: namespace.clone() };
-                self.controller.add_pod(node, volume, multi_attach_allowed, scheduled_pod);
+                let scheduled_pod = ScheduledPod {
+                    pod: id,
+                    namespace: namespace.clone(),
+                };
+                self.controller
+                    .add_pod(node, volume, multi_attach_allowed, scheduled_pod);
             } else {
                 self.controller.delete_pod(node, volume, id);
             }
@@ -87,7 +107,11 @@ impl World {
                 last_error: None,
             };
             self.attachments.insert(index, attachment);
-            self.controller.mark_volume_attached(volume, node, self.access_modes_of(volume).is_multi_attach_allowed());
+            self.controller.mark_volume_attached(
+                volume,
+                node,
+                self.access_modes_of(volume).is_multi_attach_allowed(),
+            );
             self.request_reconcile();
         }
     }
@@ -107,20 +131,37 @@ impl World {
                 node_object.in_use_mismatch_since = None;
                 // The status write triggers a Node update event, which carries the node's own
                 // `volumesInUse`.
-                self.controller.set_volumes_in_use(node, &node_object.volumes_in_use);
+                self.controller
+                    .set_volumes_in_use(node, &node_object.volumes_in_use);
             }
         }
         for multi_attach_error in result.multi_attach_errors {
             let (kind, other) = match multi_attach_error.cause {
                 MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, None),
-                MultiAttachCause::UsedByPods { same_namespace, .. } => (EventKind::MultiAttachByPod, same_namespace.first().copied()),
+                MultiAttachCause::UsedByPods { same_namespace, .. } => {
+                    (EventKind::MultiAttachByPod, same_namespace.first().copied())
+                }
             };
-            let mut confirmed = self.controller.entries(multi_attach_error.volume).filter(|entry| entry.confirmed);
-            let holder = confirmed.find(|entry| entry.node != multi_attach_error.node).map(|entry| entry.node);
-            let refs = ObjectRefs::pod(multi_attach_error.pod).with_volume(Some(multi_attach_error.volume)).with_node(Some(multi_attach_error.node)).with_holder(holder, other);
+            let mut confirmed = self
+                .controller
+                .entries(multi_attach_error.volume)
+                .filter(|entry| entry.confirmed);
+            let holder = confirmed
+                .find(|entry| entry.node != multi_attach_error.node)
+                .map(|entry| entry.node);
+            let refs = ObjectRefs::pod(multi_attach_error.pod)
+                .with_volume(Some(multi_attach_error.volume))
+                .with_node(Some(multi_attach_error.node))
+                .with_holder(holder, other);
             let pod = &mut self.pods[multi_attach_error.pod.index()];
-            (pod.multi_attach_events, pod.last_multi_attach_at) = (pod.multi_attach_events + 1, Some(now));
-            self.record_event(log, Actor::AttachDetachController, kind, refs.with_rule(Rule::AttachedElsewhere));
+            (pod.multi_attach_events, pod.last_multi_attach_at) =
+                (pod.multi_attach_events + 1, Some(now));
+            self.record_event(
+                log,
+                Actor::AttachDetachController,
+                kind,
+                refs.with_rule(Rule::AttachedElsewhere),
+            );
         }
         for call in result.calls {
             self.begin_call(call, log);
@@ -128,7 +169,9 @@ impl World {
     }
 
     fn begin_call(&mut self, call: AttachOperation, log: &mut EventLog) {
-        let AttachOperation { kind, volume, node, .. } = call;
+        let AttachOperation {
+            kind, volume, node, ..
+        } = call;
         let existing = self.attachment_index(volume, node);
         let event_kind = match (kind, call.forced) {
             (OperationKind::Attach, _) => EventKind::Attaching,
@@ -165,19 +208,37 @@ impl World {
             ForceDetachReason::Timeout => Rule::NodeUnreachable,
             ForceDetachReason::OutOfService => Rule::NodeUnavailable,
         });
-        self.record_event(log, Actor::AttachDetachController, event_kind, ObjectRefs { rule, ..refs });
-        self.in_flight_calls.push(InFlightCall { call, started_at: self.now, ends_at: self.now + duration, fault: None });
+        self.record_event(
+            log,
+            Actor::AttachDetachController,
+            event_kind,
+            ObjectRefs { rule, ..refs },
+        );
+        self.in_flight_calls.push(InFlightCall {
+            call,
+            started_at: self.now,
+            ends_at: self.now + duration,
+            fault: None,
+        });
     }
 
     /// Returns `true` if the Node still lists the volume as in use when it is read again before a
     /// detach.
     fn is_still_in_use(&self, call: &AttachOperation) -> bool {
         let node = &self.nodes[call.node.index()];
-        call.verify_safe_to_detach && node.removed_at.is_none() && node.volumes_in_use.contains(&call.volume)
+        call.verify_safe_to_detach
+            && node.removed_at.is_none()
+            && node.volumes_in_use.contains(&call.volume)
     }
 
     pub(crate) fn end_call(&mut self, call: &AttachOperation, log: &mut EventLog) {
-        let Some(index) = self.in_flight_calls.iter().position(|in_flight| in_flight.call == *call) else { return };
+        let Some(index) = self
+            .in_flight_calls
+            .iter()
+            .position(|in_flight| in_flight.call == *call)
+        else {
+            return;
+        };
         let fault = self.in_flight_calls.remove(index).fault;
         let rejection = match call.kind {
             _ if fault == Some(CallFault::Failed) => Some(Rule::CallFailed),
@@ -195,18 +256,33 @@ impl World {
             (OperationKind::Detach, None) => EventKind::Detached,
             (OperationKind::Detach, Some(_)) => EventKind::DetachFailed,
         };
-        let holder = self.attachments_of(call.volume).find(|attachment| attachment.attached_in_backend && attachment.node != call.node);
-        let refs = ObjectRefs::volume(call.volume).with_node(Some(call.node)).with_holder(holder.map(|attachment| attachment.node), None);
-        self.record_event(log, Actor::Attacher, kind, ObjectRefs { rule: error, ..refs });
+        let holder = self
+            .attachments_of(call.volume)
+            .find(|attachment| attachment.attached_in_backend && attachment.node != call.node);
+        let refs = ObjectRefs::volume(call.volume)
+            .with_node(Some(call.node))
+            .with_holder(holder.map(|attachment| attachment.node), None);
+        self.record_event(
+            log,
+            Actor::Attacher,
+            kind,
+            ObjectRefs {
+                rule: error,
+                ..refs
+            },
+        );
         if let Ok(index) = self.attachment_index(call.volume, call.node) {
             self.attachments[index].last_error = error;
         }
         if rejection.is_none() {
             self.apply_call_effect(call, error.is_none(), log);
         }
-        self.controller.complete_operation(self.now, call, error.is_none());
+        self.controller
+            .complete_operation(self.now, call, error.is_none());
         let node = &mut self.nodes[call.node.index()];
-        if self.controller.in_use(call.volume, call.node) && !node.volumes_in_use.contains(&call.volume) {
+        if self.controller.in_use(call.volume, call.node)
+            && !node.volumes_in_use.contains(&call.volume)
+        {
             node.in_use_mismatch_since.get_or_insert(self.now);
         }
         self.request_reconcile();
@@ -216,11 +292,16 @@ impl World {
     /// Postpones a call that would now succeed until the external-attacher retries it. Returns `false` if
     /// the attacher is not backing off.
     fn await_attacher_retry(&mut self, call: &AttachOperation) -> bool {
-        use Rule::{PublishedToAnotherNode, AttachLimitReached, InstanceNotFound, NodeDeleted};
-        let Ok(index) = self.attachment_index(call.volume, call.node) else { return false };
+        use Rule::{AttachLimitReached, InstanceNotFound, NodeDeleted, PublishedToAnotherNode};
+        let Ok(index) = self.attachment_index(call.volume, call.node) else {
+            return false;
+        };
         let backs_off = matches!(
             (call.kind, self.attachments[index].last_error),
-            (OperationKind::Attach, Some(PublishedToAnotherNode | AttachLimitReached | NodeDeleted)) | (OperationKind::Detach, Some(InstanceNotFound))
+            (
+                OperationKind::Attach,
+                Some(PublishedToAnotherNode | AttachLimitReached | NodeDeleted)
+            ) | (OperationKind::Detach, Some(InstanceNotFound))
         );
         if !backs_off {
             return false;
@@ -229,13 +310,25 @@ impl World {
         let started_at = self.next_retry(MAX_INTERVAL);
         let ends_at = started_at + self.duration_of(|timings| call.kind.duration(timings));
         self.attachments[index].last_error = None;
-        self.in_flight_calls.push(InFlightCall { call: *call, started_at, ends_at, fault: None });
+        self.in_flight_calls.push(InFlightCall {
+            call: *call,
+            started_at,
+            ends_at,
+            fault: None,
+        });
         true
     }
 
     /// Applies the effect of a call that the driver accepted, whether or not its response arrives.
-    fn apply_call_effect(&mut self, call: &AttachOperation, response_received: bool, log: &mut EventLog) {
-        let Ok(index) = self.attachment_index(call.volume, call.node) else { return };
+    fn apply_call_effect(
+        &mut self,
+        call: &AttachOperation,
+        response_received: bool,
+        log: &mut EventLog,
+    ) {
+        let Ok(index) = self.attachment_index(call.volume, call.node) else {
+            return;
+        };
         match call.kind {
             OperationKind::Attach => {
                 let machine = self.nodes[call.node.index()].machine_generation;
@@ -255,27 +348,47 @@ impl World {
     }
 
     fn attach_error(&self, call: &AttachOperation) -> Option<Rule> {
-        let Ok(index) = self.attachment_index(call.volume, call.node) else { return Some(Rule::CallFailed) };
+        let Ok(index) = self.attachment_index(call.volume, call.node) else {
+            return Some(Rule::CallFailed);
+        };
         let node = &self.nodes[call.node.index()];
         let modes = self.access_modes_of(call.volume);
         let multi_attach_allowed = modes.is_multi_attach_allowed();
-        let is_attached_in_backend = |attachment: &&VolumeAttachment| attachment.attached_in_backend;
+        let is_attached_in_backend =
+            |attachment: &&VolumeAttachment| attachment.attached_in_backend;
         if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)
-        } else if self.volumes[call.volume.index()].deletion_timestamp.is_some() {
+        } else if self.volumes[call.volume.index()]
+            .deletion_timestamp
+            .is_some()
+        {
             Some(Rule::VolumeMarkedForDeletion)
         } else if node.removed_at.is_some() {
             Some(Rule::NodeDeleted)
         } else if let Err(rule) = modes.to_csi(false) {
             Some(rule)
-        } else if !multi_attach_allowed && self.attachments_of(call.volume).filter(is_attached_in_backend).any(|attachment| attachment.node != call.node) {
+        } else if !multi_attach_allowed
+            && self
+                .attachments_of(call.volume)
+                .filter(is_attached_in_backend)
+                .any(|attachment| attachment.node != call.node)
+        {
             Some(Rule::PublishedToAnotherNode)
         } else {
             let driver = &self.volumes[call.volume.index()].spec.driver;
-            let limit = node.spec.limits.iter().find(|limit| limit.driver == *driver)?.actual?;
+            let limit = node
+                .spec
+                .limits
+                .iter()
+                .find(|limit| limit.driver == *driver)?
+                .actual?;
             let on_node = self.attachments.iter().filter(is_attached_in_backend);
-            let on_node = on_node.filter(|attachment| attachment.node == call.node && attachment.volume != call.volume);
-            let count = on_node.filter(|attachment| self.volumes[attachment.volume.index()].spec.driver == *driver).count();
+            let on_node = on_node.filter(|attachment| {
+                attachment.node == call.node && attachment.volume != call.volume
+            });
+            let count = on_node
+                .filter(|attachment| self.volumes[attachment.volume.index()].spec.driver == *driver)
+                .count();
             (count >= limit as usize).then_some(Rule::AttachLimitReached)
         }
     }
@@ -286,8 +399,11 @@ impl World {
         }
         let index = self.attachment_index(call.volume, call.node).ok()?;
         let node = &self.nodes[call.node.index()];
-        let machine_gone = self.attachments[index].machine_generation != node.machine_generation || (node.removed_at.is_some() && !node.powered);
-        let tolerates_missing_node = self.driver_of(call.volume).is_some_and(|driver| driver.detaches_from_missing_node);
+        let machine_gone = self.attachments[index].machine_generation != node.machine_generation
+            || (node.removed_at.is_some() && !node.powered);
+        let tolerates_missing_node = self
+            .driver_of(call.volume)
+            .is_some_and(|driver| driver.detaches_from_missing_node);
         (machine_gone && !tolerates_missing_node).then_some(Rule::InstanceNotFound)
     }
 }

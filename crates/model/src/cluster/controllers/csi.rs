@@ -10,7 +10,7 @@
 
 pub(crate) mod access_mode;
 
-use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
+use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
@@ -157,13 +157,15 @@ impl Rpc {
                 (Rule::AttachLimitReached, Code::ResourceExhausted),
                 (Rule::CallFailed, Code::DeadlineExceeded),
             ],
-            Rpc::ControllerUnpublishVolume => {
-                &[(Rule::InstanceNotFound, Code::NotFound), (Rule::CallFailed, Code::DeadlineExceeded)]
-            }
+            Rpc::ControllerUnpublishVolume => &[
+                (Rule::InstanceNotFound, Code::NotFound),
+                (Rule::CallFailed, Code::DeadlineExceeded),
+            ],
             Rpc::NodeStageVolume => &[(Rule::AttachedToOldInstance, Code::NotFound)],
-            Rpc::ControllerExpandVolume => {
-                &[(Rule::SizeOutOfRange, Code::OutOfRange), (Rule::OfflineExpansionOnly, Code::FailedPrecondition)]
-            }
+            Rpc::ControllerExpandVolume => &[
+                (Rule::SizeOutOfRange, Code::OutOfRange),
+                (Rule::OfflineExpansionOnly, Code::FailedPrecondition),
+            ],
             Rpc::NodeExpandVolume => &[(Rule::OfflineExpansionOnly, Code::FailedPrecondition)],
             Rpc::NodePublishVolume => &[(Rule::SecondTargetPath, Code::FailedPrecondition)],
             Rpc::CreateSnapshot => &[(Rule::SnapshotUnsupported, Code::Unimplemented)],
@@ -179,7 +181,9 @@ impl Rule {
     #[must_use]
     pub fn code(self) -> Option<Code> {
         let mut errors = Rpc::ALL.iter().flat_map(|rpc| rpc.errors());
-        errors.find(|(rule, _)| *rule == self).map(|(_, code)| *code)
+        errors
+            .find(|(rule, _)| *rule == self)
+            .map(|(_, code)| *code)
     }
 }
 
@@ -206,7 +210,9 @@ impl World {
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
         let attaches = self.is_attachable(volume);
-        let attached = self.attachment_index(volume, node).is_ok_and(|at| self.attachments[at].attached_in_backend);
+        let attached = self
+            .attachment_index(volume, node)
+            .is_ok_and(|at| self.attachments[at].attached_in_backend);
         match (self.is_published(volume, node, None), attached || !attaches) {
             (true, reachable) => reachable.then_some(VolumeState::Published),
             (false, true) if attaches => Some(VolumeState::NodeReady),
@@ -215,23 +221,40 @@ impl World {
     }
 
     /// Returns `true` if any pod on the node other than `except` has the volume mounted.
-    pub(crate) fn is_published(&self, volume: VolumeId, node: NodeId, except: Option<PodId>) -> bool {
-        self.nodes[node.index()].pods.iter().filter(|&&pod| Some(pod) != except).any(|pod| {
-            let pod = &self.pods[pod.index()];
-            pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|&other| other == volume)
-        })
+    pub(crate) fn is_published(
+        &self,
+        volume: VolumeId,
+        node: NodeId,
+        except: Option<PodId>,
+    ) -> bool {
+        self.nodes[node.index()]
+            .pods
+            .iter()
+            .filter(|&&pod| Some(pod) != except)
+            .any(|pod| {
+                let pod = &self.pods[pod.index()];
+                pod.mounted_at.is_some()
+                    && pod.volumes.iter().flatten().any(|&other| other == volume)
+            })
     }
 
     /// Returns `true` if the volume is staged on a node before it is published to pods.
     pub(crate) fn needs_staging(&self, volume: VolumeId) -> bool {
-        self.driver_of(volume).is_some_and(|driver| driver.stage_unstage)
+        self.driver_of(volume)
+            .is_some_and(|driver| driver.stage_unstage)
     }
 
     /// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
     /// make no call.
     #[must_use]
     pub fn csi_calls(&self, event: &Event) -> Vec<RpcCall> {
-        let ObjectRefs { volume, node, pod, rule, .. } = event.refs;
+        let ObjectRefs {
+            volume,
+            node,
+            pod,
+            rule,
+            ..
+        } = event.refs;
         let code = match event.kind {
             EventKind::AttachFailed
             | EventKind::DetachFailed
@@ -241,12 +264,31 @@ impl World {
             | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
             _ => Some(Code::Ok),
         };
-        let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else { return Vec::new() };
+        let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else {
+            return Vec::new();
+        };
         if matches!(rpc, Rpc::NodePublishVolume | Rpc::NodeUnpublishVolume) {
-            let volumes = pod.and_then(|pod| self.pod(pod)?.volumes.as_deref()).unwrap_or(&[]);
-            return volumes.iter().map(|&id| RpcCall { rpc, volume: Some(id), node, pod, code }).collect();
+            let volumes = pod
+                .and_then(|pod| self.pod(pod)?.volumes.as_deref())
+                .unwrap_or(&[]);
+            return volumes
+                .iter()
+                .map(|&id| RpcCall {
+                    rpc,
+                    volume: Some(id),
+                    node,
+                    pod,
+                    code,
+                })
+                .collect();
         }
-        Vec::from([RpcCall { rpc, volume, node, pod: None, code }])
+        Vec::from([RpcCall {
+            rpc,
+            volume,
+            node,
+            pod: None,
+            code,
+        }])
     }
 }
 

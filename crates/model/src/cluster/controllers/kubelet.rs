@@ -12,7 +12,7 @@ pub(crate) mod writers;
 
 use super::work_queue::Agenda;
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::{Node, Pod, PodPhase};
 use crate::cluster::api::rule::Rule;
@@ -26,8 +26,14 @@ use alloc::vec::Vec;
 impl World {
     pub(crate) fn plan_kubelets(&self, plans: &mut Agenda) {
         for (id, node) in self.nodes() {
-            plans.add(self.heartbeat_resumes_at(id), ControllerAction::ResumeHeartbeat(id));
-            plans.add(self.volume_report_at(id), ControllerAction::ReportVolumesInUse(id));
+            plans.add(
+                self.heartbeat_resumes_at(id),
+                ControllerAction::ResumeHeartbeat(id),
+            );
+            plans.add(
+                self.volume_report_at(id),
+                ControllerAction::ReportVolumesInUse(id),
+            );
             if !node.powered {
                 continue;
             }
@@ -35,7 +41,8 @@ impl World {
                 plans.add(self.write_back_at(id), ControllerAction::WriteBack(id));
             }
             for &pod in &node.pods {
-                let is_steady = self.pods[pod.index()].process_running && self.pods[pod.index()].is_active();
+                let is_steady =
+                    self.pods[pod.index()].process_running && self.pods[pod.index()].is_active();
                 if !is_steady {
                     plans.add(self.mount_at(pod), ControllerAction::Mount(pod));
                     plans.add(self.start_at(pod), ControllerAction::StartContainer(pod));
@@ -48,25 +55,41 @@ impl World {
 
     pub(crate) fn heartbeat_resumes_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        node.heartbeat_resumes_at.filter(|_| node.powered && node.connected && node.api_writable)
+        node.heartbeat_resumes_at
+            .filter(|_| node.powered && node.connected && node.api_writable)
     }
 
     pub(crate) fn volume_report_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let after = |since: Option<Millis>, delay| Some(since?.max(node.connected_since) + delay);
-        let on_change = after(node.status_dirty_since, self.duration_of(|timings| timings.node_status_update));
-        let periodic = after(node.in_use_mismatch_since, self.duration_of(|timings| timings.node_status_report));
-        on_change.into_iter().chain(periodic).min().filter(|_| node.is_reachable() && node.removed_at.is_none())
+        let on_change = after(
+            node.status_dirty_since,
+            self.duration_of(|timings| timings.node_status_update),
+        );
+        let periodic = after(
+            node.in_use_mismatch_since,
+            self.duration_of(|timings| timings.node_status_report),
+        );
+        on_change
+            .into_iter()
+            .chain(periodic)
+            .min()
+            .filter(|_| node.is_reachable() && node.removed_at.is_none())
     }
 
     /// Returns the pod's node if its kubelet is running and connected to the API server.
     fn connected_kubelet(&self, pod: &Pod) -> Option<&Node> {
-        pod.node_id().map(|node| &self.nodes[node.index()]).filter(|node| node.is_reachable())
+        pod.node_id()
+            .map(|node| &self.nodes[node.index()])
+            .filter(|node| node.is_reachable())
     }
 
     pub(crate) fn mount_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let waiting = pod.is_active() && !pod.is_finished() && !pod.process_running && pod.mounted_at.is_none();
+        let waiting = pod.is_active()
+            && !pod.is_finished()
+            && !pod.process_running
+            && pod.mounted_at.is_none();
         self.connected_kubelet(pod)?;
         (waiting && self.mount_blocker(pod).is_none()).then_some(self.now)
     }
@@ -75,22 +98,37 @@ impl World {
     /// connection continues a termination that it already knows about, and reports it later.
     fn termination_observed_at(&self, pod: &Pod) -> Option<Millis> {
         let (node, deleted) = (&self.nodes[pod.node_id()?.index()], pod.deletion_timestamp?);
-        let connected = node.is_reachable() || node.powered && node.unreachable_since.is_some_and(|since| deleted <= since);
+        let connected = node.is_reachable()
+            || node.powered && node.unreachable_since.is_some_and(|since| deleted <= since);
         connected.then(|| deleted.max(node.connected_since))
     }
 
     pub(crate) fn start_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let waiting = !pod.process_running && pod.phase == PodPhase::Pending && self.termination_observed_at(pod).is_none();
+        let waiting = !pod.process_running
+            && pod.phase == PodPhase::Pending
+            && self.termination_observed_at(pod).is_none();
         let since = pod.mounted_at.filter(|_| waiting)?;
         Some(since + self.duration_of(|timings| timings.container_start))
     }
 
     pub(crate) fn stop_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let requested_at = self.termination_observed_at(pod).filter(|_| pod.process_running)?;
-        let latest = self.timings.container_stop.latest.max(pod.spec.termination_grace);
-        Some(requested_at + self.duration_of(|timings| Timing { latest, ..timings.container_stop }))
+        let requested_at = self
+            .termination_observed_at(pod)
+            .filter(|_| pod.process_running)?;
+        let latest = self
+            .timings
+            .container_stop
+            .latest
+            .max(pod.spec.termination_grace);
+        Some(
+            requested_at
+                + self.duration_of(|timings| Timing {
+                    latest,
+                    ..timings.container_stop
+                }),
+        )
     }
 
     /// Returns when the pod's volumes are unmounted. A pod that never ran, or whose node was
@@ -98,12 +136,21 @@ impl World {
     pub(crate) fn unmount_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         if pod.is_finished() && pod.deletion_timestamp.is_none() {
-            return pod.mounted_at.map(|since| since + self.duration_of(|timings| timings.unmount));
+            return pod
+                .mounted_at
+                .map(|since| since + self.duration_of(|timings| timings.unmount));
         }
-        let requested_at = self.termination_observed_at(pod).filter(|_| !pod.process_running)?;
+        let requested_at = self
+            .termination_observed_at(pod)
+            .filter(|_| !pod.process_running)?;
         match pod.mounted_at {
-            Some(since) => Some(since.max(requested_at) + self.duration_of(|timings| timings.unmount)),
-            None => self.connected_kubelet(pod).filter(|_| !pod.removed).map(|_| requested_at),
+            Some(since) => {
+                Some(since.max(requested_at) + self.duration_of(|timings| timings.unmount))
+            }
+            None => self
+                .connected_kubelet(pod)
+                .filter(|_| !pod.removed)
+                .map(|_| requested_at),
         }
     }
 
@@ -113,8 +160,12 @@ impl World {
         if node.removed_at.is_some() {
             return Some((Rule::NodeDeleted, None));
         }
-        let Some(volumes) = &pod.volumes else { return Some((Rule::ClaimUnbound, None)) };
-        volumes.iter().find_map(|&volume| Some((self.volume_mount_blocker(pod, node, volume)?, Some(volume))))
+        let Some(volumes) = &pod.volumes else {
+            return Some((Rule::ClaimUnbound, None));
+        };
+        volumes
+            .iter()
+            .find_map(|&volume| Some((self.volume_mount_blocker(pod, node, volume)?, Some(volume))))
     }
 
     fn volume_mount_blocker(&self, pod: &Pod, node: &Node, volume: VolumeId) -> Option<Rule> {
@@ -126,8 +177,13 @@ impl World {
             if node.volumes_in_use.binary_search(&volume).is_err() {
                 return Some(Rule::NotReportedInUse);
             }
-            let attachment = self.attachment_index(volume, pod.node_id()?).ok().map(|attachment| self.attachments[attachment]);
-            let Some(attachment) = attachment.filter(|candidate| candidate.attached && !candidate.deleting) else {
+            let attachment = self
+                .attachment_index(volume, pod.node_id()?)
+                .ok()
+                .map(|attachment| self.attachments[attachment]);
+            let Some(attachment) =
+                attachment.filter(|candidate| candidate.attached && !candidate.deleting)
+            else {
                 return Some(Rule::NotAttached);
             };
             if node.volumes_attached.binary_search(&volume).is_err() {
@@ -137,7 +193,12 @@ impl World {
                 return Some(Rule::AttachedToOldInstance);
             }
         }
-        let uses_volume = |other: &Pod| other.volumes.as_ref().is_some_and(|volumes| volumes.contains(&volume));
+        let uses_volume = |other: &Pod| {
+            other
+                .volumes
+                .as_ref()
+                .is_some_and(|volumes| volumes.contains(&volume))
+        };
         let other = |id: &PodId| {
             let other = &self.pods[id.index()];
             other.mounted_at.is_some() && !core::ptr::eq(other, pod) && uses_volume(other)
@@ -168,17 +229,26 @@ impl World {
         let Some(node) = pod.node_id() else { return };
         for &volume in pod.volumes.iter().flatten() {
             if self.needs_staging(volume) && !self.is_published(volume, node, Some(id)) {
-                self.record_event(log, Actor::Kubelet, kind, ObjectRefs::volume(volume).with_node(Some(node)));
+                self.record_event(
+                    log,
+                    Actor::Kubelet,
+                    kind,
+                    ObjectRefs::volume(volume).with_node(Some(node)),
+                );
             }
         }
     }
 
     pub(crate) fn start_container(&mut self, id: PodId, log: &mut EventLog) {
-        let (now, connected) = (self.now, self.connected_kubelet(&self.pods[id.index()]).is_some());
+        let (now, connected) = (
+            self.now,
+            self.connected_kubelet(&self.pods[id.index()]).is_some(),
+        );
         let pod = &mut self.pods[id.index()];
         pod.process_running = true;
         if connected {
-            (pod.ready, pod.phase, pod.running_since) = (pod.is_active(), PodPhase::Running, Some(now));
+            (pod.ready, pod.phase, pod.running_since) =
+                (pod.is_active(), PodPhase::Running, Some(now));
         }
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
         self.record_event(log, Actor::Kubelet, EventKind::Running, refs);
@@ -187,7 +257,10 @@ impl World {
     }
 
     pub(crate) fn stop_container(&mut self, id: PodId, log: &mut EventLog) {
-        let (now, connected) = (self.now, self.connected_kubelet(&self.pods[id.index()]).is_some());
+        let (now, connected) = (
+            self.now,
+            self.connected_kubelet(&self.pods[id.index()]).is_some(),
+        );
         let pod = &mut self.pods[id.index()];
         (pod.process_running, pod.mounted_at) = (false, Some(now));
         if connected {
@@ -209,8 +282,17 @@ impl World {
         }
         let now = self.now;
         let pod = &mut self.pods[id.index()];
-        (pod.process_running, pod.mounted_at, pod.ready, pod.running_since) = (false, Some(now), false, None);
-        pod.phase = if succeeded { PodPhase::Succeeded } else { PodPhase::Failed };
+        (
+            pod.process_running,
+            pod.mounted_at,
+            pod.ready,
+            pod.running_since,
+        ) = (false, Some(now), false, None);
+        pod.phase = if succeeded {
+            PodPhase::Succeeded
+        } else {
+            PodPhase::Failed
+        };
         self.record_event(log, Actor::Kubelet, EventKind::Finished, refs);
         self.sync_desired_state(id);
         self.bump_generation();
@@ -221,16 +303,23 @@ impl World {
         let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
         let mounted = pod.mounted_at.take().is_some();
-        let (node, gone, terminating) = (pod.node_id(), pod.removed, pod.deletion_timestamp.is_some());
+        let (node, gone, terminating) =
+            (pod.node_id(), pod.removed, pod.deletion_timestamp.is_some());
         if mounted {
-            self.record_event(log, Actor::Kubelet, EventKind::Unmounted, ObjectRefs::pod(id).with_node(node));
+            self.record_event(
+                log,
+                Actor::Kubelet,
+                EventKind::Unmounted,
+                ObjectRefs::pod(id).with_node(node),
+            );
             self.flush_on_last_unmount(id, log);
             self.record_staging(id, EventKind::Unstaged, log);
         }
         if gone || connected && terminating {
             self.remove_pod(id, Actor::Kubelet, log);
         }
-        node.into_iter().for_each(|node| self.mark_node_status_dirty(node));
+        node.into_iter()
+            .for_each(|node| self.mark_node_status_dirty(node));
     }
 
     /// Flushes cached writes for the volumes that no other pod on the node has mounted.
@@ -251,7 +340,12 @@ impl World {
             let pod = &self.pods[id.index()];
             let needs_volumes = pod.node.is_some() && pod.is_active() && !pod.is_finished();
             if needs_volumes || pod.process_running || pod.mounted_at.is_some() {
-                for &volume in pod.volumes.iter().flatten().filter(|&&volume| self.is_attachable(volume)) {
+                for &volume in pod
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .filter(|&&volume| self.is_attachable(volume))
+                {
                     insert_sorted(&mut volumes, volume);
                 }
             }
@@ -264,7 +358,11 @@ impl World {
         let differs = self.volumes_in_use(id) != self.nodes[id.index()].volumes_in_use;
         let now = self.now;
         let unreported = &mut self.nodes[id.index()].status_dirty_since;
-        *unreported = if differs { unreported.or(Some(now)) } else { None };
+        *unreported = if differs {
+            unreported.or(Some(now))
+        } else {
+            None
+        };
     }
 
     pub(crate) fn report_volumes_in_use(&mut self, id: NodeId, log: &mut EventLog) {
@@ -272,7 +370,11 @@ impl World {
         let refs = ObjectRefs::node(id).with_count(volumes.len());
         self.controller.set_volumes_in_use(id, &volumes);
         let node = &mut self.nodes[id.index()];
-        (node.volumes_in_use, node.status_dirty_since, node.in_use_mismatch_since) = (volumes, None, None);
+        (
+            node.volumes_in_use,
+            node.status_dirty_since,
+            node.in_use_mismatch_since,
+        ) = (volumes, None, None);
         self.record_event(log, Actor::Kubelet, EventKind::ReportedInUse, refs);
         self.request_reconcile();
     }

@@ -16,7 +16,7 @@
 
 use super::work_queue::Agenda;
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 
@@ -36,11 +36,15 @@ impl World {
     }
 
     pub(crate) fn plan_leader_election(&self, plans: &mut Agenda) {
-        plans.add(self.leader_elected_at(), ControllerAction::AcquireLeadership);
+        plans.add(
+            self.leader_elected_at(),
+            ControllerAction::AcquireLeadership,
+        );
     }
 
     pub(crate) fn leader_elected_at(&self) -> Option<Millis> {
-        self.next_leader_at.filter(|_| self.api_outage_since.is_none())
+        self.next_leader_at
+            .filter(|_| self.api_outage_since.is_none())
     }
 
     pub(crate) fn acquire_leadership(&mut self, log: &mut EventLog) {
@@ -51,20 +55,35 @@ impl World {
     pub(crate) fn start_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
         if self.api_outage_since.is_some() {
-            return self.record_event(log, Actor::Environment, EventKind::NothingToDo, ObjectRefs::default());
+            return self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::NothingToDo,
+                ObjectRefs::default(),
+            );
         }
         self.api_outage_since = Some(now);
         for node in &mut self.nodes {
             node.api_writable = false;
             node.unreachable_since.get_or_insert(now);
         }
-        self.record_event(log, Actor::Environment, EventKind::ApiOutageStarted, ObjectRefs::default());
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ApiOutageStarted,
+            ObjectRefs::default(),
+        );
     }
 
     pub(crate) fn end_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
         let Some(since) = self.api_outage_since.take() else {
-            return self.record_event(log, Actor::Environment, EventKind::NothingToDo, ObjectRefs::default());
+            return self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::NothingToDo,
+                ObjectRefs::default(),
+            );
         };
         for node in &mut self.nodes {
             node.api_writable = true;
@@ -75,7 +94,12 @@ impl World {
         if now - since > LEASE_RENEW_DEADLINE {
             self.next_leader_at = Some(now + self.duration_of(|timings| timings.leader_election));
         }
-        self.record_event(log, Actor::Environment, EventKind::ApiOutageEnded, ObjectRefs::default());
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ApiOutageEnded,
+            ObjectRefs::default(),
+        );
     }
 
     /// Resets all in-memory state of the controllers.
@@ -87,7 +111,12 @@ impl World {
             node.no_execute_since = node.no_execute_since.map(|_| now);
             node.removed_at = node.removed_at.map(|_| now);
         }
-        self.record_event(log, Actor::Environment, EventKind::ControllersRestarted, ObjectRefs::default());
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ControllersRestarted,
+            ObjectRefs::default(),
+        );
         self.request_reconcile();
         self.bump_generation();
     }

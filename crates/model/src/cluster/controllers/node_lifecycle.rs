@@ -5,7 +5,7 @@
 
 use super::work_queue::Agenda;
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::object::{Node, PodPhase};
 use crate::cluster::state::world::{EventLog, World};
 use crate::cluster::state::zones::DisruptionChange;
@@ -19,34 +19,47 @@ const NODE_EVICTION_PERIOD: Millis = Millis(100);
 impl World {
     pub(crate) fn plan_lifecycle(&self, plans: &mut Agenda) {
         for (id, _) in self.nodes() {
-            plans.add(self.unreachable_at(id), ControllerAction::MarkNodeUnreachable(id));
+            plans.add(
+                self.unreachable_at(id),
+                ControllerAction::MarkNodeUnreachable(id),
+            );
             plans.add(self.taint_at(id), ControllerAction::TaintNode(id));
         }
     }
 
     pub(crate) fn unreachable_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        let since = self.heartbeat_missing_since(node).filter(|_| node.ready())?;
+        let since = self
+            .heartbeat_missing_since(node)
+            .filter(|_| node.ready())?;
         Some(since + self.duration_of(|timings| timings.node_unreachable))
     }
 
     /// Returns since when the current leader has missed the node's heartbeats. A new leader counts
     /// from its own start.
     pub(crate) fn heartbeat_missing_since(&self, node: &Node) -> Option<Millis> {
-        node.unreachable_since.map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
+        node.unreachable_since
+            .map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
     }
 
     pub(crate) fn taint_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let queued = node.taint_queued_at?;
-        let zone_status = self.zones.all().iter().find(|zone_status| zone_status.zone == node.spec.zone)?;
+        let zone_status = self
+            .zones
+            .all()
+            .iter()
+            .find(|zone_status| zone_status.zone == node.spec.zone)?;
         zone_status.eviction_interval?;
         // Nodes are tainted in FIFO order.
         let is_ahead = |(other, other_node): (NodeId, &Node)| {
-            let queued = other_node.taint_queued_at.is_some_and(|time| (time, other) < (queued, id));
+            let queued = other_node
+                .taint_queued_at
+                .is_some_and(|time| (time, other) < (queued, id));
             queued && other_node.spec.zone == node.spec.zone
         };
-        (!self.nodes().any(is_ahead)).then_some((queued + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
+        (!self.nodes().any(is_ahead))
+            .then_some((queued + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
     }
 
     pub(crate) fn mark_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
@@ -57,7 +70,12 @@ impl World {
             self.pods[pod.index()].ready = false;
         }
         self.controller.set_node_ready(id, false);
-        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUnreachable, ObjectRefs::node(id));
+        self.record_event(
+            log,
+            Actor::NodeLifecycle,
+            EventKind::NodeUnreachable,
+            ObjectRefs::node(id),
+        );
         self.update_zone_states(log);
         self.request_reconcile();
         self.bump_generation();
@@ -71,7 +89,12 @@ impl World {
         if let Some(zone_status) = self.zones.get_mut(&zone) {
             zone_status.next_taint_at = now + zone_status.eviction_interval.unwrap_or_default();
         }
-        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeTainted, ObjectRefs::node(id));
+        self.record_event(
+            log,
+            Actor::NodeLifecycle,
+            EventKind::NodeTainted,
+            ObjectRefs::node(id),
+        );
     }
 
     /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
@@ -79,7 +102,11 @@ impl World {
     pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.heartbeat_resumes_at, node.unreachable_since, node.connected_since) = (None, None, now);
+        (
+            node.heartbeat_resumes_at,
+            node.unreachable_since,
+            node.connected_since,
+        ) = (None, None, now);
         let was_unreachable = node.not_ready_since.take().is_some();
         node.taint_queued_at = None;
         let tainted = node.no_execute_since.take().is_some();
@@ -89,9 +116,19 @@ impl World {
             return;
         }
         self.controller.set_node_ready(id, true);
-        self.record_event(log, Actor::Kubelet, EventKind::NodeReady, ObjectRefs::node(id).with_count(usize::from(was_unreachable)));
+        self.record_event(
+            log,
+            Actor::Kubelet,
+            EventKind::NodeReady,
+            ObjectRefs::node(id).with_count(usize::from(was_unreachable)),
+        );
         if tainted {
-            self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUntainted, ObjectRefs::node(id));
+            self.record_event(
+                log,
+                Actor::NodeLifecycle,
+                EventKind::NodeUntainted,
+                ObjectRefs::node(id),
+            );
         }
         self.update_zone_states(log);
         self.mark_node_status_dirty(id);
@@ -110,7 +147,11 @@ impl World {
                 pod.running_since.get_or_insert(now);
             } else if pod.phase == PodPhase::Running {
                 let terminating = pod.deletion_timestamp.is_some();
-                pod.phase = if terminating { PodPhase::Stopped } else { PodPhase::Pending };
+                pod.phase = if terminating {
+                    PodPhase::Stopped
+                } else {
+                    PodPhase::Pending
+                };
                 pod.running_since = None;
             }
             self.sync_desired_state(id);
@@ -127,26 +168,44 @@ impl World {
                 counts.push((node.spec.zone.clone(), 0, 0));
                 counts.len() - 1
             });
-            let count = if node.not_ready_since.is_none() { &mut counts[index].1 } else { &mut counts[index].2 };
+            let count = if node.not_ready_since.is_none() {
+                &mut counts[index].1
+            } else {
+                &mut counts[index].2
+            };
             *count += 1;
         }
         let now = self.now;
         match self.zones.observe(&counts) {
             DisruptionChange::None => {}
             DisruptionChange::Entered => {
-                self.record_event(log, Actor::NodeLifecycle, EventKind::EvictionStopped, ObjectRefs::default());
+                self.record_event(
+                    log,
+                    Actor::NodeLifecycle,
+                    EventKind::EvictionStopped,
+                    ObjectRefs::default(),
+                );
                 for index in 0..self.nodes.len() {
                     let node = &mut self.nodes[index];
                     if node.no_execute_since.take().is_some() {
                         node.taint_queued_at = Some(now);
                         let refs = ObjectRefs::node(NodeId(index as u32));
-                        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUntainted, refs);
+                        self.record_event(
+                            log,
+                            Actor::NodeLifecycle,
+                            EventKind::NodeUntainted,
+                            refs,
+                        );
                     }
                 }
             }
             DisruptionChange::Exited => {
-                self.zones.hold_until(now + self.duration_of(|timings| timings.retaint));
-                let waiting = self.nodes.iter_mut().filter(|node| node.not_ready_since.is_some());
+                self.zones
+                    .hold_until(now + self.duration_of(|timings| timings.retaint));
+                let waiting = self
+                    .nodes
+                    .iter_mut()
+                    .filter(|node| node.not_ready_since.is_some());
                 waiting.for_each(|node| node.taint_queued_at = Some(now));
             }
         }

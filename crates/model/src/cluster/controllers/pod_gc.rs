@@ -14,7 +14,12 @@ impl World {
     pub(crate) fn plan_pod_gc(&self, plans: &mut Agenda) {
         for (_, node) in self.nodes() {
             if node.removed_at.is_some() || node.out_of_service.is_some() {
-                node.pods.iter().for_each(|&pod| plans.add(self.pod_gc_at(pod), ControllerAction::GarbageCollectPod(pod)));
+                node.pods.iter().for_each(|&pod| {
+                    plans.add(
+                        self.pod_gc_at(pod),
+                        ControllerAction::GarbageCollectPod(pod),
+                    )
+                });
             }
         }
     }
@@ -24,10 +29,14 @@ impl World {
         let (node, bound_at) = pod.node.filter(|_| !pod.removed)?;
         let node = &self.nodes[node.index()];
         if let Some(removed_at) = node.removed_at {
-            return Some(removed_at.max(bound_at) + self.duration_of(|timings| timings.orphaned_pod_gc));
+            return Some(
+                removed_at.max(bound_at) + self.duration_of(|timings| timings.orphaned_pod_gc),
+            );
         }
         let (_, tainted_at) = node.out_of_service?;
-        let since = tainted_at.max(node.not_ready_since?).max(pod.deletion_timestamp?);
+        let since = tainted_at
+            .max(node.not_ready_since?)
+            .max(pod.deletion_timestamp?);
         Some(since + self.duration_of(|timings| timings.pod_gc))
     }
 

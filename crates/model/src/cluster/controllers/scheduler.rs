@@ -18,7 +18,7 @@ pub(crate) mod volume_zone;
 
 use super::work_queue::Agenda;
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object::{Pod, Volume};
 use crate::cluster::api::quantity::Quantity;
@@ -56,14 +56,22 @@ type VolumeBindings = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
     pub(crate) fn plan_scheduler(&self, plans: &mut Agenda) {
-        let order = |id: PodId| (Reverse(self.pods[id.index()].spec.priority), self.placement_hash(id, u32::MAX), id);
+        let order = |id: PodId| {
+            (
+                Reverse(self.pods[id.index()].spec.priority),
+                self.placement_hash(id, u32::MAX),
+                id,
+            )
+        };
         let mut queue = Vec::new();
         for &id in &self.live_pods {
             if let Some(due_at) = self.schedule_at(id) {
                 insert_sorted(&mut queue, (order(id), due_at));
             }
         }
-        queue.into_iter().for_each(|((.., id), due_at)| plans.add(Some(due_at), ControllerAction::Schedule(id)));
+        queue
+            .into_iter()
+            .for_each(|((.., id), due_at)| plans.add(Some(due_at), ControllerAction::Schedule(id)));
     }
 
     /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
@@ -95,7 +103,12 @@ impl World {
                 Some(false) => {
                     self.pods[id.index()].selected_node = None;
                     self.nodes[node.index()].pods.retain(|&pod| pod != id);
-                    self.record_event(log, Actor::Scheduler, EventKind::SelectedNodeCleared, ObjectRefs::pod(id).with_node(Some(node)));
+                    self.record_event(
+                        log,
+                        Actor::Scheduler,
+                        EventKind::SelectedNodeCleared,
+                        ObjectRefs::pod(id).with_node(Some(node)),
+                    );
                     self.bump_generation();
                 }
                 None => {}
@@ -111,8 +124,14 @@ impl World {
                 let pod = &mut self.pods[id.index()];
                 if pod.unschedulable != reasons {
                     pod.unschedulable = reasons;
-                    let (rule, count) = pod.unschedulable.first().copied().unwrap_or((Rule::InsufficientResources, 0));
-                    let refs = ObjectRefs::pod(id).with_rule(rule).with_count(count as usize);
+                    let (rule, count) = pod
+                        .unschedulable
+                        .first()
+                        .copied()
+                        .unwrap_or((Rule::InsufficientResources, 0));
+                    let refs = ObjectRefs::pod(id)
+                        .with_rule(rule)
+                        .with_count(count as usize);
                     self.record_event(log, Actor::Scheduler, EventKind::Unschedulable, refs);
                 }
                 self.preempt(id, log);
@@ -133,7 +152,9 @@ impl World {
                 }
             }
         }
-        let node_exists = pod.selected_node.is_some_and(|node| self.nodes[node.index()].removed_at.is_none());
+        let node_exists = pod
+            .selected_node
+            .is_some_and(|node| self.nodes[node.index()].removed_at.is_none());
         match (all_bound, node_exists) {
             (true, _) => Some(node_exists),
             (false, _) => None,
@@ -141,16 +162,23 @@ impl World {
     }
 
     /// Returns the best feasible node, or the number of nodes that each reason excludes.
-    pub(crate) fn find_node(&self, id: PodId) -> Result<(NodeId, VolumeBindings), Vec<(Rule, u32)>> {
+    pub(crate) fn find_node(
+        &self,
+        id: PodId,
+    ) -> Result<(NodeId, VolumeBindings), Vec<(Rule, u32)>> {
         let existing_nodes = || self.nodes().filter(|(_, node)| node.removed_at.is_none());
-        let state = self.pre_filter(id).map_err(|rule| Vec::from([(rule, existing_nodes().count() as u32)]))?;
+        let state = self
+            .pre_filter(id)
+            .map_err(|rule| Vec::from([(rule, existing_nodes().count() as u32)]))?;
         let mut best: Option<([u64; 4], NodeId, VolumeBindings)> = None;
         let mut reasons: Vec<(Rule, u32)> = Vec::new();
         for (node, _) in existing_nodes() {
             match self.filter_node(&state, node, &[]) {
                 Ok(bindings) => {
                     let rank = self.rank(id, node);
-                    if best.as_ref().is_none_or(|best| rank < best.0 || self.reverse_tie_break && rank == best.0) {
+                    if best.as_ref().is_none_or(|best| {
+                        rank < best.0 || self.reverse_tie_break && rank == best.0
+                    }) {
                         best = Some((rank, node, bindings));
                     }
                 }
@@ -160,7 +188,8 @@ impl World {
                 },
             }
         }
-        best.map(|(_, node, bindings)| (node, bindings)).ok_or(reasons)
+        best.map(|(_, node, bindings)| (node, bindings))
+            .ok_or(reasons)
     }
 
     /// Runs the checks that do not depend on a node (PreFilter).
@@ -181,32 +210,54 @@ impl World {
                 VolumeLookup::NotFound if claim.bound => return Err(Rule::VolumeLost),
                 VolumeLookup::Found(volume) if claim.bound => bound.push(volume),
                 VolumeLookup::Unset if self.waits_for_consumer(claim) => {
-                    insert_sorted(&mut unbound, (&claim.spec.size, id, self.candidate_volumes(id)));
+                    insert_sorted(
+                        &mut unbound,
+                        (&claim.spec.size, id, self.candidate_volumes(id)),
+                    );
                 }
                 _ => return Err(Rule::UnboundImmediateClaim),
             }
         }
-        Ok(PreFilterState { pod, bound, unbound, rwop, zones: self.volume_zones(pod)?, topology: OnceCell::new() })
+        Ok(PreFilterState {
+            pod,
+            bound,
+            unbound,
+            rwop,
+            zones: self.volume_zones(pod)?,
+            topology: OnceCell::new(),
+        })
     }
 
     /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
-    fn filter_node<'w>(&'w self, state: &PreFilterState<'w>, id: NodeId, excluded: &[PodId]) -> Result<VolumeBindings, Rule> {
+    fn filter_node<'w>(
+        &'w self,
+        state: &PreFilterState<'w>,
+        id: NodeId,
+        excluded: &[PodId],
+    ) -> Result<VolumeBindings, Rule> {
         let (pod, node) = (state.pod, &self.nodes[id.index()]);
         self.filter_node_local(&pod.spec, node, excluded)?;
         let removed_pods = excluded.iter().map(|id| &self.pods[id.index()]);
-        removed_pods.fold(state.rwop.clone(), |rwop, victim| rwop.without_pod(victim)).check()?;
+        removed_pods
+            .fold(state.rwop.clone(), |rwop, victim| rwop.without_pod(victim))
+            .check()?;
         if !node.spec.limits.is_empty() {
             self.check_volume_limits(pod, id, excluded)?;
         }
         let bindings = self.find_pod_volumes(state, id)?;
         state.zones.check(&node.labels)?;
         match excluded {
-            [] => state.topology.get_or_init(|| self.topology(&pod.spec, &[])).filter(node)?,
+            [] => state
+                .topology
+                .get_or_init(|| self.topology(&pod.spec, &[]))
+                .filter(node)?,
             _ => self.topology(&pod.spec, excluded).filter(node)?,
         }
         let mut others = self.pods_on(node, excluded);
         let owner = pod.owner.map(|owner| owner.workload);
-        if pod.spec.one_per_node && others.any(|other| other.owner.map(|owner| owner.workload) == owner) {
+        if pod.spec.one_per_node
+            && others.any(|other| other.owner.map(|owner| owner.workload) == owner)
+        {
             return Err(Rule::PodAntiAffinity);
         }
         Ok(bindings)
@@ -216,16 +267,28 @@ impl World {
     /// StorageClass, and there are none once a node has been selected for it.
     fn candidate_volumes(&self, id: ClaimId) -> Vec<VolumeId> {
         let (matcher, claim) = (self.claim_matcher(id), &self.claims[id.index()]);
-        let is_candidate = |volume: &Volume| matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class;
+        let is_candidate = |volume: &Volume| {
+            matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class
+        };
         let node_selected = claim.selected_node.is_some();
-        let volumes = self.volumes().filter(|(_, volume)| !node_selected && is_candidate(volume));
+        let volumes = self
+            .volumes()
+            .filter(|(_, volume)| !node_selected && is_candidate(volume));
         volumes.map(|(id, _)| id).collect()
     }
 
     /// Runs the VolumeBinding filter for a node.
-    fn find_pod_volumes(&self, state: &PreFilterState, node: NodeId) -> Result<VolumeBindings, Rule> {
+    fn find_pod_volumes(
+        &self,
+        state: &PreFilterState,
+        node: NodeId,
+    ) -> Result<VolumeBindings, Rule> {
         let labels = &self.nodes[node.index()].labels;
-        if !state.bound.iter().all(|volume| self.volumes[volume.index()].spec.is_accessible_from(labels)) {
+        if !state
+            .bound
+            .iter()
+            .all(|volume| self.volumes[volume.index()].spec.is_accessible_from(labels))
+        {
             return Err(Rule::VolumeNodeAffinityConflict);
         }
         let mut bindings: VolumeBindings = Vec::new();
@@ -234,12 +297,14 @@ impl World {
             if claim.selected_node.is_some_and(|selected| selected != node) {
                 return Err(Rule::NoVolumeToBind);
             }
-            let taken = |volume: &VolumeId| bindings.iter().any(|binding| binding.1 == Some(*volume));
+            let taken =
+                |volume: &VolumeId| bindings.iter().any(|binding| binding.1 == Some(*volume));
             let volumes = candidates.iter().filter(|volume| !taken(volume));
             let volumes = volumes.map(|&volume| (volume, &self.volumes[volume.index()]));
             let matched = self.claim_matcher(*id).find_match_on_node(volumes, labels);
-            let allowed =
-                self.class_of(claim).is_some_and(|class| self.can_provision(class) && topology_allows(&class.allowed_topologies, labels));
+            let allowed = self.class_of(claim).is_some_and(|class| {
+                self.can_provision(class) && topology_allows(&class.allowed_topologies, labels)
+            });
             if matched.is_none() && !allowed {
                 return Err(Rule::NoVolumeToBind);
             }
@@ -249,7 +314,13 @@ impl World {
     }
 
     /// Runs Reserve and PreBind. PVCs that need provisioning are annotated with the selected node.
-    fn reserve_node(&mut self, id: PodId, node: NodeId, bindings: VolumeBindings, log: &mut EventLog) {
+    fn reserve_node(
+        &mut self,
+        id: PodId,
+        node: NodeId,
+        bindings: VolumeBindings,
+        log: &mut EventLog,
+    ) {
         self.pods[id.index()].unschedulable.clear();
         let mut to_provision = 0;
         for (claim, volume) in bindings {
@@ -267,7 +338,14 @@ impl World {
         }
         self.pods[id.index()].selected_node = Some(node);
         self.nodes[node.index()].pods.push(id);
-        self.record_event(log, Actor::Scheduler, EventKind::NodeSelected, ObjectRefs::pod(id).with_node(Some(node)).with_count(to_provision));
+        self.record_event(
+            log,
+            Actor::Scheduler,
+            EventKind::NodeSelected,
+            ObjectRefs::pod(id)
+                .with_node(Some(node))
+                .with_count(to_provision),
+        );
         self.bump_generation();
     }
 
@@ -280,7 +358,12 @@ impl World {
         if !pods.contains(&id) {
             pods.push(id);
         }
-        self.record_event(log, Actor::Scheduler, EventKind::Scheduled, ObjectRefs::pod(id).with_node(Some(node)));
+        self.record_event(
+            log,
+            Actor::Scheduler,
+            EventKind::Scheduled,
+            ObjectRefs::pod(id).with_node(Some(node)),
+        );
         self.resolve_pod_volumes(id);
         self.mark_node_status_dirty(node);
         self.bump_generation();
@@ -289,10 +372,14 @@ impl World {
     /// Finds a node on which lower-priority pods are in the way, and terminates them. Among the
     /// pods that could be spared, those with the highest priority are.
     fn preempt(&mut self, id: PodId, log: &mut EventLog) {
-        let Some((node, select_victims)) = self.select_victims(id) else { return };
+        let Some((node, select_victims)) = self.select_victims(id) else {
+            return;
+        };
         for victim in select_victims {
             if self.pods[victim.index()].is_active() {
-                let refs = ObjectRefs::pod(victim).with_node(Some(node)).with_holder(None, Some(id));
+                let refs = ObjectRefs::pod(victim)
+                    .with_node(Some(node))
+                    .with_holder(None, Some(id));
                 self.record_event(log, Actor::Scheduler, EventKind::Preempted, refs);
                 self.terminate_pod(victim, Actor::Scheduler, log);
             }
@@ -300,7 +387,10 @@ impl World {
     }
 
     fn select_victims(&self, id: PodId) -> Option<(NodeId, Vec<PodId>)> {
-        let state = self.pre_filter(id).ok().filter(|state| !state.pod.spec.scheduling.never_preempts)?;
+        let state = self
+            .pre_filter(id)
+            .ok()
+            .filter(|state| !state.pod.spec.scheduling.never_preempts)?;
         let mut best: Option<(NodeId, Vec<PodId>)> = None;
         for (node, node_object) in self.nodes().filter(|(_, node)| node.removed_at.is_none()) {
             let has_lower_priority = |pod: &&PodId| {
@@ -311,19 +401,28 @@ impl World {
             let mut select_victims: Vec<PodId> = Vec::new();
             for &pod in node_object.pods.iter().filter(has_lower_priority) {
                 let priority = |pod: PodId| self.pods[pod.index()].spec.priority;
-                let index = select_victims.partition_point(|&other| priority(other) >= priority(pod));
+                let index =
+                    select_victims.partition_point(|&other| priority(other) >= priority(pod));
                 select_victims.insert(index, pod);
             }
-            if select_victims.is_empty() || self.filter_node(&state, node, &select_victims).is_err() {
+            if select_victims.is_empty() || self.filter_node(&state, node, &select_victims).is_err()
+            {
                 continue;
             }
             for pod in select_victims.clone() {
-                let reduced: Vec<PodId> = select_victims.iter().copied().filter(|&other| other != pod).collect();
+                let reduced: Vec<PodId> = select_victims
+                    .iter()
+                    .copied()
+                    .filter(|&other| other != pod)
+                    .collect();
                 if self.filter_node(&state, node, &reduced).is_ok() {
                     select_victims = reduced;
                 }
             }
-            if best.as_ref().is_none_or(|best| select_victims.len() < best.1.len()) {
+            if best
+                .as_ref()
+                .is_none_or(|best| select_victims.len() < best.1.len())
+            {
                 best = Some((node, select_victims));
             }
         }
@@ -348,6 +447,9 @@ impl VolumeSpec {
 
     /// Returns all requirements in the volume's node affinity.
     pub fn requirements(&self) -> impl Iterator<Item = &Requirement> {
-        self.node_affinity.iter().flatten().flat_map(|term| &term.expressions)
+        self.node_affinity
+            .iter()
+            .flatten()
+            .flat_map(|term| &term.expressions)
     }
 }

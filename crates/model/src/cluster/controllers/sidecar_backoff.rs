@@ -19,7 +19,12 @@ impl World {
     /// Returns the retry interval after this many consecutive failures.
     pub(crate) fn retry_interval(&self, failures: u32) -> Millis {
         let factor = 1 << failures.saturating_sub(1).min(MAX_DOUBLINGS);
-        Millis(self.duration_of(|timings| timings.initial_retry).0.saturating_mul(factor)).min(MAX_INTERVAL)
+        Millis(
+            self.duration_of(|timings| timings.initial_retry)
+                .0
+                .saturating_mul(factor),
+        )
+        .min(MAX_INTERVAL)
     }
 
     /// Schedules the retry of a call that has just failed, after `failures` earlier failures.
@@ -31,6 +36,12 @@ impl World {
     /// is removed now.
     pub(crate) fn next_retry(&self, interval: Millis) -> Millis {
         let latest = interval.min(MAX_INTERVAL);
-        self.now + Timing { earliest: Millis::ZERO, typical: Millis(latest.0 / 2), latest }.at(self.pace)
+        self.now
+            + Timing {
+                earliest: Millis::ZERO,
+                typical: Millis(latest.0 / 2),
+                latest,
+            }
+            .at(self.pace)
     }
 }

@@ -18,7 +18,9 @@ impl World {
         for (_, node) in self.nodes() {
             let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
             if has_no_execute || node.no_execute_since.is_some() {
-                node.pods.iter().for_each(|&pod| plans.add(self.eviction_at(pod), ControllerAction::Evict(pod)));
+                node.pods.iter().for_each(|&pod| {
+                    plans.add(self.eviction_at(pod), ControllerAction::Evict(pod))
+                });
             }
         }
     }
@@ -27,9 +29,15 @@ impl World {
         let pod = &self.pods[id.index()];
         let (node, bound_at) = pod.node.filter(|_| pod.is_active())?;
         let node = &self.nodes[node.index()];
-        let NoExecuteToleration::For(toleration) = pod.spec.unreachable_toleration else { return None };
-        let unreachable = node.no_execute_since.map(|since| since.max(bound_at) + toleration);
-        let out_of_service = node.out_of_service.filter(|taint| taint.0 == TaintEffect::NoExecute);
+        let NoExecuteToleration::For(toleration) = pod.spec.unreachable_toleration else {
+            return None;
+        };
+        let unreachable = node
+            .no_execute_since
+            .map(|since| since.max(bound_at) + toleration);
+        let out_of_service = node
+            .out_of_service
+            .filter(|taint| taint.0 == TaintEffect::NoExecute);
         let out_of_service = out_of_service.map(|(_, since)| since.max(bound_at));
         unreachable.into_iter().chain(out_of_service).min()
     }

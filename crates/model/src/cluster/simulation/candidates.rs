@@ -15,8 +15,16 @@ impl Explorable for World {
     fn candidate_commands(&self) -> Vec<Command> {
         let mut list_candidate_commands = Vec::new();
         for (id, node) in self.nodes() {
-            list_candidate_commands.push(if node.powered { Command::PowerOff(id) } else { Command::PowerOn(id) });
-            list_candidate_commands.push(if node.connected { Command::Disconnect(id) } else { Command::Connect(id) });
+            list_candidate_commands.push(if node.powered {
+                Command::PowerOff(id)
+            } else {
+                Command::PowerOn(id)
+            });
+            list_candidate_commands.push(if node.connected {
+                Command::Disconnect(id)
+            } else {
+                Command::Connect(id)
+            });
             if node.removed_at.is_none() {
                 list_candidate_commands.push(match node.out_of_service {
                     None => Command::TaintOutOfService(id, TaintEffect::NoExecute),
@@ -29,13 +37,17 @@ impl Explorable for World {
         }
         for &id in &self.live_pods {
             if !self.pods[id.index()].removed {
-                list_candidate_commands.extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
+                list_candidate_commands
+                    .extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
             }
         }
         let released = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
         let released = self.volumes().filter(|(_, volume)| released(volume.phase));
         list_candidate_commands.extend(released.map(|(id, _)| Command::ClearClaimRef(id, false)));
-        list_candidate_commands.extend([Command::Settle(Millis::hours(1)), Command::Advance(Millis::minutes(1))]);
+        list_candidate_commands.extend([
+            Command::Settle(Millis::hours(1)),
+            Command::Advance(Millis::minutes(1)),
+        ]);
         list_candidate_commands
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::Model;
 use crate::cluster::api::command::{Actor, Command, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
+use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::rule::Rejection;
 use crate::cluster::controllers::work_queue::Agenda;
 use crate::cluster::state::world::{EventLog, World};
@@ -37,14 +37,20 @@ impl World {
     pub fn canonicalize(&self) -> World {
         let mut world = self.clone();
         for pod in &mut world.pods {
-            pod.last_attempt_generation = u64::from(pod.last_attempt_generation == world.generation);
+            pod.last_attempt_generation =
+                u64::from(pod.last_attempt_generation == world.generation);
         }
         world.generation = 1;
         world
     }
 
     fn agenda_for(&self, planner: Planner) -> Agenda<'_> {
-        let mut agenda_for = Agenda { world: self, idle: self.is_control_plane_idle(), due: Vec::new(), next_wakeup: None };
+        let mut agenda_for = Agenda {
+            world: self,
+            idle: self.is_control_plane_idle(),
+            due: Vec::new(),
+            next_wakeup: None,
+        };
         planner(self, &mut agenda_for);
         agenda_for
     }
@@ -52,14 +58,20 @@ impl World {
     /// Returns all controller actions that are due now, in a fixed order.
     #[must_use]
     pub fn due_actions(&self) -> Vec<ControllerAction> {
-        CONTROLLERS.iter().flat_map(|&planner| self.agenda_for(planner).due).collect()
+        CONTROLLERS
+            .iter()
+            .flat_map(|&planner| self.agenda_for(planner).due)
+            .collect()
     }
 
     /// Returns when the next action becomes due unless something changes earlier, or `None` if none
     /// will.
     #[must_use]
     pub fn next_wakeup(&self) -> Option<Millis> {
-        CONTROLLERS.iter().filter_map(|&planner| self.agenda_for(planner).next_wakeup).min()
+        CONTROLLERS
+            .iter()
+            .filter_map(|&planner| self.agenda_for(planner).next_wakeup)
+            .min()
     }
 
     /// Runs the controllers and advances time until `end`, or until the cluster is stable.
@@ -119,7 +131,9 @@ impl World {
     /// Runs an action if it is still due. Returns whether it ran.
     fn run_action(&mut self, action: ControllerAction, log: &mut EventLog) -> bool {
         let due_at = || self.delayed_by_stalls(action, self.action_due_at(action)?);
-        if (self.is_control_plane_idle() && action.is_control_plane()) || due_at().is_none_or(|time| time > self.now) {
+        if (self.is_control_plane_idle() && action.is_control_plane())
+            || due_at().is_none_or(|time| time > self.now)
+        {
             return false;
         }
         match action {
@@ -156,25 +170,45 @@ impl World {
                 self.run(end, log);
                 self.now = end;
                 if log.is_empty() {
-                    self.record_event(log, Actor::Clock, EventKind::TimePassed, ObjectRefs::default());
+                    self.record_event(
+                        log,
+                        Actor::Clock,
+                        EventKind::TimePassed,
+                        ObjectRefs::default(),
+                    );
                 }
                 Ok(())
             }
             Command::Settle(duration) => {
                 self.run(self.now + duration, log);
                 if log.is_empty() {
-                    self.record_event(log, Actor::Clock, EventKind::NothingToDo, ObjectRefs::default());
+                    self.record_event(
+                        log,
+                        Actor::Clock,
+                        EventKind::NothingToDo,
+                        ObjectRefs::default(),
+                    );
                 }
                 Ok(())
             }
             Command::Tick => {
                 self.now = self.next_wakeup().unwrap_or(self.now);
-                self.record_event(log, Actor::Clock, EventKind::TimePassed, ObjectRefs::default());
+                self.record_event(
+                    log,
+                    Actor::Clock,
+                    EventKind::TimePassed,
+                    ObjectRefs::default(),
+                );
                 Ok(())
             }
             Command::RunController(action) => {
                 if !self.run_action(action, log) || log.is_empty() {
-                    self.record_event(log, action.actor(), EventKind::NothingToDo, ObjectRefs::default());
+                    self.record_event(
+                        log,
+                        action.actor(),
+                        EventKind::NothingToDo,
+                        ObjectRefs::default(),
+                    );
                 }
                 Ok(())
             }

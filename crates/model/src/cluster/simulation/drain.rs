@@ -42,7 +42,8 @@ pub enum DrainBlocker {
 
 impl DisruptionBudget {
     fn covers(&self, pod: &Pod) -> bool {
-        self.pods.matches(pod.spec.namespace.as_str(), &pod.spec.scheduling.labels)
+        self.pods
+            .matches(pod.spec.namespace.as_str(), &pod.spec.scheduling.labels)
     }
 }
 
@@ -65,7 +66,9 @@ impl World {
             }
             remaining.retain(|id| self.pods[id.index()].is_active());
             self.run(self.now, log);
-            let Some(wakeup) = self.next_wakeup().filter(|wakeup| !remaining.is_empty() && *wakeup <= deadline)
+            let Some(wakeup) = self
+                .next_wakeup()
+                .filter(|wakeup| !remaining.is_empty() && *wakeup <= deadline)
             else {
                 return;
             };
@@ -76,8 +79,16 @@ impl World {
     }
 
     /// Returns what keeps a drain waiting for a pod, or `None` once the pod is gone.
-    pub(crate) fn drain_blocker(&self, id: PodId, budgets: &[DisruptionBudget]) -> Option<DrainBlocker> {
-        let rejection = || self.check_eviction(id, budgets).err().unwrap_or(DrainBlocker::StuckTerminating);
+    pub(crate) fn drain_blocker(
+        &self,
+        id: PodId,
+        budgets: &[DisruptionBudget],
+    ) -> Option<DrainBlocker> {
+        let rejection = || {
+            self.check_eviction(id, budgets)
+                .err()
+                .unwrap_or(DrainBlocker::StuckTerminating)
+        };
         (!self.pods[id.index()].removed).then(rejection)
     }
 
@@ -86,19 +97,36 @@ impl World {
         if pod.phase != PodPhase::Running || !pod.is_active() {
             return Ok(());
         }
-        let budget = match budgets.iter().filter(|budget| budget.covers(pod)).collect::<Vec<_>>()[..] {
+        let budget = match budgets
+            .iter()
+            .filter(|budget| budget.covers(pod))
+            .collect::<Vec<_>>()[..]
+        {
             [] => return Ok(()),
             [budget] => budget,
             _ => return Err(DrainBlocker::MultipleBudgets),
         };
-        let simulated = self.pods.iter().filter(|pod| pod.ready && pod.is_active() && budget.covers(pod));
-        let healthy = budget.background_healthy.saturating_add(simulated.count() as u32);
+        let simulated = self
+            .pods
+            .iter()
+            .filter(|pod| pod.ready && pod.is_active() && budget.covers(pod));
+        let healthy = budget
+            .background_healthy
+            .saturating_add(simulated.count() as u32);
         let allowed = if pod.ready {
-            budget.desired_healthy.is_some_and(|desired| healthy > desired)
+            budget
+                .desired_healthy
+                .is_some_and(|desired| healthy > desired)
         } else {
             budget.always_evicts_unhealthy
-                || budget.desired_healthy.is_some_and(|desired| healthy >= desired.max(1))
+                || budget
+                    .desired_healthy
+                    .is_some_and(|desired| healthy >= desired.max(1))
         };
-        if allowed { Ok(()) } else { Err(DrainBlocker::Budget(budget.name.clone())) }
+        if allowed {
+            Ok(())
+        } else {
+            Err(DrainBlocker::Budget(budget.name.clone()))
+        }
     }
 }

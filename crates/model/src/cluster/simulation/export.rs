@@ -5,7 +5,8 @@ use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, VolumeId};
 use crate::cluster::api::object;
 use crate::cluster::api::observed::{
-    Attachment, CallError, Claim, ClaimOwner, ClaimPhase, Node, Owner, Pod, ClusterSnapshot, Volume, Workload,
+    Attachment, CallError, Claim, ClaimOwner, ClaimPhase, ClusterSnapshot, Node, Owner, Pod,
+    Volume, Workload,
 };
 use crate::cluster::api::snapshot::{Snapshot, SnapshotContent};
 use crate::cluster::api::spec::{ClaimRef, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
@@ -24,14 +25,28 @@ impl World {
             volumes.push(self.observe_volume(volume));
         }
         let is_referenced = |id: NodeId| {
-            let pods = self.live_pods.iter().any(|&pod| self.pods[pod.index()].node_id() == Some(id));
-            let claims = self.claims.iter().any(|claim| !claim.removed && claim.selected_node == Some(id));
-            pods || claims || self.attachments.iter().any(|attachment| attachment.node == id)
+            let pods = self
+                .live_pods
+                .iter()
+                .any(|&pod| self.pods[pod.index()].node_id() == Some(id));
+            let claims = self
+                .claims
+                .iter()
+                .any(|claim| !claim.removed && claim.selected_node == Some(id));
+            pods || claims
+                || self
+                    .attachments
+                    .iter()
+                    .any(|attachment| attachment.node == id)
         };
-        let nodes = self.nodes().filter(|&(id, node)| node.removed_at.is_none() || is_referenced(id));
+        let nodes = self
+            .nodes()
+            .filter(|&(id, node)| node.removed_at.is_none() || is_referenced(id));
         let claims = self.claims().filter(|(_, claim)| !claim.removed);
         let workloads = self.workloads().filter(|(_, workload)| !workload.removed);
-        let snapshots = self.snapshots().filter(|(_, snapshot)| !snapshot.removed || !snapshot.content_deleted);
+        let snapshots = self
+            .snapshots()
+            .filter(|(_, snapshot)| !snapshot.removed || !snapshot.content_deleted);
         ClusterSnapshot {
             now: self.now,
             drivers: self.drivers.clone(),
@@ -40,10 +55,22 @@ impl World {
             nodes: nodes.map(|(_, node)| self.observe_node(node)).collect(),
             volumes,
             claims: claims.map(|(_, claim)| self.observe_claim(claim)).collect(),
-            workloads: workloads.map(|(_, workload)| observe_workload(workload)).collect(),
-            pods: self.live_pods.iter().map(|id| self.observe_pod(&self.pods[id.index()])).collect(),
-            attachments: self.attachments.iter().map(|attachment| self.observe_attachment(attachment)).collect(),
-            snapshots: snapshots.map(|(_, snapshot)| observe_snapshot(snapshot, &volume_ids)).collect(),
+            workloads: workloads
+                .map(|(_, workload)| observe_workload(workload))
+                .collect(),
+            pods: self
+                .live_pods
+                .iter()
+                .map(|id| self.observe_pod(&self.pods[id.index()]))
+                .collect(),
+            attachments: self
+                .attachments
+                .iter()
+                .map(|attachment| self.observe_attachment(attachment))
+                .collect(),
+            snapshots: snapshots
+                .map(|(_, snapshot)| observe_snapshot(snapshot, &volume_ids))
+                .collect(),
             quotas: self.quotas.clone(),
             pace: self.pace,
             timings: self.timings.clone(),
@@ -62,7 +89,10 @@ impl World {
     }
 
     fn observe_node(&self, node: &object::Node) -> Node {
-        let in_use = node.volumes_in_use.iter().filter(|volume| self.volumes[volume.index()].exists());
+        let in_use = node
+            .volumes_in_use
+            .iter()
+            .filter(|volume| self.volumes[volume.index()].exists());
         Node {
             spec: node.spec.clone(),
             cordoned: node.cordoned,
@@ -81,29 +111,50 @@ impl World {
     fn observe_volume(&self, volume: &object::Volume) -> Volume {
         let claim = |id: ClaimId| {
             let spec = &self.claims[id.index()].spec;
-            ClaimRef { namespace: spec.namespace.clone(), name: spec.name.clone() }
+            ClaimRef {
+                namespace: spec.namespace.clone(),
+                name: spec.name.clone(),
+            }
         };
-        let claim_ref = volume.claim.map(claim).or_else(|| volume.spec.claim_ref.clone());
+        let claim_ref = volume
+            .claim
+            .map(claim)
+            .or_else(|| volume.spec.claim_ref.clone());
         Volume {
-            spec: VolumeSpec { claim_ref, ..volume.spec.clone() },
+            spec: VolumeSpec {
+                claim_ref,
+                ..volume.spec.clone()
+            },
             phase: volume.phase,
             deletion_timestamp: volume.deletion_timestamp,
         }
     }
 
     fn observe_claim(&self, claim: &object::Claim) -> Claim {
-        let volume = claim.volume.map(|id| self.volume_name(id)).or_else(|| claim.spec.volume_name.clone());
+        let volume = claim
+            .volume
+            .map(|id| self.volume_name(id))
+            .or_else(|| claim.spec.volume_name.clone());
         let phase = match (claim.bound, claim.claim_ref_mismatch) {
             (false, _) => ClaimPhase::Pending,
             (true, false) => ClaimPhase::Bound,
             (true, true) => ClaimPhase::Lost,
         };
-        let pod = claim.owning_pod.map(|id| &self.pods[id.index()]).filter(|pod| !pod.removed);
-        let workload =
-            claim.owning_workload.map(|id| ClaimOwner::Workload(self.workloads[id.index()].name().clone()));
+        let pod = claim
+            .owning_pod
+            .map(|id| &self.pods[id.index()])
+            .filter(|pod| !pod.removed);
+        let workload = claim
+            .owning_workload
+            .map(|id| ClaimOwner::Workload(self.workloads[id.index()].name().clone()));
         Claim {
-            owner: pod.map(|pod| ClaimOwner::Pod(pod.name.clone())).or(workload),
-            spec: ClaimSpec { volume_name: volume, ..claim.spec.clone() },
+            owner: pod
+                .map(|pod| ClaimOwner::Pod(pod.name.clone()))
+                .or(workload),
+            spec: ClaimSpec {
+                volume_name: volume,
+                ..claim.spec.clone()
+            },
             phase,
             capacity: claim.capacity.clone(),
             deletion_timestamp: claim.deletion_timestamp,
@@ -122,7 +173,10 @@ impl World {
             ordinal: owner.ordinal,
         });
         Pod {
-            spec: PodSpec { name: pod.name.clone(), ..(*pod.spec).clone() },
+            spec: PodSpec {
+                name: pod.name.clone(),
+                ..(*pod.spec).clone()
+            },
             owner: owner.filter(|_| !pod.removed),
             orphaned_by: pod.orphaned_by.clone(),
             node: pod.node.map(|(node, since)| (self.node_name(node), since)),
@@ -145,11 +199,19 @@ impl World {
         let failures = self.controller.failures(volume, node, multi_attach_allowed);
         let error = attachment.last_error.map(|rule| {
             let (failed_at, count) = failures.unwrap_or((self.now, 1));
-            CallError { rule, at: failed_at, count }
+            CallError {
+                rule,
+                at: failed_at,
+                count,
+            }
         });
-        let in_flight =
-            self.in_flight_calls.iter().find(|in_flight| (in_flight.call.volume, in_flight.call.node) == (volume, node));
-        let started = in_flight.filter(|in_flight| in_flight.call.kind == OperationKind::Attach || attachment.deleting);
+        let in_flight = self
+            .in_flight_calls
+            .iter()
+            .find(|in_flight| (in_flight.call.volume, in_flight.call.node) == (volume, node));
+        let started = in_flight.filter(|in_flight| {
+            in_flight.call.kind == OperationKind::Attach || attachment.deleting
+        });
         Attachment {
             volume: self.volume_name(volume),
             node: self.node_name(node),
@@ -157,16 +219,27 @@ impl World {
             deleting: attachment.deleting,
             call_started_at: started.map(|in_flight| in_flight.started_at),
             error,
-            detach_requested_at: self.controller.entry(volume, node).and_then(|entry| entry.detach_requested_at),
-            on_old_machine: attachment.machine_generation != self.nodes[node.index()].machine_generation,
+            detach_requested_at: self
+                .controller
+                .entry(volume, node)
+                .and_then(|entry| entry.detach_requested_at),
+            on_old_machine: attachment.machine_generation
+                != self.nodes[node.index()].machine_generation,
             attached_in_backend: Some(attachment.attached_in_backend),
         }
     }
 }
 
 fn observe_workload(workload: &object::Workload) -> Workload {
-    let spec = WorkloadSpec { template: (*workload.template).clone(), ..workload.spec.clone() };
-    let object::Workload { revision, pods_created, .. } = *workload;
+    let spec = WorkloadSpec {
+        template: (*workload.template).clone(),
+        ..workload.spec.clone()
+    };
+    let object::Workload {
+        revision,
+        pods_created,
+        ..
+    } = *workload;
     Workload {
         spec,
         revision,
@@ -180,8 +253,16 @@ fn observe_workload(workload: &object::Workload) -> Workload {
 /// an invalid index.
 fn observe_snapshot(snapshot: &Snapshot, volume_ids: &[VolumeId]) -> Snapshot {
     let taken = snapshot.content.clone().map(|taken| {
-        let index = volume_ids.binary_search(&taken.volume).unwrap_or(u32::MAX as usize);
-        SnapshotContent { volume: VolumeId(index as u32), ..taken }
+        let index = volume_ids
+            .binary_search(&taken.volume)
+            .unwrap_or(u32::MAX as usize);
+        SnapshotContent {
+            volume: VolumeId(index as u32),
+            ..taken
+        }
     });
-    Snapshot { content: taken, ..snapshot.clone() }
+    Snapshot {
+        content: taken,
+        ..snapshot.clone()
+    }
 }

@@ -6,13 +6,14 @@
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object;
-use crate::cluster::api::object::{Owner, PodPhase, ReplicaSet, WriteSession, VolumePhase};
+use crate::cluster::api::object::{Owner, PodPhase, ReplicaSet, VolumePhase, WriteSession};
 use crate::cluster::api::observed::{
-    Attachment, InvalidSnapshot, Claim, ClaimOwner, ClaimPhase, Node, Pod, ClusterSnapshot, Volume, Workload, SnapshotProblem,
+    Attachment, Claim, ClaimOwner, ClaimPhase, ClusterSnapshot, InvalidSnapshot, Node, Pod,
+    SnapshotProblem, Volume, Workload,
 };
 use crate::cluster::api::spec::{ClaimRef, VolumeSpec, WorkloadKind};
 use crate::cluster::sorted_set::insert_sorted;
-use crate::cluster::state::world::{InFlightCall, EventLog, World};
+use crate::cluster::state::world::{EventLog, InFlightCall, World};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;
@@ -21,16 +22,37 @@ use alloc::vec::Vec;
 type RestoreResult<T = ()> = Result<T, InvalidSnapshot>;
 
 fn invalid<T>(kind: &'static str, name: &Name, problem: SnapshotProblem) -> RestoreResult<T> {
-    Err(InvalidSnapshot { kind, name: name.clone(), problem })
+    Err(InvalidSnapshot {
+        kind,
+        name: name.clone(),
+        problem,
+    })
 }
 
 /// Returns the referenced object, or an error that names both it and the referrer.
-fn require_reference<T>(found: Option<T>, referrer: (&'static str, &Name), kind: &'static str, name: &Name) -> RestoreResult<T> {
-    found.map_or_else(|| invalid(referrer.0, referrer.1, SnapshotProblem::MissingReference(kind, name.clone())), Ok)
+fn require_reference<T>(
+    found: Option<T>,
+    referrer: (&'static str, &Name),
+    kind: &'static str,
+    name: &Name,
+) -> RestoreResult<T> {
+    found.map_or_else(
+        || {
+            invalid(
+                referrer.0,
+                referrer.1,
+                SnapshotProblem::MissingReference(kind, name.clone()),
+            )
+        },
+        Ok,
+    )
 }
 
 /// Checks that no two objects of a kind have the same name.
-fn require_unique<'n, K: Ord>(kind: &'static str, names: impl Iterator<Item = (K, &'n Name)>) -> RestoreResult {
+fn require_unique<'n, K: Ord>(
+    kind: &'static str,
+    names: impl Iterator<Item = (K, &'n Name)>,
+) -> RestoreResult {
     let mut keys = Vec::new();
     for (namespace, name) in names {
         if !insert_sorted(&mut keys, (namespace, name)) {
@@ -57,25 +79,58 @@ impl World {
             leader_since: observed.leader_since,
             next_leader_at: Some(observed.leader_since).filter(|&since| since > observed.now),
             api_outage_since: observed.api_outage_since,
-            ..World::empty(observed.pace, observed.timings, observed.disable_force_detach)
+            ..World::empty(
+                observed.pace,
+                observed.timings,
+                observed.disable_force_detach,
+            )
         };
         for class in &world.classes {
             let driver = world.driver_named(&class.driver);
-            require_reference(driver, ("storageclass", &class.name), "csidriver", &class.driver)?;
+            require_reference(
+                driver,
+                ("storageclass", &class.name),
+                "csidriver",
+                &class.driver,
+            )?;
         }
-        observed.nodes.iter().for_each(|node| world.restore_node(node));
+        observed
+            .nodes
+            .iter()
+            .for_each(|node| world.restore_node(node));
         for volume in &observed.volumes {
             let driver = world.driver_named(&volume.spec.driver);
-            require_reference(driver, ("pv", &volume.spec.name), "csidriver", &volume.spec.driver)?;
+            require_reference(
+                driver,
+                ("pv", &volume.spec.name),
+                "csidriver",
+                &volume.spec.driver,
+            )?;
             world.volumes.push(object::Volume::new(volume.spec.clone()));
         }
-        observed.claims.iter().try_for_each(|claim| world.restore_claim(claim))?;
-        observed.volumes.iter().enumerate().try_for_each(|(index, volume)| world.restore_volume(index, volume))?;
-        observed.workloads.iter().for_each(|workload| world.restore_workload(workload));
-        observed.pods.iter().try_for_each(|pod| world.restore_pod(pod))?;
+        observed
+            .claims
+            .iter()
+            .try_for_each(|claim| world.restore_claim(claim))?;
+        observed
+            .volumes
+            .iter()
+            .enumerate()
+            .try_for_each(|(index, volume)| world.restore_volume(index, volume))?;
+        observed
+            .workloads
+            .iter()
+            .for_each(|workload| world.restore_workload(workload));
+        observed
+            .pods
+            .iter()
+            .try_for_each(|pod| world.restore_pod(pod))?;
         world.restore_claim_owners(&observed.claims);
         world.restore_replica_sets(&observed.workloads);
-        observed.attachments.iter().try_for_each(|item| world.restore_attachment(item))?;
+        observed
+            .attachments
+            .iter()
+            .try_for_each(|item| world.restore_attachment(item))?;
         world.restore_volume_usage(&observed.nodes);
         world.restore_controller_state();
         Ok(world)
@@ -89,7 +144,10 @@ impl World {
         let not_ready = Some(observed.last_transition_time).filter(|_| exists && !observed.ready);
         // While the API is not writable, no node's heartbeat is recorded, whether or not it can
         // reach the API server.
-        let partitioned = observed.unreachable_since.is_some_and(|since| self.api_outage_since.is_none_or(|outage_start| since < outage_start));
+        let partitioned = observed.unreachable_since.is_some_and(|since| {
+            self.api_outage_since
+                .is_none_or(|outage_start| since < outage_start)
+        });
         self.nodes.push(object::Node {
             removed_at: observed.removed,
             powered,
@@ -97,7 +155,11 @@ impl World {
             api_writable: self.api_outage_since.is_none(),
             unreachable_since: observed.unreachable_since,
             heartbeat_resumes_at: observed.heartbeat_resumes_at,
-            connected_since: if observed.ready { observed.last_transition_time } else { Millis::ZERO },
+            connected_since: if observed.ready {
+                observed.last_transition_time
+            } else {
+                Millis::ZERO
+            },
             not_ready_since: not_ready,
             taint_queued_at: not_ready.filter(|_| observed.no_execute_since.is_none()),
             no_execute_since: observed.no_execute_since.filter(|_| exists),
@@ -107,7 +169,8 @@ impl World {
         });
         if exists {
             self.controller.set_node_ready(id, observed.ready);
-            self.controller.set_node_out_of_service(id, observed.out_of_service.is_some());
+            self.controller
+                .set_node_out_of_service(id, observed.out_of_service.is_some());
         } else {
             self.controller.delete_node(id);
         }
@@ -115,16 +178,28 @@ impl World {
 
     fn restore_claim(&mut self, observed: &Claim) -> RestoreResult {
         let (spec, referrer) = (&observed.spec, ("pvc", &observed.spec.name));
-        let volume = spec.volume_name.as_ref().and_then(|name| self.volume_named(name));
+        let volume = spec
+            .volume_name
+            .as_ref()
+            .and_then(|name| self.volume_named(name));
         let (volume, bound) = match (observed.phase, &spec.volume_name) {
             (ClaimPhase::Pending, _) => (None, false),
             (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
-            (ClaimPhase::Bound, Some(name)) => (Some(require_reference(volume, referrer, "pv", name)?), true),
-            (ClaimPhase::Lost, Some(name)) => (Some(volume.unwrap_or_else(|| self.add_deleted_volume(name))), true),
+            (ClaimPhase::Bound, Some(name)) => {
+                (Some(require_reference(volume, referrer, "pv", name)?), true)
+            }
+            (ClaimPhase::Lost, Some(name)) => (
+                Some(volume.unwrap_or_else(|| self.add_deleted_volume(name))),
+                true,
+            ),
         };
         let selected = observed.selected_node.as_ref();
         let selected = selected.and_then(|name| self.node_named(name));
-        let capacity = observed.capacity.clone().or_else(|| Some(spec.size.clone())).filter(|_| bound);
+        let capacity = observed
+            .capacity
+            .clone()
+            .or_else(|| Some(spec.size.clone()))
+            .filter(|_| bound);
         let claim = object::Claim {
             volume,
             bound,
@@ -162,7 +237,10 @@ impl World {
             name: name.clone(),
             ..Volume::bound(name.clone(), name.clone(), name.clone(), name.clone()).spec
         };
-        self.volumes.push(object::Volume { phase: VolumePhase::Deleted, ..object::Volume::new(spec) });
+        self.volumes.push(object::Volume {
+            phase: VolumePhase::Deleted,
+            ..object::Volume::new(spec)
+        });
         id
     }
 
@@ -170,7 +248,10 @@ impl World {
     fn add_deleted_claim(&mut self, name: &ClaimRef) -> ClaimId {
         let id = ClaimId(self.claims.len() as u32);
         let spec = Claim::pending(name.namespace.clone(), name.name.clone()).spec;
-        let claim = object::Claim { removed: true, ..self.new_claim(spec) };
+        let claim = object::Claim {
+            removed: true,
+            ..self.new_claim(spec)
+        };
         self.claims.push(claim);
         id
     }
@@ -180,13 +261,17 @@ impl World {
         let claim = match (observed.phase, &observed.spec.claim_ref) {
             (VolumePhase::Available, _) => None,
             (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
-            (VolumePhase::Bound, Some(name)) => {
-                Some(require_reference(self.claim_named(&name.namespace, &name.name), referrer, "pvc", &name.name)?)
-            }
+            (VolumePhase::Bound, Some(name)) => Some(require_reference(
+                self.claim_named(&name.namespace, &name.name),
+                referrer,
+                "pvc",
+                &name.name,
+            )?),
             (_, Some(name)) => Some(self.add_deleted_claim(name)),
         };
         let volume = &mut self.volumes[index];
-        (volume.phase, volume.deletion_timestamp, volume.claim) = (observed.phase, observed.deletion_timestamp, claim);
+        (volume.phase, volume.deletion_timestamp, volume.claim) =
+            (observed.phase, observed.deletion_timestamp, claim);
         if let Some(claim) = claim {
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
@@ -213,22 +298,39 @@ impl World {
         let (spec, referrer) = (&observed.spec, ("pod", &observed.spec.name));
         let id = PodId(self.pods.len() as u32);
         let node = match &observed.node {
-            Some((name, since)) => Some((require_reference(self.node_named(name), referrer, "node", name)?, *since)),
-            None if observed.phase != PodPhase::Pending => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
+            Some((name, since)) => Some((
+                require_reference(self.node_named(name), referrer, "node", name)?,
+                *since,
+            )),
+            None if observed.phase != PodPhase::Pending => {
+                return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding);
+            }
             None => None,
         };
         let owner = match &observed.owner {
             Some(owner) => {
                 let found = self.workload_named(&spec.namespace, &owner.workload);
                 let workload = require_reference(found, referrer, "workload", &owner.workload)?;
-                Some(Owner { workload, revision: owner.revision, ordinal: owner.ordinal })
+                Some(Owner {
+                    workload,
+                    revision: owner.revision,
+                    ordinal: owner.ordinal,
+                })
             }
             None => None,
         };
         let powered = node.is_some_and(|(node, _)| self.nodes[node.index()].powered);
-        let alive = powered && observed.process_running.unwrap_or(observed.phase == PodPhase::Running);
-        let since = observed.started_at.or(node.map(|(_, since)| since)).filter(|_| alive);
-        let stopped_at = observed.deletion_requested_at.filter(|_| observed.phase == PodPhase::Stopped && powered);
+        let alive = powered
+            && observed
+                .process_running
+                .unwrap_or(observed.phase == PodPhase::Running);
+        let since = observed
+            .started_at
+            .or(node.map(|(_, since)| since))
+            .filter(|_| alive);
+        let stopped_at = observed
+            .deletion_requested_at
+            .filter(|_| observed.phase == PodPhase::Stopped && powered);
         self.pods.push(object::Pod {
             spec: Arc::new(spec.clone()),
             name: spec.name.clone(),
@@ -243,7 +345,11 @@ impl World {
             volumes: None,
             in_desired_state: false,
             process_running: alive,
-            mounted_at: observed.mounted_at.filter(|_| powered).or(since).or(stopped_at),
+            mounted_at: observed
+                .mounted_at
+                .filter(|_| powered)
+                .or(since)
+                .or(stopped_at),
             running_since: since,
             unschedulable: Vec::new(),
             multi_attach_events: observed.multi_attach_events,
@@ -264,17 +370,38 @@ impl World {
 
     fn restore_attachment(&mut self, observed: &Attachment) -> RestoreResult {
         let referrer = ("volumeattachment", &observed.volume);
-        let volume = require_reference(self.volume_named(&observed.volume), referrer, "pv", &observed.volume)?;
-        let node = require_reference(self.node_named(&observed.node), referrer, "node", &observed.node)?;
-        let Err(index) = self.attachment_index(volume, node) else { return invalid(referrer.0, referrer.1, SnapshotProblem::Duplicate) };
+        let volume = require_reference(
+            self.volume_named(&observed.volume),
+            referrer,
+            "pv",
+            &observed.volume,
+        )?;
+        let node = require_reference(
+            self.node_named(&observed.node),
+            referrer,
+            "node",
+            &observed.node,
+        )?;
+        let Err(index) = self.attachment_index(volume, node) else {
+            return invalid(referrer.0, referrer.1, SnapshotProblem::Duplicate);
+        };
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let attached_in_backend = observed.attached_in_backend.unwrap_or(observed.attached);
-        if let Some(other) = self.attachments_of(volume).find(|item| item.attached_in_backend && attached_in_backend && !multi_attach_allowed) {
+        if let Some(other) = self
+            .attachments_of(volume)
+            .find(|item| item.attached_in_backend && attached_in_backend && !multi_attach_allowed)
+        {
             let other = self.nodes[other.node.index()].spec.name.clone();
-            return invalid(referrer.0, referrer.1, SnapshotProblem::MultiAttached(other));
+            return invalid(
+                referrer.0,
+                referrer.1,
+                SnapshotProblem::MultiAttached(other),
+            );
         }
         let node_object = &mut self.nodes[node.index()];
-        node_object.machine_generation = node_object.machine_generation.max(u32::from(observed.on_old_machine));
+        node_object.machine_generation = node_object
+            .machine_generation
+            .max(u32::from(observed.on_old_machine));
         self.attachments.insert(
             index,
             object::VolumeAttachment {
@@ -288,18 +415,37 @@ impl World {
             },
         );
         let entry = (volume, node, multi_attach_allowed);
-        let kind = if observed.attached || observed.deleting { OperationKind::Detach } else { OperationKind::Attach };
+        let kind = if observed.attached || observed.deleting {
+            OperationKind::Detach
+        } else {
+            OperationKind::Attach
+        };
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
-            self.controller.restore_attachment(entry, observed.attached && observed.error.is_none(), observed.deleting);
-            self.controller.set_detach_requested_at(volume, node, observed.detach_requested_at);
+            self.controller.restore_attachment(
+                entry,
+                observed.attached && observed.error.is_none(),
+                observed.deleting,
+            );
+            self.controller
+                .set_detach_requested_at(volume, node, observed.detach_requested_at);
         }
         let last_failure = observed.error.map(|error| (error.at, error.count.max(1)));
         if observed.call_started_at.is_some() || last_failure.is_some() {
-            let call = self.controller.restore_operation(entry, kind, observed.call_started_at.is_some(), last_failure);
+            let call = self.controller.restore_operation(
+                entry,
+                kind,
+                observed.call_started_at.is_some(),
+                last_failure,
+            );
             if let Some(started_at) = observed.call_started_at {
                 let duration = self.duration_of(|timings| kind.duration(timings));
-                self.in_flight_calls.push(InFlightCall { call, started_at, ends_at: started_at + duration, fault: None });
+                self.in_flight_calls.push(InFlightCall {
+                    call,
+                    started_at,
+                    ends_at: started_at + duration,
+                    fault: None,
+                });
             }
         }
         Ok(())
@@ -318,7 +464,10 @@ impl World {
                 }
                 None => {
                     in_use = self.volumes_in_use(id);
-                    let attachments = self.attachments.iter().filter(|item| item.node == id && node.unreachable_since.is_some());
+                    let attachments = self
+                        .attachments
+                        .iter()
+                        .filter(|item| item.node == id && node.unreachable_since.is_some());
                     attachments.for_each(|item| _ = insert_sorted(&mut in_use, item.volume));
                 }
             }
@@ -331,21 +480,42 @@ impl World {
             let node_object = &self.nodes[index];
             let has_unreported_volume = |pod: &&object::Pod| {
                 let mut volumes = pod.volumes.iter().flatten();
-                volumes.any(|volume| !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume))
+                volumes.any(|volume| {
+                    !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume)
+                })
             };
-            let pods = node_object.pods.iter().map(|id| &self.pods[id.index()]).filter(has_unreported_volume);
-            let since = pods.filter_map(|pod| pod.node).map(|(_, since)| since).min();
+            let pods = node_object
+                .pods
+                .iter()
+                .map(|id| &self.pods[id.index()])
+                .filter(has_unreported_volume);
+            let since = pods
+                .filter_map(|pod| pod.node)
+                .map(|(_, since)| since)
+                .min();
             if let (Some(_), Some(since)) = (node_object.status_dirty_since, since) {
                 self.nodes[index].status_dirty_since = Some(since);
             }
         }
         for id in self.live_pods.clone() {
             let pod = &self.pods[id.index()];
-            let Some((node, start)) = pod.node_id().zip(pod.running_since).filter(|_| pod.process_running) else { continue };
+            let Some((node, start)) = pod
+                .node_id()
+                .zip(pod.running_since)
+                .filter(|_| pod.process_running)
+            else {
+                continue;
+            };
             for volume in pod.volumes.clone().unwrap_or_default() {
                 if !self.is_read_only(id, volume) {
                     let interrupted = !self.is_disk_reachable(volume, node);
-                    let session = WriteSession { pod: id, node, start, end: None, interrupted };
+                    let session = WriteSession {
+                        pod: id,
+                        node,
+                        start,
+                        end: None,
+                        interrupted,
+                    };
                     self.volumes[volume.index()].writes.push(session);
                 }
             }
@@ -355,10 +525,20 @@ impl World {
     /// Infers ReplicaSets that were not observed, with their current pod count as the desired
     /// count.
     fn restore_replica_sets(&mut self, observed: &[Workload]) {
-        let lacks_replica_sets = |observed: &Workload| observed.replica_sets.is_none() && observed.spec.kind != WorkloadKind::StatefulSet;
-        for (index, _) in observed.iter().enumerate().filter(|(_, observed)| lacks_replica_sets(observed)) {
+        let lacks_replica_sets = |observed: &Workload| {
+            observed.replica_sets.is_none() && observed.spec.kind != WorkloadKind::StatefulSet
+        };
+        for (index, _) in observed
+            .iter()
+            .enumerate()
+            .filter(|(_, observed)| lacks_replica_sets(observed))
+        {
             let workload = &self.workloads[index];
-            let active = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.is_active());
+            let active = workload
+                .pods
+                .iter()
+                .map(|id| &self.pods[id.index()])
+                .filter(|pod| pod.is_active());
             let revisions: Vec<u32> = active.filter_map(|pod| Some(pod.owner?.revision)).collect();
             let mut sets: Vec<ReplicaSet> = Vec::new();
             for &revision in &revisions {
@@ -373,24 +553,35 @@ impl World {
     fn restore_controller_state(&mut self) {
         self.update_zone_states(&mut EventLog::new());
         for index in 0..self.nodes.len() {
-            let (zone, tainted) = (self.nodes[index].spec.zone.clone(), self.nodes[index].no_execute_since);
+            let (zone, tainted) = (
+                self.nodes[index].spec.zone.clone(),
+                self.nodes[index].no_execute_since,
+            );
             if let (Some(zone_status), Some(tainted)) = (self.zones.get_mut(&zone), tainted) {
-                zone_status.next_taint_at = zone_status.next_taint_at.max(tainted + zone_status.eviction_interval.unwrap_or_default());
+                zone_status.next_taint_at = zone_status
+                    .next_taint_at
+                    .max(tainted + zone_status.eviction_interval.unwrap_or_default());
             }
         }
         for index in 0..self.claims.len() {
             let id = ClaimId(index as u32);
-            if !self.claims[index].removed && (!self.claims[index].bound || self.is_claim_lost(id)) {
-                self.claims[index].last_error = self.claims[index].last_error.or(self.claim_pending_reason(id));
+            if !self.claims[index].removed && (!self.claims[index].bound || self.is_claim_lost(id))
+            {
+                self.claims[index].last_error = self.claims[index]
+                    .last_error
+                    .or(self.claim_pending_reason(id));
             }
         }
         for index in 0..self.volumes.len() {
             let volume = &self.volumes[index];
-            if volume.exists() && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume()) {
+            if volume.exists()
+                && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume())
+            {
                 let blocker = self.volume_delete_blocker(VolumeId(index as u32));
                 // No object records when the failures began, so assume the earliest.
-                self.volumes[index].delete_failing_since =
-                    (blocker.is_some() && volume.should_delete_backing_volume()).then_some(Millis::ZERO);
+                self.volumes[index].delete_failing_since = (blocker.is_some()
+                    && volume.should_delete_backing_volume())
+                .then_some(Millis::ZERO);
                 self.volumes[index].delete_blocker = blocker;
             }
         }
@@ -406,11 +597,16 @@ impl World {
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {
                 let volumes = pod.volumes.clone().unwrap_or_default();
-                volumes.into_iter().for_each(|volume| self.controller.mark_multi_attach_reported(volume, node));
+                volumes
+                    .into_iter()
+                    .for_each(|volume| self.controller.mark_multi_attach_reported(volume, node));
             }
             return;
         }
-        let mut unbound = self.claims_of(pod).flatten().map(|claim| &self.claims[claim.index()]);
+        let mut unbound = self
+            .claims_of(pod)
+            .flatten()
+            .map(|claim| &self.claims[claim.index()]);
         let selected = unbound.find_map(|claim| claim.selected_node.filter(|_| !claim.bound));
         drop(unbound);
         let exists = |node: NodeId| self.nodes[node.index()].removed_at.is_none();
@@ -418,7 +614,9 @@ impl World {
             // As far as the scheduler knows, the pod's volumes are being provisioned on that node.
             Ok((node, _)) if selected == Some(node) => self.restore_selected_node(id, node),
             Err(_) if selected.is_some_and(|node| !exists(node)) => {
-                selected.into_iter().for_each(|node| self.restore_selected_node(id, node));
+                selected
+                    .into_iter()
+                    .for_each(|node| self.restore_selected_node(id, node));
             }
             Err(reasons) => self.pods[id.index()].unschedulable = reasons,
             Ok(_) => {}
@@ -434,15 +632,49 @@ impl World {
 impl ClusterSnapshot {
     fn validate_unique_names(&self) -> RestoreResult {
         let cluster_scoped = |name| ((), name);
-        require_unique("csidriver", self.drivers.iter().map(|item| cluster_scoped(&item.name)))?;
-        require_unique("storageclass", self.classes.iter().map(|item| cluster_scoped(&item.name)))?;
-        require_unique("volumesnapshotclass", self.snapshot_classes.iter().map(|item| cluster_scoped(&item.name)))?;
-        require_unique("node", self.nodes.iter().map(|item| cluster_scoped(&item.spec.name)))?;
-        require_unique("pv", self.volumes.iter().map(|item| cluster_scoped(&item.spec.name)))?;
-        require_unique("pvc", self.claims.iter().map(|item| (&item.spec.namespace, &item.spec.name)))?;
+        require_unique(
+            "csidriver",
+            self.drivers.iter().map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "storageclass",
+            self.classes.iter().map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "volumesnapshotclass",
+            self.snapshot_classes
+                .iter()
+                .map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "node",
+            self.nodes
+                .iter()
+                .map(|item| cluster_scoped(&item.spec.name)),
+        )?;
+        require_unique(
+            "pv",
+            self.volumes
+                .iter()
+                .map(|item| cluster_scoped(&item.spec.name)),
+        )?;
+        require_unique(
+            "pvc",
+            self.claims
+                .iter()
+                .map(|item| (&item.spec.namespace, &item.spec.name)),
+        )?;
         let namespace_of = |item: &'_ Workload| item.spec.template.namespace.clone();
-        require_unique("workload", self.workloads.iter().map(|item| (namespace_of(item), &item.spec.template.name)))?;
+        require_unique(
+            "workload",
+            self.workloads
+                .iter()
+                .map(|item| (namespace_of(item), &item.spec.template.name)),
+        )?;
         let pods = self.pods.iter().filter(|pod| !pod.removed);
-        require_unique("pod", pods.map(|item| (&item.spec.namespace, &item.spec.name)))
+        require_unique(
+            "pod",
+            pods.map(|item| (&item.spec.namespace, &item.spec.name)),
+        )
     }
 }

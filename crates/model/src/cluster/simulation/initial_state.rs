@@ -3,7 +3,7 @@
 use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::object::{Claim, Node, Volume, VolumePhase};
 use crate::cluster::api::snapshot::SnapshotClass;
-use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver, NodeSpec, VolumeSpec};
+use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, VolumeSpec};
 use crate::cluster::api::timings::Timings;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
@@ -76,34 +76,56 @@ impl World {
             ..World::empty(initial.pace, initial.timings, initial.disable_force_detach)
         };
         for class in &world.classes {
-            world.driver_named(&class.driver).ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+            world
+                .driver_named(&class.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
         }
         for class in &world.snapshot_classes {
-            world.driver_named(&class.driver).ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+            world
+                .driver_named(&class.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
         }
-        initial.nodes.into_iter().for_each(|spec| world.nodes.push(Node::new(spec)));
+        initial
+            .nodes
+            .into_iter()
+            .for_each(|spec| world.nodes.push(Node::new(spec)));
         for spec in initial.volumes {
-            world.driver_named(&spec.driver).ok_or_else(|| InvalidInitialState::UnknownName(spec.driver.clone()))?;
+            world
+                .driver_named(&spec.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(spec.driver.clone()))?;
             world.volumes.push(Volume::new(spec));
         }
         for spec in initial.claims {
             if world.claim_named(&spec.namespace, &spec.name).is_some() {
                 return Err(InvalidInitialState::DuplicateName(spec.name));
             }
-            let volume = spec.volume_name.as_ref().and_then(|name| world.volume_named(name));
+            let volume = spec
+                .volume_name
+                .as_ref()
+                .and_then(|name| world.volume_named(name));
             let id = ClaimId(world.claims.len() as u32);
             let claim = world.new_claim(spec);
             let capacity = volume.map(|id| world.volumes[id.index()].spec.size.clone());
             let pv = volume.map(|id| &mut world.volumes[id.index()]);
             let already_claimed = pv.as_ref().is_some_and(|volume| volume.claim.is_some());
-            world.claims.push(Claim { bound: volume.is_some(), claim_ref_mismatch: already_claimed, volume, capacity, ..claim });
+            world.claims.push(Claim {
+                bound: volume.is_some(),
+                claim_ref_mismatch: already_claimed,
+                volume,
+                capacity,
+                ..claim
+            });
             if let Some(volume) = pv.filter(|_| !already_claimed) {
                 (volume.claim, volume.phase) = (Some(id), VolumePhase::Bound);
             }
         }
         for (volume, node) in initial.attached {
-            let volume = world.volume_named(&volume).ok_or(InvalidInitialState::UnknownName(volume))?;
-            let node = world.node_named(&node).ok_or(InvalidInitialState::UnknownName(node))?;
+            let volume = world
+                .volume_named(&volume)
+                .ok_or(InvalidInitialState::UnknownName(volume))?;
+            let node = world
+                .node_named(&node)
+                .ok_or(InvalidInitialState::UnknownName(node))?;
             world.add_initial_attachment(volume, node);
         }
         world.update_zone_states(&mut EventLog::new());

@@ -15,7 +15,11 @@ impl World {
         let mut desired = Vec::new();
         for (id, pod) in self.pods() {
             if pod.needs_volumes() && pod.volumes.is_some() {
-                let volumes = pod.volumes.iter().flatten().filter(|&&volume| self.is_attachable(volume));
+                let volumes = pod
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .filter(|&&volume| self.is_attachable(volume));
                 for entry in volumes.filter_map(|&volume| Some((pod.node_id()?, volume, id))) {
                     insert_sorted(&mut desired, entry);
                 }
@@ -31,13 +35,22 @@ impl World {
             return Some("the attach/detach controller's desired state does not match the pods");
         }
         for (id, volume) in self.volumes() {
-            let confirmed = self.controller.entries(id).filter(|entry| entry.confirmed).count();
+            let confirmed = self
+                .controller
+                .entries(id)
+                .filter(|entry| entry.confirmed)
+                .count();
             if confirmed > 1 && !volume.spec.access_modes.is_multi_attach_allowed() {
                 return Some("a single-node volume has confirmed attachments on two nodes");
             }
-            let attached = self.attachments_of(id).filter(|attachment| attachment.attached_in_backend).count();
+            let attached = self
+                .attachments_of(id)
+                .filter(|attachment| attachment.attached_in_backend)
+                .count();
             if attached > 1 && !volume.spec.access_modes.is_multi_attach_allowed() {
-                return Some("a single-node volume is attached to two nodes in the storage backend");
+                return Some(
+                    "a single-node volume is attached to two nodes in the storage backend",
+                );
             }
             if volume.phase == VolumePhase::Deleted && attached > 0 {
                 return Some("a deleted volume is attached");

@@ -4,7 +4,7 @@
 //! accept.
 
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClassId, VolumeId};
 use crate::cluster::api::object::{Volume, VolumePhase};
 use crate::cluster::api::rule::{Rejection, Rule};
@@ -24,19 +24,33 @@ impl World {
     }
 
     fn require_driver(&self, name: &Name) -> ApiResult {
-        let refs = || ObjectRefs { name: Some(name.clone()), ..ObjectRefs::default() };
-        self.driver_named(name).map_or_else(|| reject(Rule::DriverNotFound, refs()), |_| Ok(()))
+        let refs = || ObjectRefs {
+            name: Some(name.clone()),
+            ..ObjectRefs::default()
+        };
+        self.driver_named(name)
+            .map_or_else(|| reject(Rule::DriverNotFound, refs()), |_| Ok(()))
     }
 
-    pub(crate) fn create_storage_class(&mut self, class: &StorageClass, log: &mut EventLog) -> ApiResult {
-        let refs = || ObjectRefs { name: Some(class.name.clone()), ..ObjectRefs::default() };
+    pub(crate) fn create_storage_class(
+        &mut self,
+        class: &StorageClass,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        let refs = || ObjectRefs {
+            name: Some(class.name.clone()),
+            ..ObjectRefs::default()
+        };
         self.require_driver(&class.driver)?;
         if self.class_named(Some(&class.name)).is_some() {
             return reject(Rule::AlreadyExists, refs());
         }
         let id = ClassId(self.classes.len() as u32);
         self.classes.push(class.clone());
-        let waiting = self.claims.iter_mut().filter(|claim| claim.spec.class.as_ref() == Some(&class.name));
+        let waiting = self
+            .claims
+            .iter_mut()
+            .filter(|claim| claim.spec.class.as_ref() == Some(&class.name));
         waiting.for_each(|claim| claim.class = Some(id));
         self.record_event(log, Actor::User, EventKind::StorageClassCreated, refs());
         self.bump_generation();
@@ -47,22 +61,49 @@ impl World {
         self.require_driver(&spec.driver)?;
         let name = || Some(spec.name.clone());
         if let Some(old) = self.volume_named(&spec.name) {
-            return reject(Rule::AlreadyExists, ObjectRefs { name: name(), ..ObjectRefs::volume(old) });
+            return reject(
+                Rule::AlreadyExists,
+                ObjectRefs {
+                    name: name(),
+                    ..ObjectRefs::volume(old)
+                },
+            );
         }
         if spec.access_modes.is_empty() {
-            return reject(Rule::InvalidAccessModes, ObjectRefs { name: name(), ..ObjectRefs::default() });
+            return reject(
+                Rule::InvalidAccessModes,
+                ObjectRefs {
+                    name: name(),
+                    ..ObjectRefs::default()
+                },
+            );
         }
         if spec.size.sign() <= 0 {
-            return reject(Rule::InvalidSize, ObjectRefs { name: name(), ..ObjectRefs::default() });
+            return reject(
+                Rule::InvalidSize,
+                ObjectRefs {
+                    name: name(),
+                    ..ObjectRefs::default()
+                },
+            );
         }
         let id = VolumeId(self.volumes.len() as u32);
         self.volumes.push(Volume::new(spec.clone()));
         // A PVC refers to its PV only by name, so a Lost PVC picks up the new PV
         // (`syncBoundClaim`).
-        let lost =
-            self.claims.iter_mut().filter(|claim| claim.claim_ref_mismatch).filter_map(|claim| claim.volume.as_mut());
-        lost.filter(|old| self.volumes[old.index()].spec.name == spec.name).for_each(|old| *old = id);
-        self.record_event(log, Actor::User, EventKind::VolumeCreated, ObjectRefs::volume(id));
+        let lost = self
+            .claims
+            .iter_mut()
+            .filter(|claim| claim.claim_ref_mismatch)
+            .filter_map(|claim| claim.volume.as_mut());
+        lost.filter(|old| self.volumes[old.index()].spec.name == spec.name)
+            .for_each(|old| *old = id);
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::VolumeCreated,
+            ObjectRefs::volume(id),
+        );
         self.bump_generation();
         Ok(())
     }
@@ -70,20 +111,37 @@ impl World {
     pub(crate) fn delete_volume(&mut self, id: VolumeId, log: &mut EventLog) -> ApiResult {
         self.require_volume(id)?;
         let now = self.now;
-        self.volumes[id.index()].deletion_timestamp.get_or_insert(now);
-        self.record_event(log, Actor::User, EventKind::VolumeTerminating, ObjectRefs::volume(id));
+        self.volumes[id.index()]
+            .deletion_timestamp
+            .get_or_insert(now);
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::VolumeTerminating,
+            ObjectRefs::volume(id),
+        );
         self.bump_generation();
         Ok(())
     }
 
     /// Removes the whole `claimRef`, or only its UID. The latter reserves the PV for the next PVC
     /// with that name.
-    pub(crate) fn clear_claim_ref(&mut self, id: VolumeId, uid_only: bool, log: &mut EventLog) -> ApiResult {
+    pub(crate) fn clear_claim_ref(
+        &mut self,
+        id: VolumeId,
+        uid_only: bool,
+        log: &mut EventLog,
+    ) -> ApiResult {
         self.require_volume(id)?;
         let volume = &self.volumes[id.index()];
         let claim = volume.claim.map(|claim| &self.claims[claim.index()].spec);
-        let name = claim.map(|spec| ClaimRef { namespace: spec.namespace.clone(), name: spec.name.clone() });
-        let remaining_ref = name.or_else(|| volume.spec.claim_ref.clone()).filter(|_| uid_only);
+        let name = claim.map(|spec| ClaimRef {
+            namespace: spec.namespace.clone(),
+            name: spec.name.clone(),
+        });
+        let remaining_ref = name
+            .or_else(|| volume.spec.claim_ref.clone())
+            .filter(|_| uid_only);
         let unchanged = volume.claim.is_none() && volume.spec.claim_ref == remaining_ref;
         if let Some(claim) = volume.claim {
             self.claims[claim.index()].claim_ref_mismatch = true;
@@ -103,10 +161,19 @@ impl World {
         Ok(())
     }
 
-    pub(crate) fn set_reclaim_policy(&mut self, id: VolumeId, reclaim: ReclaimPolicy, log: &mut EventLog) -> ApiResult {
+    pub(crate) fn set_reclaim_policy(
+        &mut self,
+        id: VolumeId,
+        reclaim: ReclaimPolicy,
+        log: &mut EventLog,
+    ) -> ApiResult {
         self.require_volume(id)?;
         let volume = &mut self.volumes[id.index()];
-        let kind = if volume.spec.reclaim_policy == reclaim { EventKind::NothingToDo } else { EventKind::ReclaimPolicyChanged };
+        let kind = if volume.spec.reclaim_policy == reclaim {
+            EventKind::NothingToDo
+        } else {
+            EventKind::ReclaimPolicyChanged
+        };
         volume.spec.reclaim_policy = reclaim;
         self.record_event(log, Actor::User, kind, ObjectRefs::volume(id));
         Ok(())

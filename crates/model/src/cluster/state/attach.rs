@@ -99,7 +99,13 @@ struct NodeState {
 
 impl Default for NodeState {
     fn default() -> NodeState {
-        NodeState { ready: true, out_of_service: false, in_use: Vec::new(), volumes_attached: Vec::new(), status_update_needed: false }
+        NodeState {
+            ready: true,
+            out_of_service: false,
+            in_use: Vec::new(),
+            volumes_attached: Vec::new(),
+            status_update_needed: false,
+        }
     }
 }
 
@@ -108,28 +114,47 @@ impl AttachDetachController {
     /// `--disable-force-detach-on-timeout`.
     #[must_use]
     pub fn new(disable_force_detach: bool) -> AttachDetachController {
-        AttachDetachController { disable_force_detach, ..AttachDetachController::default() }
+        AttachDetachController {
+            disable_force_detach,
+            ..AttachDetachController::default()
+        }
     }
 
     /// Records that a pod needs a volume on its node. This is idempotent.
-    pub fn add_pod(&mut self, node: NodeId, volume: VolumeId, multi_attach_allowed: bool, scheduled_pod: ScheduledPod) {
+    pub fn add_pod(
+        &mut self,
+        node: NodeId,
+        volume: VolumeId,
+        multi_attach_allowed: bool,
+        scheduled_pod: ScheduledPod,
+    ) {
         let index = match self.desired_index(node, volume) {
             Ok(index) => index,
             Err(index) => {
-                let desired = VolumeToAttach { node, volume, multi_attach_allowed, scheduled_pods: Vec::new(), multi_attach_reported: false };
+                let desired = VolumeToAttach {
+                    node,
+                    volume,
+                    multi_attach_allowed,
+                    scheduled_pods: Vec::new(),
+                    multi_attach_reported: false,
+                };
                 self.desired.insert(index, desired);
                 index
             }
         };
         let scheduled_pods = &mut self.desired[index].scheduled_pods;
-        if let Err(index) = scheduled_pods.binary_search_by_key(&scheduled_pod.pod, |scheduled_pod| scheduled_pod.pod) {
+        if let Err(index) = scheduled_pods
+            .binary_search_by_key(&scheduled_pod.pod, |scheduled_pod| scheduled_pod.pod)
+        {
             scheduled_pods.insert(index, scheduled_pod);
         }
     }
 
     /// Records that a pod no longer needs a volume on its node.
     pub fn delete_pod(&mut self, node: NodeId, volume: VolumeId, pod: PodId) {
-        let Ok(index) = self.desired_index(node, volume) else { return };
+        let Ok(index) = self.desired_index(node, volume) else {
+            return;
+        };
         let scheduled_pods = &mut self.desired[index].scheduled_pods;
         scheduled_pods.retain(|scheduled_pod| scheduled_pod.pod != pod);
         if scheduled_pods.is_empty() {
@@ -167,7 +192,13 @@ impl AttachDetachController {
     /// A failed attach or detach leaves the attachment uncertain. After a failed detach, the volume
     /// is not added back to `status.volumesAttached`.
     pub fn complete_operation(&mut self, now: Millis, call: &AttachOperation, succeeded: bool) {
-        let &AttachOperation { kind, volume, node, multi_attach_allowed, .. } = call;
+        let &AttachOperation {
+            kind,
+            volume,
+            node,
+            multi_attach_allowed,
+            ..
+        } = call;
         match self.actual_index(volume, node) {
             Ok(index) if succeeded && kind == OperationKind::Detach => {
                 self.actual.remove(index);
@@ -175,7 +206,13 @@ impl AttachDetachController {
             Ok(index) => self.actual[index].confirmed = succeeded,
             Err(_) if kind == OperationKind::Detach => {}
             Err(index) => {
-                let entry = AttachedVolume { volume, node, confirmed: succeeded, detach_requested_at: None, multi_attach_allowed };
+                let entry = AttachedVolume {
+                    volume,
+                    node,
+                    confirmed: succeeded,
+                    detach_requested_at: None,
+                    multi_attach_allowed,
+                };
                 self.actual.insert(index, entry);
                 insert_sorted(&mut self.node_state_mut(node).in_use, volume);
             }
@@ -186,13 +223,29 @@ impl AttachDetachController {
             (OperationKind::Attach, false) => false,
             (OperationKind::Detach, _) => remove_sorted(&mut state.volumes_attached, &volume),
         };
-        self.operations.complete(now, volume, operation_key(multi_attach_allowed, node), succeeded);
+        self.operations.complete(
+            now,
+            volume,
+            operation_key(multi_attach_allowed, node),
+            succeeded,
+        );
     }
 
     /// Records an attachment found in the Node's status at controller startup.
-    pub fn mark_volume_attached(&mut self, volume: VolumeId, node: NodeId, multi_attach_allowed: bool) {
+    pub fn mark_volume_attached(
+        &mut self,
+        volume: VolumeId,
+        node: NodeId,
+        multi_attach_allowed: bool,
+    ) {
         if let Err(index) = self.actual_index(volume, node) {
-            let entry = AttachedVolume { volume, node, confirmed: true, detach_requested_at: None, multi_attach_allowed };
+            let entry = AttachedVolume {
+                volume,
+                node,
+                confirmed: true,
+                detach_requested_at: None,
+                multi_attach_allowed,
+            };
             self.actual.insert(index, entry);
             let state = self.node_state_mut(node);
             state.status_update_needed |= insert_sorted(&mut state.volumes_attached, volume);
@@ -211,7 +264,11 @@ impl AttachDetachController {
     /// Records a new node with an empty status. It may reuse the name of a deleted node.
     pub fn add_node(&mut self, node: NodeId) {
         let state = self.node_state_mut(node);
-        (state.ready, state.out_of_service, state.status_update_needed) = (true, false, !state.volumes_attached.is_empty());
+        (
+            state.ready,
+            state.out_of_service,
+            state.status_update_needed,
+        ) = (true, false, !state.volumes_attached.is_empty());
         state.in_use.clear();
     }
 
@@ -230,25 +287,38 @@ impl AttachDetachController {
     /// Returns the attachment of a volume to a node.
     #[must_use]
     pub fn entry(&self, volume: VolumeId, node: NodeId) -> Option<&AttachedVolume> {
-        self.actual_index(volume, node).ok().map(|index| &self.actual[index])
+        self.actual_index(volume, node)
+            .ok()
+            .map(|index| &self.actual[index])
     }
 
     /// Returns all attachments of a volume.
     pub fn entries(&self, volume: VolumeId) -> impl Iterator<Item = &AttachedVolume> {
         let start = self.actual.partition_point(|entry| entry.volume < volume);
-        self.actual[start..].iter().take_while(move |entry| entry.volume == volume)
+        self.actual[start..]
+            .iter()
+            .take_while(move |entry| entry.volume == volume)
     }
 
     /// Returns the pods that need a volume on a node.
     #[must_use]
     pub fn scheduled_pods(&self, node: NodeId, volume: VolumeId) -> &[ScheduledPod] {
-        self.desired_index(node, volume).map_or(&[], |index| &self.desired[index].scheduled_pods)
+        self.desired_index(node, volume)
+            .map_or(&[], |index| &self.desired[index].scheduled_pods)
     }
 
     /// Returns the desired state of the world, sorted by node, volume and pod.
     pub fn desired_state(&self) -> impl Iterator<Item = (NodeId, VolumeId, PodId)> {
         let flatten_entry = |desired: &VolumeToAttach| {
-            (desired.node, desired.volume, desired.scheduled_pods.iter().map(|scheduled_pod| scheduled_pod.pod).collect())
+            (
+                desired.node,
+                desired.volume,
+                desired
+                    .scheduled_pods
+                    .iter()
+                    .map(|scheduled_pod| scheduled_pod.pod)
+                    .collect(),
+            )
         };
         let all = self.desired.iter().map(flatten_entry);
         all.flat_map(|(node, volume, pods): (_, _, Vec<PodId>)| {
@@ -259,23 +329,40 @@ impl AttachDetachController {
     /// Returns `true` if the controller considers the volume in use on the node.
     #[must_use]
     pub fn in_use(&self, volume: VolumeId, node: NodeId) -> bool {
-        self.nodes.get(node.index()).is_some_and(|state| state.in_use.binary_search(&volume).is_ok())
+        self.nodes
+            .get(node.index())
+            .is_some_and(|state| state.in_use.binary_search(&volume).is_ok())
     }
 
     /// Simulates a restart or a change of leader. Timers, backoff and reported errors are reset.
     /// Nodes and attachments are read back unchanged.
     pub fn restart(&mut self) {
         self.operations = PendingOperations::default();
-        self.actual.iter_mut().for_each(|entry| entry.detach_requested_at = None);
-        self.desired.iter_mut().for_each(|desired| desired.multi_attach_reported = false);
+        self.actual
+            .iter_mut()
+            .for_each(|entry| entry.detach_requested_at = None);
+        self.desired
+            .iter_mut()
+            .for_each(|desired| desired.multi_attach_reported = false);
     }
 
     /// Restores an attachment known to a controller that has been running for a while. `detaching`
     /// means that the volume has already been removed from the Node's status.
-    pub(crate) fn restore_attachment(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, detaching: bool) {
+    pub(crate) fn restore_attachment(
+        &mut self,
+        entry: (VolumeId, NodeId, bool),
+        confirmed: bool,
+        detaching: bool,
+    ) {
         let (volume, node, multi_attach_allowed) = entry;
         if let Err(index) = self.actual_index(volume, node) {
-            let entry = AttachedVolume { volume, node, confirmed, detach_requested_at: None, multi_attach_allowed };
+            let entry = AttachedVolume {
+                volume,
+                node,
+                confirmed,
+                detach_requested_at: None,
+                multi_attach_allowed,
+            };
             self.actual.insert(index, entry);
         }
         if confirmed && !detaching {
@@ -284,7 +371,12 @@ impl AttachDetachController {
     }
 
     /// Sets when the controller first found the attachment no longer desired.
-    pub(crate) fn set_detach_requested_at(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
+    pub(crate) fn set_detach_requested_at(
+        &mut self,
+        volume: VolumeId,
+        node: NodeId,
+        since: Option<Millis>,
+    ) {
         if let Ok(index) = self.actual_index(volume, node) {
             self.actual[index].detach_requested_at = since;
         }
@@ -299,14 +391,33 @@ impl AttachDetachController {
         pending: bool,
         last_failure: Option<(Millis, u32)>,
     ) -> AttachOperation {
-        self.operations.restore(volume, operation_key(multi_attach_allowed, node), kind, pending, last_failure);
-        AttachOperation { kind, volume, node, verify_safe_to_detach: false, forced: None, multi_attach_allowed }
+        self.operations.restore(
+            volume,
+            operation_key(multi_attach_allowed, node),
+            kind,
+            pending,
+            last_failure,
+        );
+        AttachOperation {
+            kind,
+            volume,
+            node,
+            verify_safe_to_detach: false,
+            forced: None,
+            multi_attach_allowed,
+        }
     }
 
     /// Returns the time of the last failed call for an attachment, and the number of consecutive
     /// failures.
-    pub(crate) fn failures(&self, volume: VolumeId, node: NodeId, multi_attach_allowed: bool) -> Option<(Millis, u32)> {
-        self.operations.failures(volume, operation_key(multi_attach_allowed, node))
+    pub(crate) fn failures(
+        &self,
+        volume: VolumeId,
+        node: NodeId,
+        multi_attach_allowed: bool,
+    ) -> Option<(Millis, u32)> {
+        self.operations
+            .failures(volume, operation_key(multi_attach_allowed, node))
     }
 
     /// Records that the Multi-Attach error has been reported to the pods that need the volume on
@@ -319,15 +430,19 @@ impl AttachDetachController {
 
     /// Returns the node's `status.volumesAttached`.
     pub(crate) fn volumes_attached(&self, node: NodeId) -> &[VolumeId] {
-        self.nodes.get(node.index()).map_or(&[], |state| &state.volumes_attached)
+        self.nodes
+            .get(node.index())
+            .map_or(&[], |state| &state.volumes_attached)
     }
 
     fn desired_index(&self, node: NodeId, volume: VolumeId) -> Result<usize, usize> {
-        self.desired.binary_search_by_key(&(node, volume), |desired| (desired.node, desired.volume))
+        self.desired
+            .binary_search_by_key(&(node, volume), |desired| (desired.node, desired.volume))
     }
 
     fn actual_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
-        self.actual.binary_search_by_key(&(volume, node), |entry| (entry.volume, entry.node))
+        self.actual
+            .binary_search_by_key(&(volume, node), |entry| (entry.volume, entry.node))
     }
 
     fn node_state_mut(&mut self, node: NodeId) -> &mut NodeState {
@@ -342,5 +457,9 @@ impl AttachDetachController {
 /// Returns the key that serializes operations: per volume, or per volume and node if multi-attach
 /// is allowed.
 const fn operation_key(multi_attach_allowed: bool, node: NodeId) -> Option<NodeId> {
-    if multi_attach_allowed { Some(node) } else { None }
+    if multi_attach_allowed {
+        Some(node)
+    } else {
+        None
+    }
 }

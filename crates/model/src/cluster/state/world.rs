@@ -7,13 +7,15 @@ use super::zones::Zones;
 use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
+use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{VolumeAttachment, Claim, Node, Pod, Volume, VolumePhase, Workload};
+use crate::cluster::api::object::{
+    Claim, Node, Pod, Volume, VolumeAttachment, VolumePhase, Workload,
+};
 use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
-use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver};
+use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
 use crate::cluster::api::timings::Timings;
 use crate::place::{Name, NodeId};
 use crate::time::{Millis, Pace, Timing};
@@ -239,44 +241,63 @@ impl World {
     /// Returns the node with this name, even if it has been deleted.
     #[must_use]
     pub fn node_named(&self, name: &Name) -> Option<NodeId> {
-        self.nodes().find(|(_, node)| node.spec.name == *name).map(|(id, _)| id)
+        self.nodes()
+            .find(|(_, node)| node.spec.name == *name)
+            .map(|(id, _)| id)
     }
 
     /// Returns the existing pod with this name.
     #[must_use]
     pub fn pod_named(&self, namespace: &Name, name: &Name) -> Option<PodId> {
-        let is_match = |pod: &Pod| !pod.removed && pod.name == *name && pod.spec.namespace == *namespace;
-        self.live_pods.iter().copied().find(|id| is_match(&self.pods[id.index()]))
+        let is_match =
+            |pod: &Pod| !pod.removed && pod.name == *name && pod.spec.namespace == *namespace;
+        self.live_pods
+            .iter()
+            .copied()
+            .find(|id| is_match(&self.pods[id.index()]))
     }
 
     /// Returns the existing PVC with this name.
     #[must_use]
     pub fn claim_named(&self, namespace: &Name, name: &Name) -> Option<ClaimId> {
-        let is_match =
-            |claim: &Claim| !claim.removed && claim.spec.name == *name && claim.spec.namespace == *namespace;
-        self.claims().find(|(_, claim)| is_match(claim)).map(|(id, _)| id)
+        let is_match = |claim: &Claim| {
+            !claim.removed && claim.spec.name == *name && claim.spec.namespace == *namespace
+        };
+        self.claims()
+            .find(|(_, claim)| is_match(claim))
+            .map(|(id, _)| id)
     }
 
     /// Returns the existing VolumeSnapshot with this name.
     #[must_use]
     pub fn snapshot_named(&self, namespace: &Name, name: &Name) -> Option<SnapshotId> {
-        let is_match = |item: &Snapshot| !item.removed && item.spec.name == *name && item.spec.namespace == *namespace;
-        self.snapshots().find(|(_, item)| is_match(item)).map(|(id, _)| id)
+        let is_match = |item: &Snapshot| {
+            !item.removed && item.spec.name == *name && item.spec.namespace == *namespace
+        };
+        self.snapshots()
+            .find(|(_, item)| is_match(item))
+            .map(|(id, _)| id)
     }
 
     /// Returns the existing PV with this name.
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
-        let is_match = |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
-        self.volumes().find(|(_, volume)| is_match(volume)).map(|(id, _)| id)
+        let is_match =
+            |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
+        self.volumes()
+            .find(|(_, volume)| is_match(volume))
+            .map(|(id, _)| id)
     }
 
     /// Returns the existing workload with this name.
     #[must_use]
     pub fn workload_named(&self, namespace: &Name, name: &Name) -> Option<WorkloadId> {
-        let is_match =
-            |item: &Workload| !item.removed && item.name() == name && item.spec.template.namespace == *namespace;
-        self.workloads().find(|(_, item)| is_match(item)).map(|(id, _)| id)
+        let is_match = |item: &Workload| {
+            !item.removed && item.name() == name && item.spec.template.namespace == *namespace
+        };
+        self.workloads()
+            .find(|(_, item)| is_match(item))
+            .map(|(id, _)| id)
     }
 
     pub(crate) fn driver_named(&self, name: &Name) -> Option<&CsiDriver> {
@@ -291,7 +312,8 @@ impl World {
 
     /// Returns `true` if the volume's driver requires attaching.
     pub(crate) fn is_attachable(&self, volume: VolumeId) -> bool {
-        self.driver_of(volume).is_some_and(|driver| driver.attach_required)
+        self.driver_of(volume)
+            .is_some_and(|driver| driver.attach_required)
     }
 
     pub(crate) fn access_modes_of(&self, volume: VolumeId) -> AccessModes {
@@ -325,27 +347,52 @@ impl World {
     }
 
     pub(crate) fn class_named(&self, name: Option<&Name>) -> Option<ClassId> {
-        let index = self.classes.iter().position(|class| Some(&class.name) == name)?;
+        let index = self
+            .classes
+            .iter()
+            .position(|class| Some(&class.name) == name)?;
         Some(ClassId(index as u32))
     }
 
     /// Returns the PVCs of a pod in order, with `None` for those that do not exist.
-    pub(crate) fn claims_of<'w>(&'w self, pod: &'w Pod) -> impl Iterator<Item = Option<ClaimId>> + 'w {
-        pod.spec.claims.iter().map(|name| self.claim_named(&pod.spec.namespace, name))
+    pub(crate) fn claims_of<'w>(
+        &'w self,
+        pod: &'w Pod,
+    ) -> impl Iterator<Item = Option<ClaimId>> + 'w {
+        pod.spec
+            .claims
+            .iter()
+            .map(|name| self.claim_named(&pod.spec.namespace, name))
     }
 
     pub(crate) fn attachment_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
-        self.attachments.binary_search_by_key(&(volume, node), |item| (item.volume, item.node))
+        self.attachments
+            .binary_search_by_key(&(volume, node), |item| (item.volume, item.node))
     }
 
     /// Returns the VolumeAttachments of a PV.
     pub fn attachments_of(&self, volume: VolumeId) -> impl Iterator<Item = &VolumeAttachment> {
-        let start = self.attachments.partition_point(|item| item.volume < volume);
-        self.attachments[start..].iter().take_while(move |item| item.volume == volume)
+        let start = self
+            .attachments
+            .partition_point(|item| item.volume < volume);
+        self.attachments[start..]
+            .iter()
+            .take_while(move |item| item.volume == volume)
     }
 
-    pub(crate) fn record_event(&self, log: &mut EventLog, actor: Actor, kind: EventKind, refs: ObjectRefs) {
-        log.push(Event { at: self.now, actor, kind, refs });
+    pub(crate) fn record_event(
+        &self,
+        log: &mut EventLog,
+        actor: Actor,
+        kind: EventKind,
+        refs: ObjectRefs,
+    ) {
+        log.push(Event {
+            at: self.now,
+            actor,
+            kind,
+            refs,
+        });
     }
 
     /// Records a change that may make a pending pod schedulable.

@@ -35,7 +35,9 @@ impl ZoneState {
     pub fn from_counts(ready: u32, not_ready: u32) -> ZoneState {
         if ready == 0 && not_ready > 0 {
             ZoneState::FullDisruption
-        } else if not_ready > 2 && not_ready as f32 / (not_ready + ready) as f32 >= UNHEALTHY_ZONE_THRESHOLD {
+        } else if not_ready > 2
+            && not_ready as f32 / (not_ready + ready) as f32 >= UNHEALTHY_ZONE_THRESHOLD
+        {
             ZoneState::PartialDisruption
         } else {
             ZoneState::Normal
@@ -101,33 +103,48 @@ impl Zones {
 
     /// Delays tainting in all zones until the given time.
     pub(crate) fn hold_until(&mut self, time: Millis) {
-        self.0.iter_mut().for_each(|status| status.next_taint_at = time);
+        self.0
+            .iter_mut()
+            .for_each(|status| status.next_taint_at = time);
     }
 
     /// Updates the zones from their numbers of Ready and NotReady nodes.
     pub fn observe(&mut self, counts: &[(Option<Zone>, u32, u32)]) -> DisruptionChange {
-        self.0.retain(|status| counts.iter().any(|zone| zone.0 == status.zone));
+        self.0
+            .retain(|status| counts.iter().any(|zone| zone.0 == status.zone));
         for (zone, ..) in counts {
             if let Err(index) = self.0.binary_search_by(|status| status.zone.cmp(zone)) {
                 let zone = zone.clone();
-                let new_status = ZoneStatus { zone, state: None, eviction_interval: NORMAL_INTERVAL, next_taint_at: Millis::ZERO };
+                let new_status = ZoneStatus {
+                    zone,
+                    state: None,
+                    eviction_interval: NORMAL_INTERVAL,
+                    next_taint_at: Millis::ZERO,
+                };
                 self.0.insert(index, new_status);
             }
         }
         let full = Some(ZoneState::FullDisruption);
         let all_were_down = self.0.iter().all(|status| status.state == full);
-        let all_are_down = counts.iter().all(|&(_, ready, not_ready)| Some(ZoneState::from_counts(ready, not_ready)) == full);
+        let all_are_down = counts
+            .iter()
+            .all(|&(_, ready, not_ready)| Some(ZoneState::from_counts(ready, not_ready)) == full);
         if all_are_down && all_were_down {
             return DisruptionChange::None;
         }
         for status in &mut self.0 {
-            let Some(&(_, ready, not_ready)) = counts.iter().find(|zone| zone.0 == status.zone) else { continue };
+            let Some(&(_, ready, not_ready)) = counts.iter().find(|zone| zone.0 == status.zone)
+            else {
+                continue;
+            };
             let state = ZoneState::from_counts(ready, not_ready);
             if all_are_down || all_were_down || status.state != Some(state) {
                 status.state = Some(state);
                 status.eviction_interval = match state {
                     ZoneState::FullDisruption if all_are_down => None,
-                    ZoneState::PartialDisruption if ready + not_ready > LARGE_CLUSTER_THRESHOLD => SECONDARY_INTERVAL,
+                    ZoneState::PartialDisruption if ready + not_ready > LARGE_CLUSTER_THRESHOLD => {
+                        SECONDARY_INTERVAL
+                    }
                     ZoneState::PartialDisruption => None,
                     ZoneState::Normal | ZoneState::FullDisruption => NORMAL_INTERVAL,
                 };

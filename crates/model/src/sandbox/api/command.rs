@@ -2,15 +2,18 @@
 
 use super::rule::Rule;
 use super::spec::{
-    Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, PodId, SandboxId, UpdateStrategy, TamperAction, MountTarget, Template, VolumeId,
-    VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, MountMode, MountTarget, PodId, ReadyLocation, SandboxId,
+    TamperAction, Template, UpdateStrategy, VolumeId, VolumeSpec,
 };
 use crate::place::NodeId;
 use strum::IntoStaticStr;
 
 /// An action by a user, the orchestrator, an agent, a controller or the environment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
-#[allow(missing_docs, reason = "the field names and types are self-explanatory")]
+#[allow(
+    missing_docs,
+    reason = "the field names and types are self-explanatory"
+)]
 pub enum Command {
     /// Bypasses a guard from now on, or enforces it again.
     #[strum(serialize = "pass")]
@@ -24,7 +27,10 @@ pub enum Command {
     EditTemplate { template: Template },
     /// Changes the size and update strategy of the pool.
     #[strum(serialize = "edit-pool")]
-    EditPool { replicas: u32, strategy: UpdateStrategy },
+    EditPool {
+        replicas: u32,
+        strategy: UpdateStrategy,
+    },
     /// Deletes the pool.
     #[strum(serialize = "delete-pool")]
     DeletePool,
@@ -42,7 +48,12 @@ pub enum Command {
     AddFinalizer { pod: PodId },
     /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
     #[strum(serialize = "bind")]
-    BindMount { pod: PodId, volume: VolumeId, mode: MountMode, target: MountTarget },
+    BindMount {
+        pod: PodId,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+    },
     /// Asks the daemon to write `.ready`.
     #[strum(serialize = "signal")]
     SignalReady { pod: PodId, mark: ReadyLocation },
@@ -263,10 +274,12 @@ impl Command {
             | Command::StorageDown
             | Command::StorageUp => Actor::Environment,
             Command::BindVolume { .. } => Actor::Provisioner,
-            Command::ExpireClaim { .. } | Command::PickSandbox { .. } | Command::AdoptSandbox { .. } => {
-                Actor::ClaimController
-            }
-            Command::RefillPool | Command::DeletePoolMember { .. } | Command::ReplacePoolMember { .. } => Actor::PoolController,
+            Command::ExpireClaim { .. }
+            | Command::PickSandbox { .. }
+            | Command::AdoptSandbox { .. } => Actor::ClaimController,
+            Command::RefillPool
+            | Command::DeletePoolMember { .. }
+            | Command::ReplacePoolMember { .. } => Actor::PoolController,
             Command::ExpireSandbox { .. } | Command::CreatePod { .. } => Actor::SandboxController,
             Command::SchedulePod { .. } => Actor::Scheduler,
             Command::StartContainers { .. }
@@ -275,7 +288,9 @@ impl Command {
             | Command::BeginEmptyDirRemoval { .. }
             | Command::FinishEmptyDirRemoval { .. }
             | Command::RemovePod { .. } => Actor::Kubelet,
-            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => Actor::GarbageCollector,
+            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => {
+                Actor::GarbageCollector
+            }
         }
     }
 }

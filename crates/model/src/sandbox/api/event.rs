@@ -3,13 +3,17 @@
 use super::object::{Cwd, Mount};
 use super::rule::{ObjectRefs, Rule};
 use super::spec::{
-    Cascade, ClaimId, ClaimSpec, ReadyLocation, PodId, SandboxId, UpdateStrategy, TamperAction, Template, VolumeId, VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, Template,
+    UpdateStrategy, VolumeId, VolumeSpec,
 };
 use crate::place::NodeId;
 
 /// Something that happened in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs, reason = "the field names and types are self-explanatory")]
+#[allow(
+    missing_docs,
+    reason = "the field names and types are self-explanatory"
+)]
 pub enum Event {
     /// A guard is bypassed from now on, or enforced again.
     GuardBypassChanged { guard: Rule, bypass: bool },
@@ -20,15 +24,24 @@ pub enum Event {
 
     /// The template was changed. `makes_stale` is `true` if pool members created from the old one
     /// are now stale.
-    TemplateEdited { template: Template, makes_stale: bool },
+    TemplateEdited {
+        template: Template,
+        makes_stale: bool,
+    },
     /// The size or update strategy of the pool was changed.
-    PoolEdited { replicas: u32, strategy: UpdateStrategy },
+    PoolEdited {
+        replicas: u32,
+        strategy: UpdateStrategy,
+    },
     /// The pool was deleted. Its unclaimed members will be deleted too.
     PoolDeleted,
     /// The pool created a member.
     PoolMemberCreated { sandbox: SandboxId },
     /// A dedicated disk was created for the sandbox from its template.
-    DiskCreated { volume: VolumeId, sandbox: SandboxId },
+    DiskCreated {
+        volume: VolumeId,
+        sandbox: SandboxId,
+    },
     /// A pool member was deleted.
     PoolMemberDeleted { sandbox: SandboxId },
 
@@ -85,7 +98,10 @@ pub enum Event {
     PodFailed { pod: PodId },
     /// The pod's container restarted. Without mount propagation, it now has a private copy of any
     /// volume that was already mounted.
-    ContainerRestarted { pod: PodId, private_mount: Option<Mount> },
+    ContainerRestarted {
+        pod: PodId,
+        private_mount: Option<Mount>,
+    },
     /// The pod's containers stopped.
     ContainersStopped { pod: PodId },
     /// The Pod object was removed.
@@ -101,16 +117,29 @@ pub enum Event {
     /// `root_squash` prevented root from changing the owner of the files. The mount remains.
     ChownDenied { pod: PodId, volume: VolumeId },
     /// `.ready` was written.
-    ReadySignaled { pod: PodId, mark: ReadyLocation, on_volume: Option<VolumeId> },
+    ReadySignaled {
+        pod: PodId,
+        mark: ReadyLocation,
+        on_volume: Option<VolumeId>,
+    },
     /// The agent found `.ready` and started working. `delayed_by_cache` is `true` if it first had
     /// to wait about 30 s for the filesystem's cache to expire.
-    AgentStarted { pod: PodId, cwd: Cwd, delayed_by_cache: bool },
+    AgentStarted {
+        pod: PodId,
+        cwd: Cwd,
+        delayed_by_cache: bool,
+    },
     /// The volume is visible inside the sandbox.
     MountVerified { pod: PodId, volume: VolumeId },
     /// The agent exited.
     AgentExited { pod: PodId },
     /// The topmost mount was removed. `lingers` is `true` if the agent is still working in it.
-    Unmounted { pod: PodId, volume: VolumeId, remaining: u32, lingers: bool },
+    Unmounted {
+        pod: PodId,
+        volume: VolumeId,
+        remaining: u32,
+        lingers: bool,
+    },
     /// Nothing was mounted.
     NothingMounted { pod: PodId },
 
@@ -139,7 +168,10 @@ pub enum Event {
     SandboxDeleted { sandbox: SandboxId },
 
     /// The kubelet started removing the emptyDir. `volume` is set if it will descend into a mount.
-    EmptyDirRemovalStarted { pod: PodId, volume: Option<VolumeId> },
+    EmptyDirRemovalStarted {
+        pod: PodId,
+        volume: Option<VolumeId>,
+    },
     /// The kubelet deleted the files of a volume.
     VolumeWiped { pod: PodId, volume: VolumeId },
     /// The volume was unmounted during the removal, so some of its files survived.
@@ -236,7 +268,9 @@ impl Event {
             | Event::EmptyDirRemovalStuck { pod }
             | Event::EmptyDirRemoved { pod, .. } => refs.pod = Some(*pod),
             Event::PodScheduled { pod, node } => (refs.pod, refs.node) = (Some(*pod), Some(*node)),
-            Event::Mounted { pod, mount } => (refs.pod, refs.volume) = (Some(*pod), Some(mount.volume)),
+            Event::Mounted { pod, mount } => {
+                (refs.pod, refs.volume) = (Some(*pod), Some(mount.volume))
+            }
             Event::AgentStarted { pod, cwd, .. } => {
                 refs.pod = Some(*pod);
                 if let Cwd::Volume(volume, _) = cwd {
@@ -251,11 +285,23 @@ impl Event {
             | Event::MountLost { pod, volume }
             | Event::VolumeWiped { pod, volume }
             | Event::VolumePartlyWiped { pod, volume }
-            | Event::VolumeSpared { pod, volume } => (refs.pod, refs.volume) = (Some(*pod), Some(*volume)),
-            Event::Unmounted { pod, volume, remaining, .. } => {
+            | Event::VolumeSpared { pod, volume } => {
+                (refs.pod, refs.volume) = (Some(*pod), Some(*volume))
+            }
+            Event::Unmounted {
+                pod,
+                volume,
+                remaining,
+                ..
+            } => {
                 (refs.pod, refs.volume, refs.count) = (Some(*pod), Some(*volume), *remaining);
             }
-            Event::ReadySignaled { pod, on_volume: volume, .. } | Event::EmptyDirRemovalStarted { pod, volume } => {
+            Event::ReadySignaled {
+                pod,
+                on_volume: volume,
+                ..
+            }
+            | Event::EmptyDirRemovalStarted { pod, volume } => {
                 (refs.pod, refs.volume) = (Some(*pod), *volume);
             }
             Event::NodePoweredOff { node }

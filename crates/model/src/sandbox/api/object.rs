@@ -1,8 +1,8 @@
 //! The objects of the sandbox model: nodes, sandboxes, pods and their mounts, claims and volumes.
 
 use super::spec::{
-    MountMethod, Cascade, ClaimId, ClaimSpec, MountMode, FileOwner, PodId, SandboxId, UpdateStrategy, MountTarget, Template, VolumeId,
-    VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId, SandboxId,
+    Template, UpdateStrategy, VolumeId, VolumeSpec,
 };
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
@@ -38,7 +38,13 @@ impl Node {
     /// Creates a healthy node.
     #[must_use]
     pub const fn new(name: Name) -> Node {
-        Node { name, health: NodeHealth::Up, daemon_running: true, shared_mounts: true, cordoned: false }
+        Node {
+            name,
+            health: NodeHealth::Up,
+            daemon_running: true,
+            shared_mounts: true,
+            cordoned: false,
+        }
     }
 }
 

@@ -115,27 +115,45 @@ pub struct ObjectRefs {
 
 impl ObjectRefs {
     pub(crate) fn for_claim(claim: ClaimId) -> ObjectRefs {
-        ObjectRefs { claim: Some(claim), ..ObjectRefs::default() }
+        ObjectRefs {
+            claim: Some(claim),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn for_sandbox(sandbox: SandboxId) -> ObjectRefs {
-        ObjectRefs { sandbox: Some(sandbox), ..ObjectRefs::default() }
+        ObjectRefs {
+            sandbox: Some(sandbox),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn for_pod(pod: PodId) -> ObjectRefs {
-        ObjectRefs { pod: Some(pod), ..ObjectRefs::default() }
+        ObjectRefs {
+            pod: Some(pod),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn for_volume(volume: VolumeId) -> ObjectRefs {
-        ObjectRefs { volume: Some(volume), ..ObjectRefs::default() }
+        ObjectRefs {
+            volume: Some(volume),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn for_node(node: NodeId) -> ObjectRefs {
-        ObjectRefs { node: Some(node), ..ObjectRefs::default() }
+        ObjectRefs {
+            node: Some(node),
+            ..ObjectRefs::default()
+        }
     }
 
     pub(crate) fn with_volume(self, volume: VolumeId) -> ObjectRefs {
-        ObjectRefs { volume: Some(volume), ..self }
+        ObjectRefs {
+            volume: Some(volume),
+            ..self
+        }
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::id::ids;
 use crate::place::Name;
 use crate::variants::variants;
-use crate::volume::{VolumeBindingMode, ReclaimPolicy};
+use crate::volume::{ReclaimPolicy, VolumeBindingMode};
 use strum::{VariantArray, VariantNames};
 
 ids! {
@@ -109,7 +109,10 @@ impl Template {
     /// are ignored.
     #[must_use]
     pub fn makes_stale(&self, other: &Template) -> bool {
-        Template { force_shared: other.force_shared, ..*self } != *other
+        Template {
+            force_shared: other.force_shared,
+            ..*self
+        } != *other
     }
 }
 
@@ -178,7 +181,12 @@ impl ClaimSpec {
     /// Creates a claim with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> ClaimSpec {
-        ClaimSpec { name, finalizer: true, has_overrides: false, shutdown: ShutdownPolicy::Retain }
+        ClaimSpec {
+            name,
+            finalizer: true,
+            has_overrides: false,
+            shutdown: ShutdownPolicy::Retain,
+        }
     }
 }
 
@@ -225,8 +233,19 @@ impl VolumeSpec {
     /// Creates an empty volume with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> VolumeSpec {
-        let (binding, reclaim, owner) = (VolumeBindingMode::Immediate, ReclaimPolicy::Delete, FileOwner::Root);
-        VolumeSpec { name, binding, reclaim, owner, files: 0, nested: true }
+        let (binding, reclaim, owner) = (
+            VolumeBindingMode::Immediate,
+            ReclaimPolicy::Delete,
+            FileOwner::Root,
+        );
+        VolumeSpec {
+            name,
+            binding,
+            reclaim,
+            owner,
+            files: 0,
+            nested: true,
+        }
     }
 }
 
@@ -267,7 +286,12 @@ impl MountMode {
     /// Returns `true` if two sessions with these modes may mount a volume at the same time.
     #[must_use]
     pub const fn is_compatible_with(self, other: MountMode) -> bool {
-        matches!((self, other), (MountMode::ReadOnly, _) | (_, MountMode::ReadOnly) | (MountMode::Shared, MountMode::Shared))
+        matches!(
+            (self, other),
+            (MountMode::ReadOnly, _)
+                | (_, MountMode::ReadOnly)
+                | (MountMode::Shared, MountMode::Shared)
+        )
     }
 }
 

@@ -4,7 +4,9 @@ use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{Agent, Cwd, Mount, MountPoint, Pod, VolumePhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
-use crate::sandbox::api::spec::{FileOwner, PodId, MountPropagation, TamperAction, MountTarget, VolumeId};
+use crate::sandbox::api::spec::{
+    FileOwner, MountPropagation, MountTarget, PodId, TamperAction, VolumeId,
+};
 use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
 
@@ -14,10 +16,16 @@ impl World {
     fn require_running_agent(&self, id: PodId) -> Result<&Pod, Rejection> {
         let refs = || ObjectRefs::for_pod(id);
         let Some(pod) = self.pods.get(id.index()) else {
-            return Err(Rejection { rule: Rule::UnknownPod, refs: ObjectRefs::default() });
+            return Err(Rejection {
+                rule: Rule::UnknownPod,
+                refs: ObjectRefs::default(),
+            });
         };
         if !self.is_running(pod) || pod.agent == Agent::Exited || pod.write_blocked {
-            return Err(Rejection { rule: Rule::AgentNotRunning, refs: refs() });
+            return Err(Rejection {
+                rule: Rule::AgentNotRunning,
+                refs: refs(),
+            });
         }
         Ok(pod)
     }
@@ -45,10 +53,18 @@ impl World {
     }
 
     /// Returns `true` if the agent blocks on the file server. A deleted volume fails immediately.
-    fn blocks_on_storage(&self, id: PodId, volume: VolumeId, events: &mut Events) -> Result<bool, Rejection> {
+    fn blocks_on_storage(
+        &self,
+        id: PodId,
+        volume: VolumeId,
+        events: &mut Events,
+    ) -> Result<bool, Rejection> {
         if self.volume(volume).phase == VolumePhase::Deleted {
             let refs = ObjectRefs::for_pod(id).with_volume(volume);
-            return Err(Rejection { rule: Rule::StaleHandle, refs });
+            return Err(Rejection {
+                rule: Rule::StaleHandle,
+                refs,
+            });
         }
         if !self.storage.up {
             events.emit(Event::WriteBlocked { pod: id });
@@ -83,27 +99,48 @@ impl World {
 
     /// Replaces or removes the mount point. The kernel prevents this if the agent sees the mount.
     /// Otherwise the directory can be removed, which also drops the node's mount.
-    pub(super) fn tamper(&self, id: PodId, action: TamperAction, events: &mut Events) -> CheckResult {
+    pub(super) fn tamper(
+        &self,
+        id: PodId,
+        action: TamperAction,
+        events: &mut Events,
+    ) -> CheckResult {
         let pod = self.require_running_agent(id)?;
         let template = &self.sandbox(pod.sandbox).template;
         match self.mount_view(pod) {
-            MountView::Volume(mount) => return reject(Rule::Busy, ObjectRefs::for_pod(id).with_volume(mount.volume)),
+            MountView::Volume(mount) => {
+                return reject(
+                    Rule::Busy,
+                    ObjectRefs::for_pod(id).with_volume(mount.volume),
+                );
+            }
             MountView::Internal => return reject(Rule::NotVisible, ObjectRefs::for_pod(id)),
             MountView::Directory if template.sticky && pod.mount_point == MountPoint::Root => {
                 return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
             }
             MountView::Directory => {}
         }
-        let hidden = pod.mounts.iter().rev().filter(|mount| mount.location == MountTarget::Subdirectory);
+        let hidden = pod
+            .mounts
+            .iter()
+            .rev()
+            .filter(|mount| mount.location == MountTarget::Subdirectory);
         for Mount { volume, .. } in hidden {
-            events.emit(Event::MountLost { pod: id, volume: *volume });
+            events.emit(Event::MountLost {
+                pod: id,
+                volume: *volume,
+            });
         }
         let unchanged = match action {
             TamperAction::Symlink => pod.mount_point == MountPoint::Symlink,
             TamperAction::OwnDirectory => pod.mount_point == MountPoint::Agent,
             TamperAction::Remove => pod.mount_point == MountPoint::Absent,
         };
-        events.emit(if unchanged { Event::NothingToDo } else { Event::Tampered { pod: id, action } });
+        events.emit(if unchanged {
+            Event::NothingToDo
+        } else {
+            Event::Tampered { pod: id, action }
+        });
         Ok(())
     }
 
@@ -120,11 +157,19 @@ impl World {
             return Ok(());
         };
         if self.is_mount_busy(pod) || pod.private_mount.is_some() && pod.works_in(mount.volume) {
-            return reject(Rule::Busy, ObjectRefs::for_pod(id).with_volume(mount.volume));
+            return reject(
+                Rule::Busy,
+                ObjectRefs::for_pod(id).with_volume(mount.volume),
+            );
         }
         if template.propagation == MountPropagation::Bidirectional && pod.private_mount.is_none() {
             let remaining = pod.mounts.len() as u32 - 1;
-            events.emit(Event::Unmounted { pod: id, volume: mount.volume, remaining, lingers: false });
+            events.emit(Event::Unmounted {
+                pod: id,
+                volume: mount.volume,
+                remaining,
+                lingers: false,
+            });
         } else {
             events.emit(Event::UnmountedInside { pod: id });
         }
@@ -139,7 +184,11 @@ impl World {
             MountView::Directory | MountView::Internal => Cwd::Directory,
         };
         let late = pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume(..));
-        events.emit(Event::AgentStarted { pod: id, cwd, delayed_by_cache: late });
+        events.emit(Event::AgentStarted {
+            pod: id,
+            cwd,
+            delayed_by_cache: late,
+        });
     }
 
     /// Returns `true` if the agent is waiting and can see `.ready`.

@@ -1,8 +1,10 @@
 //! The commands worth offering in the current state. Some of them may be rejected.
 
 use crate::sandbox::api::command::Command;
-use crate::sandbox::api::object::{Agent, SandboxOwner, ContainerState, NodeHealth, SandboxPhase, Pod, VolumePhase};
-use crate::sandbox::api::spec::{Cascade, ReadyLocation, MountMode, PodId, MountTarget};
+use crate::sandbox::api::object::{
+    Agent, ContainerState, NodeHealth, Pod, SandboxOwner, SandboxPhase, VolumePhase,
+};
+use crate::sandbox::api::spec::{Cascade, MountMode, MountTarget, PodId, ReadyLocation};
 use crate::sandbox::state::world::World;
 use crate::testing::Explorable;
 use alloc::vec::Vec;
@@ -12,15 +14,28 @@ impl Explorable for World {
     /// that are due. Commands that need input, such as a name or template, are left to the caller.
     fn candidate_commands(&self) -> Vec<Command> {
         let mut commands = Vec::new();
-        for (claim, object) in self.claim_ids().zip(&self.claims).filter(|(_, claim)| !claim.removed) {
+        for (claim, object) in self
+            .claim_ids()
+            .zip(&self.claims)
+            .filter(|(_, claim)| !claim.removed)
+        {
             for volume in self.volume_ids() {
-                let exists = matches!(self.volume(volume).phase, VolumePhase::Pending | VolumePhase::Bound);
+                let exists = matches!(
+                    self.volume(volume).phase,
+                    VolumePhase::Pending | VolumePhase::Bound
+                );
                 if exists && self.volume(volume).owner.is_none() && object.volume != Some(volume) {
                     commands.push(Command::SelectVolume { claim, volume });
                 }
             }
-            commands.push(Command::DeleteClaim { claim, cascade: Cascade::Background });
-            commands.push(Command::DeleteClaim { claim, cascade: Cascade::Foreground });
+            commands.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            });
+            commands.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Foreground,
+            });
             commands.push(Command::RemoveFinalizers { claim });
             commands.push(Command::ExpireClaim { claim });
         }
@@ -31,20 +46,28 @@ impl Explorable for World {
             match object.phase {
                 SandboxPhase::Deleted => continue,
                 SandboxPhase::Suspended => commands.push(Command::Resume { sandbox }),
-                SandboxPhase::Running if object.owner != SandboxOwner::Pool => commands.push(Command::Suspend { sandbox }),
+                SandboxPhase::Running if object.owner != SandboxOwner::Pool => {
+                    commands.push(Command::Suspend { sandbox })
+                }
                 SandboxPhase::Running | SandboxPhase::Expired => {}
             }
             commands.push(Command::DeleteSandbox { sandbox });
         }
         for (volume, object) in self.volume_ids().zip(&self.volumes) {
-            if matches!(object.phase, VolumePhase::Pending | VolumePhase::Bound) && object.owner.is_none() {
+            if matches!(object.phase, VolumePhase::Pending | VolumePhase::Bound)
+                && object.owner.is_none()
+            {
                 commands.push(Command::DeleteVolume { volume });
             }
         }
         for (node, object) in self.node_ids().zip(&self.nodes) {
             match object.health {
                 NodeHealth::Up => {
-                    commands.extend([Command::PowerOff { node }, Command::Disconnect { node }, Command::Drain { node }]);
+                    commands.extend([
+                        Command::PowerOff { node },
+                        Command::Disconnect { node },
+                        Command::Drain { node },
+                    ]);
                 }
                 NodeHealth::PoweredOff | NodeHealth::Partitioned => {
                     commands.extend([Command::RestoreNode { node }, Command::Fence { node }]);
@@ -55,7 +78,11 @@ impl Explorable for World {
                 false => Command::StartDaemon { node },
             });
         }
-        commands.push(if self.storage.up { Command::StorageDown } else { Command::StorageUp });
+        commands.push(if self.storage.up {
+            Command::StorageDown
+        } else {
+            Command::StorageUp
+        });
         commands.extend(self.due_actions());
         commands
     }
@@ -68,12 +95,26 @@ impl World {
                 commands.push(Command::AddFinalizer { pod: id });
             }
             let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
-            commands.push(Command::BindMount { pod: id, volume, mode, target });
-            commands.push(Command::SignalReady { pod: id, mark: ReadyLocation::Directory });
+            commands.push(Command::BindMount {
+                pod: id,
+                volume,
+                mode,
+                target,
+            });
+            commands.push(Command::SignalReady {
+                pod: id,
+                mark: ReadyLocation::Directory,
+            });
         }
         if !pod.mounts.is_empty() {
-            commands.push(Command::Unmount { pod: id, lazy: false });
-            commands.push(Command::Unmount { pod: id, lazy: true });
+            commands.push(Command::Unmount {
+                pod: id,
+                lazy: false,
+            });
+            commands.push(Command::Unmount {
+                pod: id,
+                lazy: true,
+            });
         }
         if pod.containers == ContainerState::Running && self.is_running(pod) {
             if matches!(pod.agent, Agent::Working(_)) {
@@ -84,7 +125,10 @@ impl World {
             }
         }
         if !pod.removed {
-            commands.push(Command::DeletePod { pod: id, force: false });
+            commands.push(Command::DeletePod {
+                pod: id,
+                force: false,
+            });
             commands.push(Command::Evict { pod: id });
         }
     }

@@ -4,7 +4,9 @@ use super::decide::{CheckResult, Events, reject};
 use crate::place::NodeId;
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{SandboxOwner, Claim, ContainerState, NodeHealth, SandboxPhase, Pod, Sandbox, VolumePhase};
+use crate::sandbox::api::object::{
+    Claim, ContainerState, NodeHealth, Pod, Sandbox, SandboxOwner, SandboxPhase, VolumePhase,
+};
 use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
 use crate::sandbox::api::spec::{Cascade, ClaimId, PodId, SandboxId, UpdateStrategy, VolumeId};
 use crate::sandbox::state::world::World;
@@ -13,7 +15,11 @@ use alloc::vec::Vec;
 
 impl World {
     /// Runs a controller action if it is due.
-    pub(super) fn run_controller_action(&self, command: &Command, events: &mut Events) -> CheckResult {
+    pub(super) fn run_controller_action(
+        &self,
+        command: &Command,
+        events: &mut Events,
+    ) -> CheckResult {
         let not_due = |refs| reject(Rule::NotDue, refs);
         match *command {
             Command::BindVolume { volume } => {
@@ -61,7 +67,10 @@ impl World {
                 if object.owner != SandboxOwner::Pool || self.is_sandbox_ready(object) {
                     return not_due(ObjectRefs::for_sandbox(sandbox));
                 }
-                if object.pod.is_some_and(|pod| self.pod(pod).containers == ContainerState::Unscheduled) {
+                if object
+                    .pod
+                    .is_some_and(|pod| self.pod(pod).containers == ContainerState::Unscheduled)
+                {
                     return reject(Rule::PoolNotProgressing, ObjectRefs::for_sandbox(sandbox));
                 }
                 self.delete_pool_member(sandbox, events);
@@ -70,14 +79,20 @@ impl World {
                 if !self.needs_pod(self.require_sandbox(sandbox)?) {
                     return not_due(ObjectRefs::for_sandbox(sandbox));
                 }
-                events.emit(Event::PodCreated { pod: PodId(self.pods.len() as u32), sandbox });
+                events.emit(Event::PodCreated {
+                    pod: PodId(self.pods.len() as u32),
+                    sandbox,
+                });
             }
             Command::SchedulePod { pod, node } => {
                 let object = self.require_pod(pod)?;
                 let target = self.require_node(node)?;
                 let fits = target.health == NodeHealth::Up && !target.cordoned;
                 if object.containers != ContainerState::Unscheduled || object.terminating || !fits {
-                    return not_due(ObjectRefs { node: Some(node), ..ObjectRefs::for_pod(pod) });
+                    return not_due(ObjectRefs {
+                        node: Some(node),
+                        ..ObjectRefs::for_pod(pod)
+                    });
                 }
                 events.emit(Event::PodScheduled { pod, node });
             }
@@ -123,14 +138,24 @@ impl World {
         Ok(())
     }
 
-    fn require_pod_action_due(&self, id: PodId, is_due: fn(&World, &Pod) -> bool) -> Result<&Pod, Rejection> {
+    fn require_pod_action_due(
+        &self,
+        id: PodId,
+        is_due: fn(&World, &Pod) -> bool,
+    ) -> Result<&Pod, Rejection> {
         let Some(pod) = self.pods.get(id.index()) else {
-            return Err(Rejection { rule: Rule::UnknownPod, refs: ObjectRefs::default() });
+            return Err(Rejection {
+                rule: Rule::UnknownPod,
+                refs: ObjectRefs::default(),
+            });
         };
         if is_due(self, pod) {
             return Ok(pod);
         }
-        Err(Rejection { rule: Rule::NotDue, refs: ObjectRefs::for_pod(id) })
+        Err(Rejection {
+            rule: Rule::NotDue,
+            refs: ObjectRefs::for_pod(id),
+        })
     }
 
     /// Returns all actions that components are ready to take on their own, in a fixed order.
@@ -143,46 +168,118 @@ impl World {
             }
         };
         for volume in self.volume_ids() {
-            push_if(&mut due_actions, self.should_provision(volume), Command::BindVolume { volume });
+            push_if(
+                &mut due_actions,
+                self.should_provision(volume),
+                Command::BindVolume { volume },
+            );
         }
         for (claim, object) in self.claim_ids().zip(&self.claims) {
-            let can_pick = self.needs_sandbox(object) && (self.pool.exists || object.sandbox.is_some());
+            let can_pick =
+                self.needs_sandbox(object) && (self.pool.exists || object.sandbox.is_some());
             let waiting = self.should_wait_for_member(object);
-            push_if(&mut due_actions, can_pick && !waiting, Command::PickSandbox { claim, waited: false });
-            push_if(&mut due_actions, object.picked.is_some() && !object.removed, Command::AdoptSandbox { claim });
-            push_if(&mut due_actions, self.can_finish_deletion(object), Command::FinishClaimDeletion { claim });
+            push_if(
+                &mut due_actions,
+                can_pick && !waiting,
+                Command::PickSandbox {
+                    claim,
+                    waited: false,
+                },
+            );
+            push_if(
+                &mut due_actions,
+                object.picked.is_some() && !object.removed,
+                Command::AdoptSandbox { claim },
+            );
+            push_if(
+                &mut due_actions,
+                self.can_finish_deletion(object),
+                Command::FinishClaimDeletion { claim },
+            );
         }
         for (sandbox, object) in self.sandbox_ids().zip(&self.sandboxes) {
-            push_if(&mut due_actions, self.is_collectable(object), Command::CollectSandbox { sandbox });
-            push_if(&mut due_actions, self.needs_pod(object), Command::CreatePod { sandbox });
+            push_if(
+                &mut due_actions,
+                self.is_collectable(object),
+                Command::CollectSandbox { sandbox },
+            );
+            push_if(
+                &mut due_actions,
+                self.needs_pod(object),
+                Command::CreatePod { sandbox },
+            );
         }
         for (pod, object) in self.pod_ids().zip(&self.pods) {
-            if object.containers == ContainerState::Unscheduled && !object.terminating && !object.removed {
-                due_actions.extend(self.best_node().map(|node| Command::SchedulePod { pod, node }));
+            if object.containers == ContainerState::Unscheduled
+                && !object.terminating
+                && !object.removed
+            {
+                due_actions.extend(
+                    self.best_node()
+                        .map(|node| Command::SchedulePod { pod, node }),
+                );
             }
-            push_if(&mut due_actions, self.should_start(object), Command::StartContainers { pod });
-            push_if(&mut due_actions, self.should_wake(object), Command::WakeAgent { pod });
-            push_if(&mut due_actions, self.should_stop(object), Command::StopContainers { pod });
-            push_if(&mut due_actions, self.should_begin_removal(object), Command::BeginEmptyDirRemoval { pod });
-            push_if(&mut due_actions, self.should_finish_removal(object), Command::FinishEmptyDirRemoval { pod });
-            push_if(&mut due_actions, self.should_remove_pod(object), Command::RemovePod { pod });
+            push_if(
+                &mut due_actions,
+                self.should_start(object),
+                Command::StartContainers { pod },
+            );
+            push_if(
+                &mut due_actions,
+                self.should_wake(object),
+                Command::WakeAgent { pod },
+            );
+            push_if(
+                &mut due_actions,
+                self.should_stop(object),
+                Command::StopContainers { pod },
+            );
+            push_if(
+                &mut due_actions,
+                self.should_begin_removal(object),
+                Command::BeginEmptyDirRemoval { pod },
+            );
+            push_if(
+                &mut due_actions,
+                self.should_finish_removal(object),
+                Command::FinishEmptyDirRemoval { pod },
+            );
+            push_if(
+                &mut due_actions,
+                self.should_remove_pod(object),
+                Command::RemovePod { pod },
+            );
         }
-        due_actions.extend(self.surplus_member().map(|sandbox| Command::DeletePoolMember { sandbox }));
-        push_if(&mut due_actions, self.needs_pool_member(), Command::RefillPool);
+        due_actions.extend(
+            self.surplus_member()
+                .map(|sandbox| Command::DeletePoolMember { sandbox }),
+        );
+        push_if(
+            &mut due_actions,
+            self.needs_pool_member(),
+            Command::RefillPool,
+        );
         due_actions
     }
 
     fn should_provision(&self, id: VolumeId) -> bool {
         self.volumes.get(id.index()).is_some_and(|volume| {
-            volume.phase == VolumePhase::Pending && volume.spec.binding == VolumeBindingMode::Immediate
+            volume.phase == VolumePhase::Pending
+                && volume.spec.binding == VolumeBindingMode::Immediate
         })
     }
 
     /// Returns `true` if the claim controller is looking for a sandbox. It ignores claims that are
     /// being deleted.
     fn needs_sandbox(&self, claim: &Claim) -> bool {
-        let has_no_sandbox = claim.sandbox.is_none_or(|id| self.sandbox(id).phase == SandboxPhase::Deleted);
-        has_no_sandbox && claim.picked.is_none() && !claim.removed && !claim.expired && claim.deletion.is_none()
+        let has_no_sandbox = claim
+            .sandbox
+            .is_none_or(|id| self.sandbox(id).phase == SandboxPhase::Deleted);
+        has_no_sandbox
+            && claim.picked.is_none()
+            && !claim.removed
+            && !claim.expired
+            && claim.deletion.is_none()
     }
 
     /// Returns `true` if the sandbox is a pool member that a claim may take.
@@ -195,14 +292,23 @@ impl World {
     fn is_sandbox_ready(&self, sandbox: &Sandbox) -> bool {
         sandbox.pod.is_some_and(|pod| {
             let pod = self.pod(pod);
-            pod.containers == ContainerState::Running && !pod.terminating && !pod.removed && !pod.failed
+            pod.containers == ContainerState::Running
+                && !pod.terminating
+                && !pod.removed
+                && !pod.failed
         })
     }
 
     /// Returns `true` if the claim waits because all candidates are still starting.
     fn should_wait_for_member(&self, claim: &Claim) -> bool {
-        let mut members = self.sandboxes.iter().filter(|sandbox| self.is_candidate(sandbox)).peekable();
-        !claim.spec.has_overrides && members.peek().is_some() && !members.any(|member| self.is_sandbox_ready(member))
+        let mut members = self
+            .sandboxes
+            .iter()
+            .filter(|sandbox| self.is_candidate(sandbox))
+            .peekable();
+        !claim.spec.has_overrides
+            && members.peek().is_some()
+            && !members.any(|member| self.is_sandbox_ready(member))
     }
 
     /// Picks the oldest available member on the node with the most available members.
@@ -214,7 +320,10 @@ impl World {
         };
         let available_on_same_node = |id: SandboxId| {
             let own_node = node(self.sandbox(id));
-            self.sandbox_ids().filter(is_available).filter(|&other| node(self.sandbox(other)) == own_node).count()
+            self.sandbox_ids()
+                .filter(is_available)
+                .filter(|&other| node(self.sandbox(other)) == own_node)
+                .count()
         };
         let mut best: Option<SandboxId> = None;
         for id in self.sandbox_ids().filter(is_available) {
@@ -224,7 +333,9 @@ impl World {
         }
         match best.filter(|_| !object.spec.has_overrides) {
             Some(sandbox) => events.emit(Event::SandboxPicked { claim, sandbox }),
-            None if self.should_wait_for_member(object) && !waited => events.emit(Event::WaitingForPoolMember { claim }),
+            None if self.should_wait_for_member(object) && !waited => {
+                events.emit(Event::WaitingForPoolMember { claim })
+            }
             None => {
                 let sandbox = SandboxId(self.sandboxes.len() as u32);
                 events.emit(Event::ColdStarted { claim, sandbox });
@@ -235,7 +346,10 @@ impl World {
 
     fn emit_disk_created(&self, sandbox: SandboxId, events: &mut Events) {
         if self.template.disk.is_some() {
-            events.emit(Event::DiskCreated { volume: VolumeId(self.volumes.len() as u32), sandbox });
+            events.emit(Event::DiskCreated {
+                volume: VolumeId(self.volumes.len() as u32),
+                sandbox,
+            });
         }
     }
 
@@ -243,7 +357,8 @@ impl World {
     pub(super) fn pool_population(&self) -> usize {
         let is_counted = |sandbox: &&Sandbox| {
             let has_pod = sandbox.pod.is_some_and(|pod| !self.pod(pod).removed);
-            sandbox.owner == SandboxOwner::Pool && (sandbox.phase != SandboxPhase::Deleted || has_pod)
+            sandbox.owner == SandboxOwner::Pool
+                && (sandbox.phase != SandboxPhase::Deleted || has_pod)
         };
         self.sandboxes.iter().filter(is_counted).count()
     }
@@ -256,7 +371,9 @@ impl World {
     pub(crate) fn surplus_member(&self) -> Option<SandboxId> {
         let member = |id: &SandboxId| {
             let sandbox = self.sandbox(*id);
-            sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted && self.pool.exists
+            sandbox.owner == SandboxOwner::Pool
+                && sandbox.phase != SandboxPhase::Deleted
+                && self.pool.exists
         };
         let stale = self
             .sandbox_ids()
@@ -268,7 +385,11 @@ impl World {
         if self.sandbox_ids().filter(member).count() <= self.pool.replicas as usize {
             return None;
         }
-        let unready = self.sandbox_ids().filter(member).filter(|&id| !self.is_sandbox_ready(self.sandbox(id))).last();
+        let unready = self
+            .sandbox_ids()
+            .filter(member)
+            .filter(|&id| !self.is_sandbox_ready(self.sandbox(id)))
+            .last();
         unready.or(self.sandbox_ids().filter(member).last())
     }
 
@@ -281,17 +402,25 @@ impl World {
     /// Returns `true` if the sandbox needs a pod. A Terminating pod still counts, and a failed pod
     /// is never replaced.
     fn needs_pod(&self, sandbox: &Sandbox) -> bool {
-        sandbox.phase == SandboxPhase::Running && sandbox.pod.is_none_or(|pod| self.pod(pod).removed)
+        sandbox.phase == SandboxPhase::Running
+            && sandbox.pod.is_none_or(|pod| self.pod(pod).removed)
     }
 
     /// Returns the first of the nodes with the fewest pods.
     fn best_node(&self) -> Option<NodeId> {
-        let pods = |node: NodeId| self.pods.iter().filter(|pod| pod.node == Some(node) && !pod.removed).count();
+        let pods = |node: NodeId| {
+            self.pods
+                .iter()
+                .filter(|pod| pod.node == Some(node) && !pod.removed)
+                .count()
+        };
         let is_schedulable = |id: &NodeId| {
             let node = &self.nodes[id.index()];
             node.health == NodeHealth::Up && !node.cordoned
         };
-        self.node_ids().filter(is_schedulable).min_by_key(|&node| pods(node))
+        self.node_ids()
+            .filter(is_schedulable)
+            .min_by_key(|&node| pods(node))
     }
 
     /// Returns `true` if the sandbox's owner is gone or in foreground deletion.
@@ -310,8 +439,12 @@ impl World {
     fn can_finish_deletion(&self, claim: &Claim) -> bool {
         let has_dependents = claim.sandbox.is_some_and(|id| {
             let sandbox = self.sandbox(id);
-            sandbox.phase != SandboxPhase::Deleted || sandbox.pod.is_some_and(|pod| !self.pod(pod).removed)
+            sandbox.phase != SandboxPhase::Deleted
+                || sandbox.pod.is_some_and(|pod| !self.pod(pod).removed)
         });
-        claim.deletion == Some(Cascade::Foreground) && !claim.removed && !claim.finalizer && !has_dependents
+        claim.deletion == Some(Cascade::Foreground)
+            && !claim.removed
+            && !claim.finalizer
+            && !has_dependents
     }
 }

@@ -67,22 +67,37 @@ fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
 impl World {
     fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
         match command {
-            Command::BypassGuard { guard: check_guard, bypass } => self.set_guard(*check_guard, *bypass, events),
+            Command::BypassGuard {
+                guard: check_guard,
+                bypass,
+            } => self.set_guard(*check_guard, *bypass, events),
             Command::Settle => self.settle(events),
             Command::EditTemplate { template } => self.edit_template(template, events),
             Command::EditPool { replicas, strategy } => {
-                events.emit(Event::PoolEdited { replicas: *replicas, strategy: *strategy });
+                events.emit(Event::PoolEdited {
+                    replicas: *replicas,
+                    strategy: *strategy,
+                });
                 Ok(())
             }
             Command::DeletePool => {
-                events.emit(if self.pool.exists { Event::PoolDeleted } else { Event::NothingToDo });
+                events.emit(if self.pool.exists {
+                    Event::PoolDeleted
+                } else {
+                    Event::NothingToDo
+                });
                 Ok(())
             }
             Command::CreateClaim { spec } => self.create_claim(spec, events),
             Command::CreateVolume { spec } => self.provision(spec, events),
             Command::SelectVolume { claim, volume } => self.select(*claim, *volume, events),
             Command::AddFinalizer { pod } => self.add_finalizer(*pod, events),
-            Command::BindMount { pod, volume, mode, target } => self.bind_mount(*pod, *volume, *mode, *target, events),
+            Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target,
+            } => self.bind_mount(*pod, *volume, *mode, *target, events),
             Command::SignalReady { pod, mark } => self.signal(*pod, *mark, events),
             Command::VerifyMount { pod } => self.verify(*pod, events),
             Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
@@ -121,7 +136,13 @@ impl World {
 
     /// Rejects a harmful command. If the guard is bypassed, emits an event and allows the command
     /// instead.
-    pub(super) fn check_guard(&self, check_guard: Rule, harmful: bool, refs: ObjectRefs, events: &mut Events) -> CheckResult {
+    pub(super) fn check_guard(
+        &self,
+        check_guard: Rule,
+        harmful: bool,
+        refs: ObjectRefs,
+        events: &mut Events,
+    ) -> CheckResult {
         match harmful {
             false => Ok(()),
             true if self.is_bypassed(check_guard) => {
@@ -134,7 +155,14 @@ impl World {
 
     fn set_guard(&self, check_guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
         let changes = check_guard.is_guard() && self.is_bypassed(check_guard) != bypass;
-        events.emit(if changes { Event::GuardBypassChanged { guard: check_guard, bypass } } else { Event::NothingToDo });
+        events.emit(if changes {
+            Event::GuardBypassChanged {
+                guard: check_guard,
+                bypass,
+            }
+        } else {
+            Event::NothingToDo
+        });
         Ok(())
     }
 
@@ -142,7 +170,9 @@ impl World {
     fn settle(&self, events: &mut Events) -> CheckResult {
         let mut world = self.clone();
         for _ in 0..MAX_SETTLE_STEPS {
-            let Some(next) = world.due_actions().into_iter().next() else { break };
+            let Some(next) = world.due_actions().into_iter().next() else {
+                break;
+            };
             let start = events.0.len();
             // A due action is always accepted. If it were not, retrying would not help.
             if world.dispatch(&next, events).is_err() {
@@ -161,14 +191,28 @@ impl World {
     /// Returns the pod and its node if the daemon on that node is reachable and running.
     pub(super) fn require_daemon(&self, id: PodId) -> Result<(&Pod, NodeId), Rejection> {
         let pod = self.require_pod(id)?;
-        let refs = ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) };
-        let Some(node) = pod.node else { return Err(Rejection { rule: Rule::NoDaemonOnNode, refs }) };
+        let refs = ObjectRefs {
+            node: pod.node,
+            ..ObjectRefs::for_pod(id)
+        };
+        let Some(node) = pod.node else {
+            return Err(Rejection {
+                rule: Rule::NoDaemonOnNode,
+                refs,
+            });
+        };
         let node_object = self.require_node(node)?;
         if node_object.health != NodeHealth::Up {
-            return Err(Rejection { rule: Rule::NodeUnreachable, refs });
+            return Err(Rejection {
+                rule: Rule::NodeUnreachable,
+                refs,
+            });
         }
         if !node_object.daemon_running {
-            return Err(Rejection { rule: Rule::NoDaemonOnNode, refs });
+            return Err(Rejection {
+                rule: Rule::NoDaemonOnNode,
+                refs,
+            });
         }
         Ok((pod, node))
     }

@@ -3,19 +3,29 @@
 use super::decide::{CheckResult, Events, reject};
 use crate::place::NodeId;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, Mount, VolumePhase};
+use crate::sandbox::api::object::{Agent, ContainerState, Cwd, Mount, NodeHealth, VolumePhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
-use crate::sandbox::api::spec::{PodId, MountTarget};
+use crate::sandbox::api::spec::{MountTarget, PodId};
 use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn evict(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         if self.node_health(pod) != NodeHealth::Up {
-            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) });
+            return reject(
+                Rule::NodeUnreachable,
+                ObjectRefs {
+                    node: pod.node,
+                    ..ObjectRefs::for_pod(id)
+                },
+            );
         }
         let stopped = pod.failed || pod.containers == ContainerState::Stopped;
-        events.emit(if stopped { Event::NothingToDo } else { Event::PodFailed { pod: id } });
+        events.emit(if stopped {
+            Event::NothingToDo
+        } else {
+            Event::PodFailed { pod: id }
+        });
         Ok(())
     }
 
@@ -29,12 +39,26 @@ impl World {
         let template = &self.sandbox(pod.sandbox).template;
         let is_in_empty_dir = |mount: &&Mount| mount.location == MountTarget::Subdirectory;
         let copies_mount = template.shares_empty_dir() && !self.propagates_mounts(pod);
-        let private_mount = pod.mounts.iter().rev().find(is_in_empty_dir).copied().filter(|_| copies_mount);
-        events.emit(Event::ContainerRestarted { pod: id, private_mount });
+        let private_mount = pod
+            .mounts
+            .iter()
+            .rev()
+            .find(is_in_empty_dir)
+            .copied()
+            .filter(|_| copies_mount);
+        events.emit(Event::ContainerRestarted {
+            pod: id,
+            private_mount,
+        });
         Ok(())
     }
 
-    pub(super) fn fail_node(&self, id: NodeId, health: NodeHealth, events: &mut Events) -> CheckResult {
+    pub(super) fn fail_node(
+        &self,
+        id: NodeId,
+        health: NodeHealth,
+        events: &mut Events,
+    ) -> CheckResult {
         let node = self.require_node(id)?;
         events.emit(match health {
             _ if node.health == health => Event::NothingToDo,
@@ -49,7 +73,11 @@ impl World {
     pub(super) fn decide_restore_node(&self, id: NodeId, events: &mut Events) -> CheckResult {
         let node = self.require_node(id)?;
         let unchanged = node.health == NodeHealth::Up && !node.cordoned;
-        events.emit(if unchanged { Event::NothingToDo } else { Event::NodeRestored { node: id } });
+        events.emit(if unchanged {
+            Event::NothingToDo
+        } else {
+            Event::NodeRestored { node: id }
+        });
         Ok(())
     }
 
@@ -61,7 +89,12 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn set_daemon_running(&self, id: NodeId, running: bool, events: &mut Events) -> CheckResult {
+    pub(super) fn set_daemon_running(
+        &self,
+        id: NodeId,
+        running: bool,
+        events: &mut Events,
+    ) -> CheckResult {
         let node = self.require_node(id)?;
         events.emit(match running {
             _ if node.daemon_running == running => Event::NothingToDo,
@@ -79,7 +112,10 @@ impl World {
             true => Event::StorageRecovered,
             false => Event::StorageFailed,
         });
-        for pod in self.pod_ids().filter(|&pod| up && self.pod(pod).write_blocked) {
+        for pod in self
+            .pod_ids()
+            .filter(|&pod| up && self.pod(pod).write_blocked)
+        {
             let blocked = self.pod(pod);
             if let Agent::Working(Cwd::Volume(volume, true)) = blocked.agent
                 && self.is_running(blocked)

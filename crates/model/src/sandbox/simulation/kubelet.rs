@@ -2,14 +2,18 @@
 
 use super::decide::Events;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{ContainerState, NodeHealth, Mount, Pod, EmptyDirRemoval, VolumePhase};
+use crate::sandbox::api::object::{
+    ContainerState, EmptyDirRemoval, Mount, NodeHealth, Pod, VolumePhase,
+};
 use crate::sandbox::api::spec::{FileOwner, PodId};
 use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn should_start(&self, pod: &Pod) -> bool {
         let terminating = pod.terminating || pod.removed || pod.failed;
-        pod.containers == ContainerState::Starting && self.node_health(pod) == NodeHealth::Up && !terminating
+        pod.containers == ContainerState::Starting
+            && self.node_health(pod) == NodeHealth::Up
+            && !terminating
     }
 
     /// Finalizers do not keep the kubelet from stopping containers.
@@ -19,25 +23,31 @@ impl World {
     }
 
     pub(super) fn should_begin_removal(&self, pod: &Pod) -> bool {
-        let stopped = pod.containers == ContainerState::Stopped && (pod.terminating || pod.removed || pod.failed);
+        let stopped = pod.containers == ContainerState::Stopped
+            && (pod.terminating || pod.removed || pod.failed);
         let can_begin = match pod.removal {
             EmptyDirRemoval::NotStarted => true,
             // The removal is retried indefinitely, but a retry only has an effect if the mount has
             // changed.
-            EmptyDirRemoval::Stuck => pod.top_mount_in_empty_dir().is_none_or(|mount| self.would_wipe(mount)),
+            EmptyDirRemoval::Stuck => pod
+                .top_mount_in_empty_dir()
+                .is_none_or(|mount| self.would_wipe(mount)),
             EmptyDirRemoval::InProgress(_) | EmptyDirRemoval::Done => false,
         };
         stopped && can_begin && self.node_health(pod) == NodeHealth::Up
     }
 
     pub(super) fn should_finish_removal(&self, pod: &Pod) -> bool {
-        let EmptyDirRemoval::InProgress(mount) = pod.removal else { return false };
+        let EmptyDirRemoval::InProgress(mount) = pod.removal else {
+            return false;
+        };
         self.node_health(pod) == NodeHealth::Up && (mount.is_none() || self.storage.up)
     }
 
     pub(super) fn should_remove_pod(&self, pod: &Pod) -> bool {
         let never_ran = pod.node.is_none();
-        let stopped = pod.containers == ContainerState::Stopped && (pod.removal == EmptyDirRemoval::Done || never_ran);
+        let stopped = pod.containers == ContainerState::Stopped
+            && (pod.removal == EmptyDirRemoval::Done || never_ran);
         pod.terminating && !pod.removed && !pod.finalizer && stopped
     }
 
@@ -59,13 +69,18 @@ impl World {
             let still_mounted = pod.mounts.contains(&mount);
             events.emit(match self.would_wipe(mount) {
                 false => Event::VolumeSpared { pod: id, volume },
-                true if still_mounted || self.volume(volume).spec.nested => Event::VolumeWiped { pod: id, volume },
+                true if still_mounted || self.volume(volume).spec.nested => {
+                    Event::VolumeWiped { pod: id, volume }
+                }
                 true => Event::VolumePartlyWiped { pod: id, volume },
             });
         }
         events.emit(match pod.top_mount_in_empty_dir() {
             Some(_) => Event::EmptyDirRemovalStuck { pod: id },
-            None => Event::EmptyDirRemoved { pod: id, work_lost: pod.has_local_work || pod.work_lost },
+            None => Event::EmptyDirRemoved {
+                pod: id,
+                work_lost: pod.has_local_work || pod.work_lost,
+            },
         });
     }
 }

@@ -7,19 +7,24 @@ use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{ContainerState, NodeHealth, SandboxPhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
 use crate::sandbox::api::spec::{
-    Cascade, ClaimId, PodId, MountPropagation, Runtime, SandboxId, ShutdownPolicy, Template,
+    Cascade, ClaimId, MountPropagation, PodId, Runtime, SandboxId, ShutdownPolicy, Template,
 };
 use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn edit_template(&self, template: &Template, events: &mut Events) -> CheckResult {
-        if template.runtime == Runtime::Gvisor && template.propagation == MountPropagation::Bidirectional {
+        if template.runtime == Runtime::Gvisor
+            && template.propagation == MountPropagation::Bidirectional
+        {
             return reject(Rule::BidirectionalUnsupported, ObjectRefs::default());
         }
         let makes_stale = self.template.makes_stale(template);
         events.emit(match self.template == *template {
             true => Event::NothingToDo,
-            false => Event::TemplateEdited { template: *template, makes_stale },
+            false => Event::TemplateEdited {
+                template: *template,
+                makes_stale,
+            },
         });
         Ok(())
     }
@@ -27,8 +32,14 @@ impl World {
     /// Checks that the volume is unmounted, because every pod termination ends with the removal of
     /// its emptyDir.
     fn require_unmounted(&self, sandbox: SandboxId, events: &mut Events) -> CheckResult {
-        let mounted_pod = self.sandbox(sandbox).pod.filter(|&pod| self.has_mounts(pod));
-        let refs = ObjectRefs { pod: mounted_pod, ..ObjectRefs::for_sandbox(sandbox) };
+        let mounted_pod = self
+            .sandbox(sandbox)
+            .pod
+            .filter(|&pod| self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_sandbox(sandbox)
+        };
         self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)
     }
 
@@ -45,7 +56,11 @@ impl World {
 
     pub(super) fn resume(&self, id: SandboxId, events: &mut Events) -> CheckResult {
         let suspended = self.require_sandbox(id)?.phase == SandboxPhase::Suspended;
-        events.emit(if suspended { Event::Resumed { sandbox: id } } else { Event::NothingToDo });
+        events.emit(if suspended {
+            Event::Resumed { sandbox: id }
+        } else {
+            Event::NothingToDo
+        });
         Ok(())
     }
 
@@ -75,16 +90,25 @@ impl World {
     }
 
     pub(super) fn emit_disk_deletion(&self, id: SandboxId, events: &mut Events) {
-        for volume in self.volume_ids().filter(|&volume| self.volume(volume).owner == Some(id)) {
+        for volume in self
+            .volume_ids()
+            .filter(|&volume| self.volume(volume).owner == Some(id))
+        {
             events.emit(match self.volume(volume).spec.reclaim {
-                crate::volume::ReclaimPolicy::Delete => Event::VolumeDeleted { volume, mounted: false },
+                crate::volume::ReclaimPolicy::Delete => Event::VolumeDeleted {
+                    volume,
+                    mounted: false,
+                },
                 crate::volume::ReclaimPolicy::Retain => Event::VolumeReleased { volume },
             });
         }
     }
 
     pub(super) fn emit_pod_deletion(&self, id: SandboxId, events: &mut Events) {
-        let active = self.sandbox(id).pod.filter(|&pod| !self.pod(pod).removed && !self.pod(pod).terminating);
+        let active = self
+            .sandbox(id)
+            .pod
+            .filter(|&pod| !self.pod(pod).removed && !self.pod(pod).terminating);
         if let Some(pod) = active {
             events.emit(Event::PodTerminating { pod });
         }
@@ -98,16 +122,31 @@ impl World {
         }
         let mounted_pod = self.pod_of(id).filter(|&pod| self.has_mounts(pod));
         let harmful = mounted_pod.is_some() && claim.spec.shutdown != ShutdownPolicy::Delete;
-        self.check_guard(Rule::UnmountFirst, harmful, ObjectRefs { pod: mounted_pod, ..ObjectRefs::for_claim(id) }, events)?;
+        self.check_guard(
+            Rule::UnmountFirst,
+            harmful,
+            ObjectRefs {
+                pod: mounted_pod,
+                ..ObjectRefs::for_claim(id)
+            },
+            events,
+        )?;
         events.emit(Event::ClaimExpired { claim: id });
         match claim.spec.shutdown {
             ShutdownPolicy::Retain => {
-                if let Some(sandbox) = claim.sandbox.filter(|&id| self.sandbox(id).phase != SandboxPhase::Deleted) {
+                if let Some(sandbox) = claim
+                    .sandbox
+                    .filter(|&id| self.sandbox(id).phase != SandboxPhase::Deleted)
+                {
                     self.emit_sandbox_deletion(sandbox, events);
                 }
             }
-            ShutdownPolicy::Delete => self.emit_claim_deletion(id, claim, Cascade::Background, events),
-            ShutdownPolicy::DeleteForeground => self.emit_claim_deletion(id, claim, Cascade::Foreground, events),
+            ShutdownPolicy::Delete => {
+                self.emit_claim_deletion(id, claim, Cascade::Background, events)
+            }
+            ShutdownPolicy::DeleteForeground => {
+                self.emit_claim_deletion(id, claim, Cascade::Foreground, events)
+            }
         }
         Ok(())
     }
@@ -115,7 +154,10 @@ impl World {
     pub(super) fn delete_pod(&self, id: PodId, force: bool, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         let unreachable = self.node_health(pod) != NodeHealth::Up;
-        let refs = ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) };
+        let refs = ObjectRefs {
+            node: pod.node,
+            ..ObjectRefs::for_pod(id)
+        };
         if unreachable {
             let running = pod.containers != ContainerState::Stopped;
             self.check_guard(Rule::NodeNotFenced, force && running, refs, events)?;
@@ -140,8 +182,14 @@ impl World {
             let pod = self.pod(pod);
             pod.node == Some(id) && !pod.removed && !pod.terminating
         };
-        let mounted_pod = self.pod_ids().filter(is_on_node).find(|&pod| self.has_mounts(pod));
-        let refs = ObjectRefs { pod: mounted_pod, ..ObjectRefs::for_node(id) };
+        let mounted_pod = self
+            .pod_ids()
+            .filter(is_on_node)
+            .find(|&pod| self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_node(id)
+        };
         self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
         events.emit(Event::NodeCordoned { node: id });
         for pod in self.pod_ids().filter(is_on_node) {

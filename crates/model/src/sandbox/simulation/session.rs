@@ -3,25 +3,33 @@
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
-    Agent, SandboxOwner, Claim, ContainerState, NodeHealth, SandboxPhase, Mount, MountPoint, Pod, EmptyDirRemoval, VolumePhase,
+    Agent, Claim, ContainerState, EmptyDirRemoval, Mount, MountPoint, NodeHealth, Pod,
+    SandboxOwner, SandboxPhase, VolumePhase,
 };
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
 use crate::sandbox::api::spec::{
-    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, FileOwner, PodId, MountTarget, VolumeId, VolumeSpec,
+    Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId,
+    ReadyLocation, VolumeId, VolumeSpec,
 };
 use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
-use crate::volume::{VolumeBindingMode, ReclaimPolicy};
+use crate::volume::{ReclaimPolicy, VolumeBindingMode};
 
 impl World {
     pub(super) fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
         if let Some(claim) = self.claim_named(&spec.name) {
             return reject(Rule::ClaimExists, ObjectRefs::for_claim(claim));
         }
-        let refs = ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::default() };
+        let refs = ObjectRefs {
+            name: Some(spec.name.clone()),
+            ..ObjectRefs::default()
+        };
         self.check_guard(Rule::ClaimFinalizer, !spec.finalizer, refs, events)?;
         let claim = ClaimId(self.claims.len() as u32);
-        events.emit(Event::ClaimCreated { claim, spec: spec.clone() });
+        events.emit(Event::ClaimCreated {
+            claim,
+            spec: spec.clone(),
+        });
         Ok(())
     }
 
@@ -30,18 +38,30 @@ impl World {
             return reject(Rule::VolumeExists, ObjectRefs::for_volume(volume));
         }
         let volume = VolumeId(self.volumes.len() as u32);
-        events.emit(Event::VolumeRequested { volume, spec: spec.clone() });
+        events.emit(Event::VolumeRequested {
+            volume,
+            spec: spec.clone(),
+        });
         if spec.binding == VolumeBindingMode::WaitForFirstConsumer {
             events.emit(Event::WaitForFirstConsumer { volume });
         }
         Ok(())
     }
 
-    pub(super) fn select(&self, claim: ClaimId, volume: VolumeId, events: &mut Events) -> CheckResult {
+    pub(super) fn select(
+        &self,
+        claim: ClaimId,
+        volume: VolumeId,
+        events: &mut Events,
+    ) -> CheckResult {
         let object = self.require_claim(claim)?;
         self.require_volume(volume)?;
         let unchanged = object.volume == Some(volume);
-        events.emit(if unchanged { Event::NothingToDo } else { Event::VolumeSelected { claim, volume } });
+        events.emit(if unchanged {
+            Event::NothingToDo
+        } else {
+            Event::VolumeSelected { claim, volume }
+        });
         Ok(())
     }
 
@@ -80,25 +100,77 @@ impl World {
         if !self.storage.up {
             return reject(Rule::StorageUnreachable, refs());
         }
-        let claim = self.claim_of(id).filter(|claim| !self.claims[claim.index()].finalizer);
-        self.check_guard(Rule::ClaimFinalizer, claim.is_some(), ObjectRefs { claim, ..refs() }, events)?;
-        self.check_guard(Rule::MountBeforeOwnership, !self.owns_volume(pod, volume), refs(), events)?;
-        self.check_guard(Rule::PodUnprotected, !pod.finalizer || self.is_terminating(pod), refs(), events)?;
-        self.check_guard(Rule::MountOnRoot, target == MountTarget::Root, refs(), events)?;
+        let claim = self
+            .claim_of(id)
+            .filter(|claim| !self.claims[claim.index()].finalizer);
+        self.check_guard(
+            Rule::ClaimFinalizer,
+            claim.is_some(),
+            ObjectRefs { claim, ..refs() },
+            events,
+        )?;
+        self.check_guard(
+            Rule::MountBeforeOwnership,
+            !self.owns_volume(pod, volume),
+            refs(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::PodUnprotected,
+            !pod.finalizer || self.is_terminating(pod),
+            refs(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::MountOnRoot,
+            target == MountTarget::Root,
+            refs(),
+            events,
+        )?;
         let follows_mount_point = target == MountTarget::Subdirectory;
         let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
-        let outside_empty_dir = target == MountTarget::HostPath || follows_mount_point && tampered && pod.mounts.is_empty();
+        let outside_empty_dir = target == MountTarget::HostPath
+            || follows_mount_point && tampered && pod.mounts.is_empty();
         self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
-        self.check_guard(Rule::IncompatibleTemplate, !self.has_compatible_template(pod), refs(), events)?;
+        self.check_guard(
+            Rule::IncompatibleTemplate,
+            !self.has_compatible_template(pod),
+            refs(),
+            events,
+        )?;
         // The first session's `.ready` is never removed, so it would wake the agent too early.
-        self.check_guard(Rule::AlreadyMounted, !pod.mounts.is_empty() || pod.has_ready_file, refs(), events)?;
+        self.check_guard(
+            Rule::AlreadyMounted,
+            !pod.mounts.is_empty() || pod.has_ready_file,
+            refs(),
+            events,
+        )?;
         let conflict = self.conflicting_pod(id, volume, mode);
-        self.check_guard(Rule::VolumeHasLiveWriter, conflict.is_some(), ObjectRefs { other_pod: conflict, ..refs() }, events)?;
+        self.check_guard(
+            Rule::VolumeHasLiveWriter,
+            conflict.is_some(),
+            ObjectRefs {
+                other_pod: conflict,
+                ..refs()
+            },
+            events,
+        )?;
 
         let is_symlink = follows_mount_point && pod.mount_point == MountPoint::Symlink;
-        let location = if is_symlink { MountTarget::HostPath } else { target };
-        let mount = Mount { volume, mode, location };
-        let already_mounted = pod.mounts.iter().any(|other| other.volume == volume && other.location == location);
+        let location = if is_symlink {
+            MountTarget::HostPath
+        } else {
+            target
+        };
+        let mount = Mount {
+            volume,
+            mode,
+            location,
+        };
+        let already_mounted = pod
+            .mounts
+            .iter()
+            .any(|other| other.volume == volume && other.location == location);
         if already_mounted && self.storage.mount_method == MountMethod::Nfs {
             events.emit(Event::AlreadyMounted { pod: id, volume });
         } else {
@@ -152,41 +224,92 @@ impl World {
     fn conflicting_pod(&self, id: PodId, volume: VolumeId, mode: MountMode) -> Option<PodId> {
         self.pod_ids().find(|&other| {
             let pod = self.pod(other);
-            let conflicts = |mount: &Mount| mount.volume == volume && !mount.mode.is_compatible_with(mode);
+            let conflicts =
+                |mount: &Mount| mount.volume == volume && !mount.mode.is_compatible_with(mode);
             other != id && !pod.removed && pod.mounts.iter().any(conflicts)
         })
     }
 
-    pub(super) fn signal(&self, id: PodId, mark: ReadyLocation, events: &mut Events) -> CheckResult {
+    pub(super) fn signal(
+        &self,
+        id: PodId,
+        mark: ReadyLocation,
+        events: &mut Events,
+    ) -> CheckResult {
         let (pod, _) = self.require_daemon(id)?;
         let top = pod.mounts.last();
-        let usable = |mount: &Mount| !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent;
-        let refs = ObjectRefs { volume: top.map(|mount| mount.volume), ..ObjectRefs::for_pod(id) };
-        self.check_guard(Rule::SignalBeforeMount, !top.is_some_and(usable), refs.clone(), events)?;
-        self.check_guard(Rule::ReadyOnVolume, mark != ReadyLocation::Directory, refs, events)?;
+        let usable = |mount: &Mount| {
+            !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent
+        };
+        let refs = ObjectRefs {
+            volume: top.map(|mount| mount.volume),
+            ..ObjectRefs::for_pod(id)
+        };
+        self.check_guard(
+            Rule::SignalBeforeMount,
+            !top.is_some_and(usable),
+            refs.clone(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::ReadyOnVolume,
+            mark != ReadyLocation::Directory,
+            refs,
+            events,
+        )?;
         // With a mount over the emptyDir, even a local file ends up on the volume.
-        let root_mount = pod.mounts.iter().rev().find(|mount| mount.location == MountTarget::Root);
-        let subdirectory_mount = pod.mounts.iter().rev().find(|mount| mount.location == MountTarget::Subdirectory);
+        let root_mount = pod
+            .mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location == MountTarget::Root);
+        let subdirectory_mount = pod
+            .mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location == MountTarget::Subdirectory);
         let on_volume = match mark {
             ReadyLocation::Volume | ReadyLocation::Server => subdirectory_mount.or(root_mount),
             ReadyLocation::Directory => root_mount,
         };
-        events.emit(Event::ReadySignaled { pod: id, mark, on_volume: on_volume.map(|mount| mount.volume) });
+        events.emit(Event::ReadySignaled {
+            pod: id,
+            mark,
+            on_volume: on_volume.map(|mount| mount.volume),
+        });
         Ok(())
     }
 
     pub(super) fn verify(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
-        let refs = ObjectRefs { volume: self.volume_for(id), ..ObjectRefs::for_pod(id) };
+        let refs = ObjectRefs {
+            volume: self.volume_for(id),
+            ..ObjectRefs::for_pod(id)
+        };
         if self.node_health(pod) != NodeHealth::Up {
-            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..refs });
+            return reject(
+                Rule::NodeUnreachable,
+                ObjectRefs {
+                    node: pod.node,
+                    ..refs
+                },
+            );
         }
         match self.mount_view(pod) {
-            MountView::Volume(mount) if self.volume_for(id).is_none_or(|volume| volume == mount.volume) => {
-                events.emit(Event::MountVerified { pod: id, volume: mount.volume });
+            MountView::Volume(mount)
+                if self
+                    .volume_for(id)
+                    .is_none_or(|volume| volume == mount.volume) =>
+            {
+                events.emit(Event::MountVerified {
+                    pod: id,
+                    volume: mount.volume,
+                });
                 Ok(())
             }
-            MountView::Volume(_) | MountView::Directory | MountView::Internal => reject(Rule::NotVisible, refs),
+            MountView::Volume(_) | MountView::Directory | MountView::Internal => {
+                reject(Rule::NotVisible, refs)
+            }
         }
     }
 
@@ -198,10 +321,20 @@ impl World {
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         if self.node_health(pod) != NodeHealth::Up {
-            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) });
+            return reject(
+                Rule::NodeUnreachable,
+                ObjectRefs {
+                    node: pod.node,
+                    ..ObjectRefs::for_pod(id)
+                },
+            );
         }
         let exited = pod.agent == Agent::Exited && !pod.signaled;
-        events.emit(if exited { Event::NothingToDo } else { Event::AgentExited { pod: id } });
+        events.emit(if exited {
+            Event::NothingToDo
+        } else {
+            Event::AgentExited { pod: id }
+        });
         Ok(())
     }
 
@@ -219,29 +352,60 @@ impl World {
         }
         // An agent that is still waiting could start after the volume is gone.
         let agent_active = self.is_running(pod) && pod.agent != Agent::Exited;
-        self.check_guard(Rule::StopWritersFirst, agent_active || pod.private_mount.is_some(), refs(), events)?;
+        self.check_guard(
+            Rule::StopWritersFirst,
+            agent_active || pod.private_mount.is_some(),
+            refs(),
+            events,
+        )?;
         if busy && !lazy {
             return reject(Rule::Busy, refs());
         }
         let remaining = pod.mounts.len() as u32 - 1;
-        let lingers = pod.works_in(volume) || pod.private_mount.is_some_and(|copy| copy.volume == volume);
-        events.emit(Event::Unmounted { pod: id, volume, remaining, lingers });
+        let lingers =
+            pod.works_in(volume) || pod.private_mount.is_some_and(|copy| copy.volume == volume);
+        events.emit(Event::Unmounted {
+            pod: id,
+            volume,
+            remaining,
+            lingers,
+        });
         Ok(())
     }
 
-    pub(super) fn delete_claim(&self, id: ClaimId, cascade: Cascade, events: &mut Events) -> CheckResult {
+    pub(super) fn delete_claim(
+        &self,
+        id: ClaimId,
+        cascade: Cascade,
+        events: &mut Events,
+    ) -> CheckResult {
         let claim = self.require_claim(id)?;
-        let mounted_pod = self.pod_of(id).filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));
-        let refs = ObjectRefs { pod: mounted_pod, ..ObjectRefs::for_claim(id) };
+        let mounted_pod = self
+            .pod_of(id)
+            .filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_claim(id)
+        };
         self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
         self.emit_claim_deletion(id, claim, cascade, events);
         Ok(())
     }
 
     /// Marks the claim for deletion, and removes it immediately if nothing blocks that.
-    pub(super) fn emit_claim_deletion(&self, id: ClaimId, claim: &Claim, cascade: Cascade, events: &mut Events) {
+    pub(super) fn emit_claim_deletion(
+        &self,
+        id: ClaimId,
+        claim: &Claim,
+        cascade: Cascade,
+        events: &mut Events,
+    ) {
         // A foreground deletion cannot be changed to a background one.
-        let cascade = if claim.deletion == Some(Cascade::Foreground) { Cascade::Foreground } else { cascade };
+        let cascade = if claim.deletion == Some(Cascade::Foreground) {
+            Cascade::Foreground
+        } else {
+            cascade
+        };
         events.emit(Event::ClaimTerminating { claim: id, cascade });
         if cascade == Cascade::Background && !claim.finalizer {
             events.emit(Event::ClaimDeleted { claim: id });
@@ -278,7 +442,11 @@ impl World {
     pub(super) fn remove_pod_finalizer(&self, id: PodId, events: &mut Events) -> CheckResult {
         self.check_finalizer_removal(id, events)?;
         let has_finalizer = self.pod(id).finalizer;
-        events.emit(if has_finalizer { Event::PodFinalizerRemoved { pod: id } } else { Event::NothingToDo });
+        events.emit(if has_finalizer {
+            Event::PodFinalizerRemoved { pod: id }
+        } else {
+            Event::NothingToDo
+        });
         Ok(())
     }
 
@@ -287,22 +455,44 @@ impl World {
     fn check_finalizer_removal(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.pod(id);
         let unreachable = self.node_health(pod) != NodeHealth::Up;
-        let guard = if unreachable { Rule::NodeNotFenced } else { Rule::FinalizerBeforeUnmount };
-        let refs = ObjectRefs { volume: pod.mounts.last().map(|mount| mount.volume), ..ObjectRefs::for_pod(id) };
-        self.check_guard(guard, self.has_mounts(id), ObjectRefs { node: pod.node, ..refs }, events)
+        let guard = if unreachable {
+            Rule::NodeNotFenced
+        } else {
+            Rule::FinalizerBeforeUnmount
+        };
+        let refs = ObjectRefs {
+            volume: pod.mounts.last().map(|mount| mount.volume),
+            ..ObjectRefs::for_pod(id)
+        };
+        self.check_guard(
+            guard,
+            self.has_mounts(id),
+            ObjectRefs {
+                node: pod.node,
+                ..refs
+            },
+            events,
+        )
     }
 
     pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> CheckResult {
         let volume = self.require_volume(id)?;
         let uses_volume = |&pod: &PodId| {
             let pod = self.pod(pod);
-            !pod.removed && (pod.mounts.iter().any(|mount| mount.volume == id) || self.can_write(pod, id))
+            !pod.removed
+                && (pod.mounts.iter().any(|mount| mount.volume == id) || self.can_write(pod, id))
         };
         let other = self.pod_ids().find(uses_volume);
-        let refs = ObjectRefs { other_pod: other, ..ObjectRefs::for_volume(id) };
+        let refs = ObjectRefs {
+            other_pod: other,
+            ..ObjectRefs::for_volume(id)
+        };
         self.check_guard(Rule::VolumeInUse, other.is_some(), refs, events)?;
         events.emit(match volume.spec.reclaim {
-            ReclaimPolicy::Delete => Event::VolumeDeleted { volume: id, mounted: other.is_some() },
+            ReclaimPolicy::Delete => Event::VolumeDeleted {
+                volume: id,
+                mounted: other.is_some(),
+            },
             ReclaimPolicy::Retain => Event::VolumeReleased { volume: id },
         });
         Ok(())

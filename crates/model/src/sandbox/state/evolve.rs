@@ -4,12 +4,13 @@ use super::world::World;
 use crate::place::{Name, NodeId};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
-    Agent, SandboxOwner, Claim, ContainerState, Cwd, NodeHealth, SandboxPhase, Mount, MountPoint, Node, Pod, EmptyDirRemoval, Sandbox,
-    Volume, VolumePhase, Wiped,
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, Mount, MountPoint, Node, NodeHealth, Pod,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
 };
 use crate::sandbox::api::rule::Rule;
 use crate::sandbox::api::spec::{
-    ClaimId, ReadyLocation, FileOwner, PodId, SandboxId, TamperAction, MountTarget, VolumeId, VolumeSpec,
+    ClaimId, FileOwner, MountTarget, PodId, ReadyLocation, SandboxId, TamperAction, VolumeId,
+    VolumeSpec,
 };
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -19,7 +20,10 @@ impl World {
     pub(crate) fn evolve(&mut self, event: &Event) {
         match event {
             Event::GuardBypassChanged { guard, bypass } => self.set_guard_bypassed(*guard, *bypass),
-            Event::TemplateEdited { template, makes_stale } => {
+            Event::TemplateEdited {
+                template,
+                makes_stale,
+            } => {
                 self.template = *template;
                 for sandbox in &mut self.sandboxes {
                     sandbox.stale |= *makes_stale && sandbox.owner == SandboxOwner::Pool;
@@ -30,15 +34,21 @@ impl World {
             }
             Event::PoolDeleted => self.pool.exists = false,
             Event::PoolMemberCreated { .. } => {
-                let name = Name::numbered(&with_suffix(&self.pool.name, "-"), self.sandboxes.len() + 1);
+                let name =
+                    Name::numbered(&with_suffix(&self.pool.name, "-"), self.sandboxes.len() + 1);
                 self.create_sandbox(name, SandboxOwner::Pool);
             }
             Event::DiskCreated { sandbox, .. } => {
                 let owner_sandbox = &self.sandboxes[sandbox.index()];
                 let spec = VolumeSpec {
-                    reclaim: owner_sandbox.template.disk.unwrap_or(crate::volume::ReclaimPolicy::Delete),
+                    reclaim: owner_sandbox
+                        .template
+                        .disk
+                        .unwrap_or(crate::volume::ReclaimPolicy::Delete),
                     owner: FileOwner::Agent,
-                    ..VolumeSpec::new(Name::new_unchecked(&(String::from("data-") + owner_sandbox.name.as_str())))
+                    ..VolumeSpec::new(Name::new_unchecked(
+                        &(String::from("data-") + owner_sandbox.name.as_str()),
+                    ))
                 };
                 self.create_volume(spec, Some(*sandbox), VolumePhase::Bound);
             }
@@ -47,9 +57,19 @@ impl World {
             }
             Event::ClaimCreated { spec, .. } => {
                 let finalizer = spec.finalizer;
-                let (spec, deleting, picked, sandbox, volume) = (spec.clone(), None, None, None, None);
+                let (spec, deleting, picked, sandbox, volume) =
+                    (spec.clone(), None, None, None, None);
                 let (gone, expired) = (false, false);
-                self.claims.push(Claim { spec, finalizer, deletion: deleting, removed: gone, expired, picked, sandbox, volume });
+                self.claims.push(Claim {
+                    spec,
+                    finalizer,
+                    deletion: deleting,
+                    removed: gone,
+                    expired,
+                    picked,
+                    sandbox,
+                    volume,
+                });
             }
             Event::SandboxPicked { claim, sandbox } => {
                 let claim = self.claim_mut(*claim);
@@ -68,7 +88,9 @@ impl World {
                 self.sandbox_mut(*sandbox).warm = Some(false);
                 self.claim_mut(*claim).sandbox = Some(*sandbox);
             }
-            Event::ClaimTerminating { claim, cascade } => self.claim_mut(*claim).deletion = Some(*cascade),
+            Event::ClaimTerminating { claim, cascade } => {
+                self.claim_mut(*claim).deletion = Some(*cascade)
+            }
             Event::ClaimFinalizerRemoved { claim } => self.claim_mut(*claim).finalizer = false,
             Event::ClaimDeleted { claim } => self.claim_mut(*claim).removed = true,
             Event::ClaimExpired { claim } => self.claim_mut(*claim).expired = true,
@@ -76,11 +98,19 @@ impl World {
                 self.create_volume(spec.clone(), None, VolumePhase::Pending);
             }
             Event::VolumeBound { volume } => self.volume_mut(*volume).phase = VolumePhase::Bound,
-            Event::VolumeSelected { claim, volume } => self.claim_mut(*claim).volume = Some(*volume),
-            Event::VolumeReleased { volume } => self.volume_mut(*volume).phase = VolumePhase::Released,
+            Event::VolumeSelected { claim, volume } => {
+                self.claim_mut(*claim).volume = Some(*volume)
+            }
+            Event::VolumeReleased { volume } => {
+                self.volume_mut(*volume).phase = VolumePhase::Released
+            }
             Event::VolumeDeleted { volume, mounted } => {
                 let volume = self.volume_mut(*volume);
-                (volume.phase, volume.deleted_while_mounted, volume.initial_files) = (VolumePhase::Deleted, *mounted, 0);
+                (
+                    volume.phase,
+                    volume.deleted_while_mounted,
+                    volume.initial_files,
+                ) = (VolumePhase::Deleted, *mounted, 0);
                 volume.written_by.clear();
             }
             Event::PodCreated { pod, sandbox } => {
@@ -102,19 +132,32 @@ impl World {
             }
             Event::ContainerRestarted { pod, private_mount } => {
                 let pod = self.pod_mut(*pod);
-                (pod.agent, pod.unmounted_inside, pod.write_blocked, pod.private_mount) = (Agent::Waiting, false, false, *private_mount);
+                (
+                    pod.agent,
+                    pod.unmounted_inside,
+                    pod.write_blocked,
+                    pod.private_mount,
+                ) = (Agent::Waiting, false, false, *private_mount);
             }
             Event::ContainersStopped { pod } => self.pod_mut(*pod).stop(),
             Event::PodDeleted { pod } => self.pod_mut(*pod).removed = true,
             Event::Mounted { pod, mount } => {
                 let pod = self.pod_mut(*pod);
                 pod.mounts.push(*mount);
-                if pod.mount_point == MountPoint::Absent && mount.location == MountTarget::Subdirectory {
+                if pod.mount_point == MountPoint::Absent
+                    && mount.location == MountTarget::Subdirectory
+                {
                     pod.mount_point = MountPoint::Root;
                 }
             }
-            Event::Chowned { volume, .. } => self.volume_mut(*volume).files_owner = FileOwner::Agent,
-            Event::ReadySignaled { pod, mark, on_volume } => {
+            Event::Chowned { volume, .. } => {
+                self.volume_mut(*volume).files_owner = FileOwner::Agent
+            }
+            Event::ReadySignaled {
+                pod,
+                mark,
+                on_volume,
+            } => {
                 let pod = self.pod_mut(*pod);
                 (pod.signaled, pod.signaled_remotely) = (true, *mark == ReadyLocation::Server);
                 pod.has_ready_file |= *mark == ReadyLocation::Directory && on_volume.is_none();
@@ -155,25 +198,34 @@ impl World {
             }
             Event::MountLost { pod, .. } => {
                 let pod = self.pod_mut(*pod);
-                pod.mounts.retain(|mount| mount.location != MountTarget::Subdirectory);
+                pod.mounts
+                    .retain(|mount| mount.location != MountTarget::Subdirectory);
             }
             Event::UnmountedInside { pod } => {
                 let pod = self.pod_mut(*pod);
                 pod.unmounted_inside = pod.private_mount.take().is_none();
             }
-            Event::Suspended { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended,
+            Event::Suspended { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended
+            }
             Event::Resumed { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Running,
-            Event::SandboxExpired { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Expired,
+            Event::SandboxExpired { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Expired
+            }
             Event::EmptyDirRemovalStarted { pod, volume } => {
                 let pod = self.pod_mut(*pod);
-                pod.removal = EmptyDirRemoval::InProgress(pod.top_mount_in_empty_dir().filter(|_| volume.is_some()));
+                pod.removal = EmptyDirRemoval::InProgress(
+                    pod.top_mount_in_empty_dir().filter(|_| volume.is_some()),
+                );
             }
             Event::VolumeWiped { volume, .. } => {
                 let volume = self.volume_mut(*volume);
                 (volume.wiped, volume.initial_files) = (Wiped::All, 0);
                 volume.written_by.clear();
             }
-            Event::VolumePartlyWiped { volume, .. } => self.volume_mut(*volume).wiped = Wiped::Partly,
+            Event::VolumePartlyWiped { volume, .. } => {
+                self.volume_mut(*volume).wiped = Wiped::Partly
+            }
             Event::EmptyDirRemovalStuck { pod } => {
                 let pod = self.pod_mut(*pod);
                 (pod.removal, pod.has_ready_file) = (EmptyDirRemoval::Stuck, false);
@@ -182,7 +234,9 @@ impl World {
                 self.pod_mut(*pod).finish_removal(*work_lost);
             }
             Event::NodePoweredOff { node } => self.node_mut(*node).health = NodeHealth::PoweredOff,
-            Event::NodeDisconnected { node } => self.node_mut(*node).health = NodeHealth::Partitioned,
+            Event::NodeDisconnected { node } => {
+                self.node_mut(*node).health = NodeHealth::Partitioned
+            }
             Event::NodeRestored { node } => self.restore_node(*node),
             Event::NodeFenced { node } => self.fence(*node),
             Event::NodeCordoned { node } => self.node_mut(*node).cordoned = true,
@@ -204,19 +258,41 @@ impl World {
 
     pub(crate) fn set_guard_bypassed(&mut self, guard: Rule, bypass: bool) {
         let bit = 1 << guard as u64;
-        self.bypassed_guards = if bypass { self.bypassed_guards | bit } else { self.bypassed_guards & !bit };
+        self.bypassed_guards = if bypass {
+            self.bypassed_guards | bit
+        } else {
+            self.bypassed_guards & !bit
+        };
     }
 
     fn create_sandbox(&mut self, name: Name, owner: SandboxOwner) {
         let template = self.template;
         let (warm, life, stale, pod) = (None, SandboxPhase::Running, false, None);
-        self.sandboxes.push(Sandbox { name, owner, warm, phase: life, template, stale, pod });
+        self.sandboxes.push(Sandbox {
+            name,
+            owner,
+            warm,
+            phase: life,
+            template,
+            stale,
+            pod,
+        });
     }
 
     fn create_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
         let (files_owner, initial_files, written) = (spec.owner, spec.files, Vec::new());
         let (ready, wiped, destroyed) = (false, Wiped::No, false);
-        self.volumes.push(Volume { spec, owner, phase, files_owner, initial_files, written_by: written, has_ready_file: ready, wiped, deleted_while_mounted: destroyed });
+        self.volumes.push(Volume {
+            spec,
+            owner,
+            phase,
+            files_owner,
+            initial_files,
+            written_by: written,
+            has_ready_file: ready,
+            wiped,
+            deleted_while_mounted: destroyed,
+        });
     }
 
     /// Removes the topmost mount. A removal that is running inside a flat volume finds no more
@@ -232,7 +308,11 @@ impl World {
         let node = self.node_mut(id);
         let was_powered_off = node.health == NodeHealth::PoweredOff;
         (node.health, node.cordoned) = (NodeHealth::Up, false);
-        for pod in self.pods.iter_mut().filter(|pod| was_powered_off && pod.node == Some(id)) {
+        for pod in self
+            .pods
+            .iter_mut()
+            .filter(|pod| was_powered_off && pod.node == Some(id))
+        {
             pod.clear_mounts();
             if pod.containers == ContainerState::Running {
                 pod.agent = Agent::Waiting;
@@ -300,7 +380,13 @@ impl Pod {
 
     fn stop(&mut self) {
         self.containers = ContainerState::Stopped;
-        (self.agent, self.private_mount, self.unmounted_inside, self.write_blocked, self.signaled) = (Agent::Exited, None, false, false, false);
+        (
+            self.agent,
+            self.private_mount,
+            self.unmounted_inside,
+            self.write_blocked,
+            self.signaled,
+        ) = (Agent::Exited, None, false, false, false);
     }
 
     fn finish_removal(&mut self, work_lost: bool) {
@@ -310,7 +396,12 @@ impl Pod {
 
     fn clear_mounts(&mut self) {
         self.mounts.clear();
-        (self.private_mount, self.unmounted_inside, self.write_blocked, self.signaled) = (None, false, false, false);
+        (
+            self.private_mount,
+            self.unmounted_inside,
+            self.write_blocked,
+            self.signaled,
+        ) = (None, false, false, false);
     }
 
     /// Returns `true` if the agent's working directory is in this volume.
@@ -321,7 +412,11 @@ impl Pod {
 
     /// Returns the topmost mount inside the emptyDir, which a removal would descend into.
     pub(crate) fn top_mount_in_empty_dir(&self) -> Option<Mount> {
-        self.mounts.iter().rev().find(|mount| mount.location != MountTarget::HostPath).copied()
+        self.mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location != MountTarget::HostPath)
+            .copied()
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::visibility::MountView;
 use super::world::World;
-use crate::sandbox::api::object::{Agent, SandboxOwner, Cwd, EmptyDirRemoval, Wiped};
-use crate::sandbox::api::spec::{MountMode, PodId, MountTarget, VolumeId};
+use crate::sandbox::api::object::{Agent, Cwd, EmptyDirRemoval, SandboxOwner, Wiped};
+use crate::sandbox::api::spec::{MountMode, MountTarget, PodId, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 
@@ -89,7 +89,9 @@ impl World {
         let is_exclusive = |pod: PodId| {
             let pod = self.pod(pod);
             let mounts = pod.mounts.iter().chain(&pod.private_mount);
-            let shared = mounts.filter(|mount| mount.volume == id).any(|mount| mount.mode == MountMode::Shared);
+            let shared = mounts
+                .filter(|mount| mount.volume == id)
+                .any(|mount| mount.mode == MountMode::Shared);
             !shared
         };
         self.writers(id).any(is_exclusive)
@@ -112,7 +114,11 @@ impl World {
         if pod.mounts.len() > 1 {
             harms.push(Harm::StackedMounts(id));
         }
-        if pod.mounts.iter().any(|mount| mount.location == MountTarget::HostPath) {
+        if pod
+            .mounts
+            .iter()
+            .any(|mount| mount.location == MountTarget::HostPath)
+        {
             harms.push(Harm::MountOutsidePod(id));
         }
         if running && pod.signaled && pod.agent == Agent::Working(Cwd::Directory) {

@@ -2,7 +2,9 @@
 //! a guard is a [`Harm`](crate::sandbox::Harm) and stands in `harm.rs`.
 
 use super::world::World;
-use crate::sandbox::api::object::{SandboxOwner, SandboxPhase, MountPoint, EmptyDirRemoval, Sandbox, Volume, VolumePhase};
+use crate::sandbox::api::object::{
+    EmptyDirRemoval, MountPoint, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase,
+};
 
 pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
     for (id, claim) in world.claim_ids().zip(&world.claims) {
@@ -12,7 +14,9 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
         }
     }
     for (id, sandbox) in world.sandbox_ids().zip(&world.sandboxes) {
-        let SandboxOwner::Claim(claim) = sandbox.owner else { continue };
+        let SandboxOwner::Claim(claim) = sandbox.owner else {
+            continue;
+        };
         let siblings = world.sandbox_ids().filter(|&other| {
             let other = world.sandbox(other);
             other.owner == SandboxOwner::Claim(claim) && other.phase != SandboxPhase::Deleted
@@ -24,7 +28,10 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
             return Some("a sandbox refers to another sandbox's pod");
         }
     }
-    if world.pool.exists && world.surplus_member().is_none() && unclaimed_members(world) > world.pool.replicas as usize {
+    if world.pool.exists
+        && world.surplus_member().is_none()
+        && unclaimed_members(world) > world.pool.replicas as usize
+    {
         return Some("a pool has more members than its desired count");
     }
     for pod in &world.pods {
@@ -38,7 +45,9 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
         }
     }
     let outlived_owner = |volume: &Volume| {
-        volume.owner.is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
+        volume
+            .owner
+            .is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
             && volume.phase == VolumePhase::Bound
     };
     if world.volumes.iter().any(outlived_owner) {
@@ -49,6 +58,8 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
 
 /// Returns the number of unclaimed pool members that have not been deleted.
 fn unclaimed_members(world: &World) -> usize {
-    let is_unclaimed = |sandbox: &&Sandbox| sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted;
+    let is_unclaimed = |sandbox: &&Sandbox| {
+        sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
+    };
     world.sandboxes.iter().filter(is_unclaimed).count()
 }

@@ -1,8 +1,10 @@
 //! Which of the node's mounts a container can see, and which pods can write to a volume.
 
 use super::world::World;
-use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, Mount, Pod, EmptyDirRemoval};
-use crate::sandbox::api::spec::{PodId, MountPropagation, Runtime, MountTarget, VolumeId};
+use crate::sandbox::api::object::{
+    Agent, ContainerState, Cwd, EmptyDirRemoval, Mount, NodeHealth, Pod,
+};
+use crate::sandbox::api::spec::{MountPropagation, MountTarget, PodId, Runtime, VolumeId};
 
 /// What the path `user_data` currently resolves to inside the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -20,7 +22,9 @@ impl World {
     #[must_use]
     pub fn propagates_mounts(&self, pod: &Pod) -> bool {
         let template = &self.sandbox(pod.sandbox).template;
-        let shared = pod.node.is_some_and(|node| self.nodes[node.index()].shared_mounts);
+        let shared = pod
+            .node
+            .is_some_and(|node| self.nodes[node.index()].shared_mounts);
         shared && template.propagation != MountPropagation::None
     }
 
@@ -42,8 +46,11 @@ impl World {
             MountTarget::Root => template.runtime == Runtime::Runc,
             MountTarget::HostPath => false,
         };
-        let visible =
-            if self.propagates_mounts(pod) && !pod.unmounted_inside { pod.mounts.iter().rev().find(is_visible) } else { None };
+        let visible = if self.propagates_mounts(pod) && !pod.unmounted_inside {
+            pod.mounts.iter().rev().find(is_visible)
+        } else {
+            None
+        };
         visible.map_or(MountView::Directory, |&mount| MountView::Volume(mount))
     }
 
@@ -54,8 +61,12 @@ impl World {
         match self.mount_view(pod) {
             MountView::Internal => false,
             MountView::Directory => pod.has_ready_file,
-            MountView::Volume(mount) if mount.location == MountTarget::Root => self.volume(mount.volume).has_ready_file,
-            MountView::Volume(mount) => pod.has_ready_file || self.volume(mount.volume).has_ready_file,
+            MountView::Volume(mount) if mount.location == MountTarget::Root => {
+                self.volume(mount.volume).has_ready_file
+            }
+            MountView::Volume(mount) => {
+                pod.has_ready_file || self.volume(mount.volume).has_ready_file
+            }
         }
     }
 
@@ -74,24 +85,31 @@ impl World {
             MountView::Volume(mount) => mount.volume == volume && mount.mode.is_writable(),
             MountView::Directory | MountView::Internal => false,
         };
-        self.is_running(pod) && (pod.agent == Agent::Working(Cwd::Volume(volume, true)) || by_path())
+        self.is_running(pod)
+            && (pod.agent == Agent::Working(Cwd::Volume(volume, true)) || by_path())
     }
 
     /// Returns the pods that can really write to the volume now.
     pub fn writers(&self, volume: VolumeId) -> impl Iterator<Item = PodId> {
-        self.pod_ids().filter(move |&id| self.can_write(self.pod(id), volume))
+        self.pod_ids()
+            .filter(move |&id| self.can_write(self.pod(id), volume))
     }
 
     /// Returns `true` if a process keeps the node's topmost mount busy: an agent whose working
     /// directory is in it, or the kubelet's emptyDir removal.
     #[must_use]
     pub fn is_mount_busy(&self, pod: &Pod) -> bool {
-        let Some(top) = pod.mounts.last() else { return false };
+        let Some(top) = pod.mounts.last() else {
+            return false;
+        };
         let agent = match pod.agent {
-            Agent::Working(Cwd::Volume(volume, _)) => volume == top.volume && pod.private_mount.is_none(),
+            Agent::Working(Cwd::Volume(volume, _)) => {
+                volume == top.volume && pod.private_mount.is_none()
+            }
             Agent::Working(Cwd::Directory) | Agent::Waiting | Agent::Exited => false,
         };
-        let removal = matches!(pod.removal, EmptyDirRemoval::InProgress(Some(current)) if current == *top);
+        let removal =
+            matches!(pod.removal, EmptyDirRemoval::InProgress(Some(current)) if current == *top);
         agent && self.is_running(pod) || removal
     }
 }

@@ -2,7 +2,8 @@
 
 use crate::place::{Name, NodeId};
 use crate::sandbox::api::object::{
-    SandboxOwner, Claim, NodeHealth, SandboxPhase, Node, Pod, Pool, Sandbox, FileServer, Volume, VolumePhase,
+    Claim, FileServer, Node, NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume,
+    VolumePhase,
 };
 use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
 use crate::sandbox::api::spec::{ClaimId, PodId, SandboxId, Template, VolumeId};
@@ -40,9 +41,24 @@ impl World {
     /// Creates a state with no sandboxes, claims or volumes.
     #[must_use]
     pub fn new(setup: Setup) -> World {
-        let Setup { nodes, template, pool, storage } = setup;
+        let Setup {
+            nodes,
+            template,
+            pool,
+            storage,
+        } = setup;
         let (sandboxes, pods, claims, volumes) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        World { bypassed_guards: 0, nodes, template, pool, storage, sandboxes, pods, claims, volumes }
+        World {
+            bypassed_guards: 0,
+            nodes,
+            template,
+            pool,
+            storage,
+            sandboxes,
+            pods,
+            claims,
+            volumes,
+        }
     }
 
     /// Returns the nodes in their configured order.
@@ -170,7 +186,8 @@ impl World {
     /// Returns the node with this name.
     #[must_use]
     pub fn node_named(&self, name: &Name) -> Option<NodeId> {
-        self.node_ids().find(|id| self.nodes[id.index()].name == *name)
+        self.node_ids()
+            .find(|id| self.nodes[id.index()].name == *name)
     }
 
     /// Returns the name of a pod, which is that of its sandbox.
@@ -208,41 +225,73 @@ impl World {
 
     /// Returns the health of the pod's node, or `Up` for an unscheduled pod.
     pub(crate) fn node_health(&self, pod: &Pod) -> NodeHealth {
-        pod.node.map_or(NodeHealth::Up, |node| self.nodes[node.index()].health)
+        pod.node
+            .map_or(NodeHealth::Up, |node| self.nodes[node.index()].health)
     }
 
     /// Returns the pod, or a rejection if it does not exist.
     pub(crate) fn require_pod(&self, id: PodId) -> Result<&Pod, Rejection> {
-        let refs = ObjectRefs { pod: Some(id).filter(|id| id.index() < self.pods.len()), ..ObjectRefs::default() };
+        let refs = ObjectRefs {
+            pod: Some(id).filter(|id| id.index() < self.pods.len()),
+            ..ObjectRefs::default()
+        };
         let found = self.pods.get(id.index()).filter(|pod| !pod.removed);
-        found.ok_or(Rejection { rule: Rule::UnknownPod, refs })
+        found.ok_or(Rejection {
+            rule: Rule::UnknownPod,
+            refs,
+        })
     }
 
     /// Returns the claim, or a rejection if it does not exist.
     pub(crate) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
-        let refs = ObjectRefs { claim: Some(id).filter(|id| id.index() < self.claims.len()), ..ObjectRefs::default() };
+        let refs = ObjectRefs {
+            claim: Some(id).filter(|id| id.index() < self.claims.len()),
+            ..ObjectRefs::default()
+        };
         let found = self.claims.get(id.index()).filter(|claim| !claim.removed);
-        found.ok_or(Rejection { rule: Rule::UnknownClaim, refs })
+        found.ok_or(Rejection {
+            rule: Rule::UnknownClaim,
+            refs,
+        })
     }
 
     /// Returns the sandbox, or a rejection if it does not exist.
     pub(crate) fn require_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Rejection> {
         let sandbox = Some(id).filter(|id| id.index() < self.sandboxes.len());
-        let found = self.sandboxes.get(id.index()).filter(|sandbox| sandbox.phase != SandboxPhase::Deleted);
-        found.ok_or(Rejection { rule: Rule::UnknownSandbox, refs: ObjectRefs { sandbox, ..ObjectRefs::default() } })
+        let found = self
+            .sandboxes
+            .get(id.index())
+            .filter(|sandbox| sandbox.phase != SandboxPhase::Deleted);
+        found.ok_or(Rejection {
+            rule: Rule::UnknownSandbox,
+            refs: ObjectRefs {
+                sandbox,
+                ..ObjectRefs::default()
+            },
+        })
     }
 
     /// Returns the volume, or a rejection unless it is Pending or Bound.
     pub(crate) fn require_volume(&self, id: VolumeId) -> Result<&Volume, Rejection> {
         let volume = Some(id).filter(|id| id.index() < self.volumes.len());
-        let exists = |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
+        let exists =
+            |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
         let found = self.volumes.get(id.index()).filter(exists);
-        found.ok_or(Rejection { rule: Rule::UnknownVolume, refs: ObjectRefs { volume, ..ObjectRefs::default() } })
+        found.ok_or(Rejection {
+            rule: Rule::UnknownVolume,
+            refs: ObjectRefs {
+                volume,
+                ..ObjectRefs::default()
+            },
+        })
     }
 
     /// Returns the node, or a rejection if it does not exist.
     pub(crate) fn require_node(&self, id: NodeId) -> Result<&Node, Rejection> {
-        let not_found = Rejection { rule: Rule::UnknownNode, refs: ObjectRefs::default() };
+        let not_found = Rejection {
+            rule: Rule::UnknownNode,
+            refs: ObjectRefs::default(),
+        };
         self.nodes.get(id.index()).ok_or(not_found)
     }
 }

@@ -5,7 +5,7 @@
 use super::explorer::{Exploration, Moves, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
-use tsunagu_model::cluster::{Command, Damage, TaintEffect, PodId, EventKind, World};
+use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 
@@ -22,7 +22,9 @@ fn all_actions(world: &World) -> Vec<Command> {
         });
         moves.push(Command::DeleteNode(NODE_A));
     }
-    let pods = world.pods().filter(|(_, pod)| !pod.removed && pod.node_id() == Some(NODE_A));
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.removed && pod.node_id() == Some(NODE_A));
     moves.extend(pods.map(|(id, _)| Command::ForceDeletePod(id)));
     moves
 }
@@ -31,20 +33,41 @@ fn all_actions(world: &World) -> Vec<Command> {
 fn non_forcing_actions(world: &World) -> Vec<Command> {
     let node = world.node(NODE_A).unwrap();
     let mut moves = vec![
-        if node.powered { Command::PowerOff(NODE_A) } else { Command::PowerOn(NODE_A) },
-        if node.connected { Command::Disconnect(NODE_A) } else { Command::Connect(NODE_A) },
+        if node.powered {
+            Command::PowerOff(NODE_A)
+        } else {
+            Command::PowerOn(NODE_A)
+        },
+        if node.connected {
+            Command::Disconnect(NODE_A)
+        } else {
+            Command::Connect(NODE_A)
+        },
     ];
-    let pods = world.pods().filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
     moves.extend(pods.map(|(id, _)| Command::DeletePod(id)));
-    for flight in world.in_flight_calls().iter().filter(|flight| flight.fault.is_none()) {
+    for flight in world
+        .in_flight_calls()
+        .iter()
+        .filter(|flight| flight.fault.is_none())
+    {
         let (volume, node) = (flight.call.volume, flight.call.node);
-        moves.extend([Command::DropCallResponse(volume, node), Command::FailCall(volume, node)]);
+        moves.extend([
+            Command::DropCallResponse(volume, node),
+            Command::FailCall(volume, node),
+        ]);
     }
     moves
 }
 
 fn search(moves: Moves, max_actions: u32) -> Search {
-    Search { moves, max_actions, check: |_, _| {} }
+    Search {
+        moves,
+        max_actions,
+        check: |_, _| {},
+    }
 }
 
 fn settled(never_force: bool) -> World {
@@ -70,7 +93,10 @@ fn faults_and_user_actions_at_every_point() {
     ] {
         assert!(result.seen.contains(&kind), "{kind:?} never occurred");
     }
-    assert_eq!(result.outside_csi, 342, "states outside the CSI state diagram");
+    assert_eq!(
+        result.outside_csi, 342,
+        "states outside the CSI state diagram"
+    );
 }
 
 /// Starts before the controllers' first step. Here a single fault causes damage without any user
@@ -82,7 +108,10 @@ fn faults_during_initial_provisioning() {
     let start = examples::unsettled_world(Workload::Deployment, Pace::Typical, false);
     let result = explore(start, &search(all_actions, 1));
     assert_counts("from the start, 1 action", &result, 2301, 2764, 0);
-    assert_eq!(two_writers(&result), Some(&vec![Command::Disconnect(NODE_A)]));
+    assert_eq!(
+        two_writers(&result),
+        Some(&vec![Command::Disconnect(NODE_A)])
+    );
 }
 
 /// Other timings reach other states. With late timing, one action is enough to cause damage: when a
@@ -90,16 +119,24 @@ fn faults_during_initial_provisioning() {
 /// still being unmounted.
 #[test]
 fn every_timing() {
-    for (timing, states, moves) in
-        [(Pace::Earliest, 211, 231), (Pace::Typical, 236, 258), (Pace::Latest, 204, 212)]
-    {
+    for (timing, states, moves) in [
+        (Pace::Earliest, 211, 231),
+        (Pace::Typical, 236, 258),
+        (Pace::Latest, 204, 212),
+    ] {
         for workload in [Workload::Deployment, Workload::StatefulSet] {
             let result = explore(examples::world(workload, timing), &search(all_actions, 1));
             let taint = vec![Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)];
             let damage = (timing == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
             assert_eq!(result.damage, Vec::from_iter(damage));
             if workload == Workload::Deployment {
-                assert_counts(&format!("all actions, {timing:?}, at most 1"), &result, states, moves, 0);
+                assert_counts(
+                    &format!("all actions, {timing:?}, at most 1"),
+                    &result,
+                    states,
+                    moves,
+                    0,
+                );
             }
         }
     }
@@ -109,7 +146,13 @@ fn every_timing() {
 #[test]
 fn single_writer_without_force_detach() {
     let result = explore(settled(true), &search(non_forcing_actions, 3));
-    assert_counts("non-forcing, force detach disabled, 3 actions", &result, 60_568, 80_279, 14);
+    assert_counts(
+        "non-forcing, force detach disabled, 3 actions",
+        &result,
+        60_568,
+        80_279,
+        14,
+    );
     assert_eq!(result.damage, []);
     assert!(!result.seen.contains(&EventKind::ForceDetaching));
     assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
@@ -124,12 +167,19 @@ fn force_detach_timeout_alone_allows_two_writers() {
     assert_eq!(two.damage, []);
     let three = explore(settled(false), &search(non_forcing_actions, 3));
     assert_counts("non-forcing, 3 actions", &three, 70_257, 91_193, 14);
-    let faults = vec![Command::PowerOff(NODE_A), Command::PowerOn(NODE_A), Command::Disconnect(NODE_A)];
+    let faults = vec![
+        Command::PowerOff(NODE_A),
+        Command::PowerOn(NODE_A),
+        Command::Disconnect(NODE_A),
+    ];
     assert_eq!(two_writers(&three), Some(&faults));
 }
 
 fn two_writers(result: &Exploration) -> Option<&Vec<Command>> {
-    let both = result.damage.iter().find(|(damage, _)| *damage == Damage::ConcurrentWriters);
+    let both = result
+        .damage
+        .iter()
+        .find(|(damage, _)| *damage == Damage::ConcurrentWriters);
     both.map(|(_, history)| history)
 }
 
@@ -141,9 +191,22 @@ fn shortest_histories_to_two_writers() {
     let taint = || Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute);
     let force = || Command::ForceDeletePod(PodId::from_index(0));
     let cases: [(Moves, Vec<Command>); 3] = [
-        (|_| vec![Command::Disconnect(NODE_A), Command::ForceDeletePod(PodId::from_index(0))], vec![disconnect(), force()]),
         (
-            |_| vec![Command::Disconnect(NODE_A), Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)],
+            |_| {
+                vec![
+                    Command::Disconnect(NODE_A),
+                    Command::ForceDeletePod(PodId::from_index(0)),
+                ]
+            },
+            vec![disconnect(), force()],
+        ),
+        (
+            |_| {
+                vec![
+                    Command::Disconnect(NODE_A),
+                    Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute),
+                ]
+            },
             vec![disconnect(), taint()],
         ),
         (

@@ -4,8 +4,8 @@
 
 use super::explorer::{Search, assert_counts, explore};
 use tsunagu_model::cluster::{
-    Claim, ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, PodSpec, Quantity, VolumePhase, VolumeSpec, EventKind,
-    World,
+    Claim, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodSpec, Quantity,
+    VolumePhase, VolumeSpec, World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
@@ -50,11 +50,20 @@ fn claim(text: &str, gibibytes: u32, volume_name: Option<&str>) -> ClaimSpec {
 
 /// Creates a node and two PVs, one with the Retain and one with the Delete reclaim policy.
 fn start() -> World {
-    let node = NodeSpec { capacity: 10, ..NodeSpec::new(name("node-a")) };
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(name("node-a"))
+    };
     let initial = InitialState {
-        drivers: vec![CsiDriver { topology_key: None, ..CsiDriver::disk(name("share")) }],
+        drivers: vec![CsiDriver {
+            topology_key: None,
+            ..CsiDriver::disk(name("share"))
+        }],
         nodes: vec![node],
-        volumes: vec![volume("kept", 10, ReclaimPolicy::Retain), volume("spent", 5, ReclaimPolicy::Delete)],
+        volumes: vec![
+            volume("kept", 10, ReclaimPolicy::Retain),
+            volume("spent", 5, ReclaimPolicy::Delete),
+        ],
         ..InitialState::default()
     };
     World::new(initial).unwrap()
@@ -74,7 +83,9 @@ fn moves(world: &World) -> Vec<Command> {
         Some(id) => Command::DeletePod(id),
         None => Command::CreatePod(pod),
     });
-    let alive = world.pods().filter(|(_, pod)| pod.process_running && !pod.removed);
+    let alive = world
+        .pods()
+        .filter(|(_, pod)| pod.process_running && !pod.removed);
     moves.extend(alive.map(|(id, _)| Command::FinishPod(id, true)));
     for (id, _) in world.volumes().filter(|(_, volume)| volume.exists()) {
         moves.extend([
@@ -98,34 +109,61 @@ fn check_invariants(before: &World, after: &World) {
     for (id, volume) in after.volumes() {
         if volume.phase == VolumePhase::Bound {
             let claim = volume.claim.and_then(|claim| after.claim(claim)).unwrap();
-            assert!(claim.bound && !claim.removed && claim.volume == Some(id), "a PV is bound to a PVC that is not bound to it");
+            assert!(
+                claim.bound && !claim.removed && claim.volume == Some(id),
+                "a PV is bound to a PVC that is not bound to it"
+            );
         }
         let old = before.volume(id).unwrap();
         match (old.phase, volume.phase) {
             (VolumePhase::Bound, VolumePhase::Deleted) => panic!("a bound PV was deleted"),
             (VolumePhase::Released, VolumePhase::Bound) => panic!("a Released PV was bound"),
             (from, VolumePhase::Deleted) if from != VolumePhase::Deleted => {
-                let reclaimed = old.phase == VolumePhase::Released && old.spec.reclaim_policy == ReclaimPolicy::Delete;
-                assert!(old.deletion_timestamp.is_some() || reclaimed, "a PV was deleted without a request or a Delete reclaim policy");
+                let reclaimed = old.phase == VolumePhase::Released
+                    && old.spec.reclaim_policy == ReclaimPolicy::Delete;
+                assert!(
+                    old.deletion_timestamp.is_some() || reclaimed,
+                    "a PV was deleted without a request or a Delete reclaim policy"
+                );
             }
             _ => {}
         }
     }
     for (id, claim) in before.claims() {
         let new = after.claim(id).unwrap();
-        assert!(!new.removed || claim.removed || !mounted_by(before, claim), "a PVC was deleted while a pod uses it");
+        assert!(
+            !new.removed || claim.removed || !mounted_by(before, claim),
+            "a PVC was deleted while a pod uses it"
+        );
         if new.bound && !claim.bound {
             let (spec, old) = (&new.spec, before.volume(new.volume.unwrap()).unwrap());
-            let reserved_for_claim = old.spec.claim_ref.as_ref().is_some_and(|claim_ref| claim_ref.name == spec.name);
-            assert!(old.spec.size >= spec.size, "the PV is smaller than requested");
-            assert!(old.claim.is_none() && (old.spec.claim_ref.is_none() || reserved_for_claim), "the PV belongs to another PVC");
+            let reserved_for_claim = old
+                .spec
+                .claim_ref
+                .as_ref()
+                .is_some_and(|claim_ref| claim_ref.name == spec.name);
+            assert!(
+                old.spec.size >= spec.size,
+                "the PV is smaller than requested"
+            );
+            assert!(
+                old.claim.is_none() && (old.spec.claim_ref.is_none() || reserved_for_claim),
+                "the PV belongs to another PVC"
+            );
         }
     }
 }
 
 #[test]
 fn static_volumes_and_their_claims() {
-    let result = explore(start(), &Search { moves, max_actions: 4, check: check_invariants });
+    let result = explore(
+        start(),
+        &Search {
+            moves,
+            max_actions: 4,
+            check: check_invariants,
+        },
+    );
     for kind in [
         EventKind::Bound,
         EventKind::ClaimPending,

@@ -4,12 +4,13 @@
 use super::explorer::{Moves, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimSpec, StorageClass, Command, CsiDriver, InitialState, AccessModes, NodeSpec, PodId, PodSpec, Quantity,
-    SnapshotClass, SnapshotId, SnapshotSpec, Source, VolumePhase, VolumeSpec, EventKind, World,
+    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId,
+    PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec, Source, StorageClass, VolumePhase,
+    VolumeSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const NODE_A: NodeId = NodeId::from_index(0);
 const DATA: ClaimId = ClaimId::from_index(0);
@@ -48,7 +49,10 @@ fn start() -> World {
         is_default: false,
         allowed_topologies: Vec::new(),
     };
-    let node = NodeSpec { capacity: 10, ..NodeSpec::new(name("node-a")) };
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(name("node-a"))
+    };
     let volume = VolumeSpec {
         name: name("given"),
         driver: name("disk"),
@@ -64,8 +68,12 @@ fn start() -> World {
         reclaim_policy: ReclaimPolicy::Delete,
         read_only: false,
     };
-    let snapshot_class =
-        SnapshotClass { name: name("kept"), driver: name("disk"), deletion_policy: ReclaimPolicy::Delete, default: true };
+    let snapshot_class = SnapshotClass {
+        name: name("kept"),
+        driver: name("disk"),
+        deletion_policy: ReclaimPolicy::Delete,
+        default: true,
+    };
     let mut world = World::new(InitialState {
         drivers: vec![CsiDriver::disk(name("disk"))],
         classes: vec![class],
@@ -75,8 +83,15 @@ fn start() -> World {
         ..InitialState::default()
     })
     .unwrap();
-    world.apply(&Command::CreateClaim(claim("data", None))).unwrap();
-    world.apply(&Command::CreatePod(PodSpec::new(name("web"), vec![name("data")]))).unwrap();
+    world
+        .apply(&Command::CreateClaim(claim("data", None)))
+        .unwrap();
+    world
+        .apply(&Command::CreatePod(PodSpec::new(
+            name("web"),
+            vec![name("data")],
+        )))
+        .unwrap();
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     assert!(world.claim(DATA).unwrap().bound && world.pod(WEB).unwrap().ready);
     world
@@ -85,7 +100,12 @@ fn start() -> World {
 /// Returns the actions that expand, write, snapshot, clone and delete.
 fn storage_actions(world: &World) -> Vec<Command> {
     let spec = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
-    let write = |word, sync| Command::Write { pod: WEB, claim: name("data"), record: name(word), sync };
+    let write = |word, sync| Command::Write {
+        pod: WEB,
+        claim: name("data"),
+        record: name(word),
+        sync,
+    };
     let mut moves = vec![
         Command::ResizeClaim(DATA, Quantity::from_gib(3)),
         Command::DeleteClaim(DATA),
@@ -103,14 +123,24 @@ fn storage_actions(world: &World) -> Vec<Command> {
         }));
     }
     if spec("restored").is_none() {
-        moves.push(Command::CreateClaim(claim("restored", Some(Source::Snapshot(name("snap"))))));
+        moves.push(Command::CreateClaim(claim(
+            "restored",
+            Some(Source::Snapshot(name("snap"))),
+        )));
     }
     if spec("cloned").is_none() {
-        moves.push(Command::CreateClaim(claim("cloned", Some(Source::Claim(name("data"))))));
+        moves.push(Command::CreateClaim(claim(
+            "cloned",
+            Some(Source::Claim(name("data"))),
+        )));
     }
     moves.extend(spec("restored").map(Command::DeleteClaim));
     let node = world.node(NODE_A).unwrap();
-    moves.push(if node.powered { Command::PowerOff(NODE_A) } else { Command::PowerOn(NODE_A) });
+    moves.push(if node.powered {
+        Command::PowerOff(NODE_A)
+    } else {
+        Command::PowerOn(NODE_A)
+    });
     moves
 }
 
@@ -120,45 +150,86 @@ fn check_invariants(before: &World, after: &World) {
         let new = after.volume(id).unwrap();
         assert!(new.spec.size >= volume.spec.size, "a volume shrank");
         if new.phase != VolumePhase::Deleted {
-            assert!(after.contents(id).starts_with(before.contents(id)), "disk contents were lost");
+            assert!(
+                after.contents(id).starts_with(before.contents(id)),
+                "disk contents were lost"
+            );
         }
     }
-    for (id, claim) in after.claims().filter(|(_, claim)| claim.bound && !claim.removed) {
+    for (id, claim) in after
+        .claims()
+        .filter(|(_, claim)| claim.bound && !claim.removed)
+    {
         let volume = after.volume(claim.volume.unwrap()).unwrap();
         let capacity = claim.capacity.as_ref().unwrap();
-        assert!(*capacity <= volume.spec.size, "a file system is larger than its disk");
+        assert!(
+            *capacity <= volume.spec.size,
+            "a file system is larger than its disk"
+        );
         match before.claim(id).filter(|claim| claim.bound) {
-            Some(old) => assert!(old.capacity.as_ref() <= Some(capacity), "the capacity of a PVC decreased"),
+            Some(old) => assert!(
+                old.capacity.as_ref() <= Some(capacity),
+                "the capacity of a PVC decreased"
+            ),
             None => check_new_binding(before, claim),
         }
     }
     for (id, snapshot) in before.snapshots() {
         let new = after.snapshot(id).unwrap();
         let in_progress = snapshot.driver_call.is_some() && !snapshot.ready;
-        let source = |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
-        assert!(!in_progress || source(after) == source(before), "a PVC was deleted while a snapshot of it was in progress");
-        assert!(snapshot.content.is_none() || snapshot.content == new.content, "a snapshot changed");
+        let source =
+            |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
+        assert!(
+            !in_progress || source(after) == source(before),
+            "a PVC was deleted while a snapshot of it was in progress"
+        );
+        assert!(
+            snapshot.content.is_none() || snapshot.content == new.content,
+            "a snapshot changed"
+        );
         if new.removed && !snapshot.removed {
-            assert!(snapshot.deletion_timestamp.is_some() && new.content_deleted == snapshot.content.is_some());
+            assert!(
+                snapshot.deletion_timestamp.is_some()
+                    && new.content_deleted == snapshot.content.is_some()
+            );
             let from = Some(Source::Snapshot(snapshot.spec.name.clone()));
-            let waits = |claim: &tsunagu_model::cluster::Claim| claim.spec.data_source == from && !claim.bound;
-            assert!(!after.claims().any(|(_, claim)| !claim.removed && waits(claim)), "a snapshot was deleted while a PVC was restoring from it");
+            let waits = |claim: &tsunagu_model::cluster::Claim| {
+                claim.spec.data_source == from && !claim.bound
+            };
+            assert!(
+                !after
+                    .claims()
+                    .any(|(_, claim)| !claim.removed && waits(claim)),
+                "a snapshot was deleted while a PVC was restoring from it"
+            );
         }
     }
 }
 
 /// Checks that a newly bound PVC has at least the requested size and the size of its source.
 fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
-    assert!(claim.capacity.as_ref() >= Some(&claim.spec.size), "a PVC got less than it requested");
+    assert!(
+        claim.capacity.as_ref() >= Some(&claim.spec.size),
+        "a PVC got less than it requested"
+    );
     if let Some(Source::Snapshot(source)) = &claim.spec.data_source {
-        let snapshot = before.snapshot_named(&claim.spec.namespace, source).unwrap();
+        let snapshot = before
+            .snapshot_named(&claim.spec.namespace, source)
+            .unwrap();
         let taken = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
-        assert!(claim.capacity.as_ref() >= Some(&taken.size), "a restored PVC is smaller than its source");
+        assert!(
+            claim.capacity.as_ref() >= Some(&taken.size),
+            "a restored PVC is smaller than its source"
+        );
     }
 }
 
 fn search(moves: Moves, max_actions: u32) -> Search {
-    Search { moves, max_actions, check: check_invariants }
+    Search {
+        moves,
+        max_actions,
+        check: check_invariants,
+    }
 }
 
 #[test]

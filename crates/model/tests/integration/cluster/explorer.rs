@@ -10,8 +10,8 @@ use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::csi::{RpcCall, Code, Rpc, VolumeState};
-use tsunagu_model::cluster::{Command, Damage, Event, ControllerAction, EventKind, World};
+use tsunagu_model::cluster::csi::{Code, Rpc, RpcCall, VolumeState};
+use tsunagu_model::cluster::{Command, ControllerAction, Damage, Event, EventKind, World};
 use tsunagu_model::time::Millis;
 
 pub(crate) const HORIZON: Millis = Millis::minutes(20);
@@ -55,10 +55,16 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
         result.states += 1;
         check_world(&world);
         let volumes = || world.volumes().map(|(volume, _)| volume);
-        let mut pairs = world.nodes().flat_map(|(node, _)| volumes().map(move |volume| (volume, node)));
-        result.outside_csi += usize::from(pairs.any(|(volume, node)| world.csi_state(volume, node).is_none()));
+        let mut pairs = world
+            .nodes()
+            .flat_map(|(node, _)| volumes().map(move |volume| (volume, node)));
+        result.outside_csi +=
+            usize::from(pairs.any(|(volume, node)| world.csi_state(volume, node).is_none()));
         let due = world.due_actions();
-        let mut moves: Vec<(Command, u32)> = due.iter().map(|&step| (Command::RunController(step), 0)).collect();
+        let mut moves: Vec<(Command, u32)> = due
+            .iter()
+            .map(|&step| (Command::RunController(step), 0))
+            .collect();
         if due.is_empty() {
             match world.next_wakeup() {
                 Some(wake) if wake - start_time <= HORIZON => moves.push((Command::Tick, 0)),
@@ -67,16 +73,27 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
             }
         }
         if actions < search.max_actions {
-            moves.extend((search.moves)(&world).into_iter().map(|command| (command, 1)));
+            moves.extend(
+                (search.moves)(&world)
+                    .into_iter()
+                    .map(|command| (command, 1)),
+            );
         }
         for (command, cost) in moves {
             let mut after = world.clone();
             let Ok(events) = after.apply(&command) else {
-                assert_eq!(after, world, "{command:?} was rejected but changed the state");
+                assert_eq!(
+                    after, world,
+                    "{command:?} was rejected but changed the state"
+                );
                 continue;
             };
             result.moves += 1;
-            assert_eq!(world.decide(&command).as_ref(), Ok(&events), "decide and apply return the same events");
+            assert_eq!(
+                world.decide(&command).as_ref(),
+                Ok(&events),
+                "decide and apply return the same events"
+            );
             check_step(&world, &command, &events, &after);
             (search.check)(&world, &after);
             result.seen.extend(events.iter().map(|event| event.kind));
@@ -93,7 +110,9 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
             if let Some(damage) = damage
                 && !result.damage.iter().any(|(known, _)| *known == damage)
             {
-                result.damage.push((damage, history(&paths, paths.len() - 1)));
+                result
+                    .damage
+                    .push((damage, history(&paths, paths.len() - 1)));
             }
             queue.push_back((after, actions, paths.len() - 1));
             assert!(known.len() <= MAX_STATES, "more than {MAX_STATES} states");
@@ -132,17 +151,35 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
         let node = before.node(pod.node_id().unwrap()).unwrap();
         for &volume in pod.volumes.iter().flatten() {
             let mut attachments = before.attachments_of(volume);
-            let attached = attachments.any(|attachment| Some(attachment.node) == pod.node_id() && attachment.attached && attachment.attached_in_backend);
-            assert!(attached && node.volumes_attached.contains(&volume), "mounted on a node where it is not attached");
+            let attached = attachments.any(|attachment| {
+                Some(attachment.node) == pod.node_id()
+                    && attachment.attached
+                    && attachment.attached_in_backend
+            });
+            assert!(
+                attached && node.volumes_attached.contains(&volume),
+                "mounted on a node where it is not attached"
+            );
         }
     }
-    for event in events.iter().filter(|event| event.kind == EventKind::Detaching) {
+    for event in events
+        .iter()
+        .filter(|event| event.kind == EventKind::Detaching)
+    {
         let (volume, node) = (event.refs.volume.unwrap(), event.refs.node.unwrap());
-        let used = before.node(node).is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
+        let used = before
+            .node(node)
+            .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
         // In that case the controller reads the Node again and aborts the call.
-        let mut flights = after.in_flight_calls().iter().filter(|flight| flight.call.volume == volume);
+        let mut flights = after
+            .in_flight_calls()
+            .iter()
+            .filter(|flight| flight.call.volume == volume);
         let rejected = flights.any(|flight| flight.ends_at - flight.started_at < Millis(100));
-        assert!(!used || rejected, "a volume in use is detached without force or taint");
+        assert!(
+            !used || rejected,
+            "a volume in use is detached without force or taint"
+        );
     }
 }
 
@@ -150,22 +187,33 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
 /// state to its new one. There are two exceptions: a force detach from a node where a pod still
 /// mounts the volume, and a call whose result is unknown.
 fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
-    let calls: Vec<RpcCall> = events.iter().flat_map(|event| before.csi_calls(event)).collect();
+    let calls: Vec<RpcCall> = events
+        .iter()
+        .flat_map(|event| before.csi_calls(event))
+        .collect();
     assert!(calls.iter().all(|call| Rpc::ALL.contains(&call.rpc)));
     let mount_count = |world: &World, volume, node| {
-        let pods = world.pods().filter(|(_, pod)| pod.mounted_at.is_some() && pod.node_id() == Some(node));
-        pods.filter(|(_, pod)| pod.volumes.iter().flatten().any(|&other| other == volume)).count()
+        let pods = world
+            .pods()
+            .filter(|(_, pod)| pod.mounted_at.is_some() && pod.node_id() == Some(node));
+        pods.filter(|(_, pod)| pod.volumes.iter().flatten().any(|&other| other == volume))
+            .count()
     };
     let power = matches!(command, Command::PowerOff(_));
     for (volume, _) in before.volumes() {
         for (node, _) in before.nodes() {
             let mut state = before.csi_state(volume, node);
             let mut pods = mount_count(before, volume, node);
-            let is_for_pair = |call: &&RpcCall| call.volume == Some(volume) && call.node == Some(node);
+            let is_for_pair =
+                |call: &&RpcCall| call.volume == Some(volume) && call.node == Some(node);
             for call in calls.iter().filter(is_for_pair) {
-                let Some((from, to)) = call.rpc.transition() else { continue };
+                let Some((from, to)) = call.rpc.transition() else {
+                    continue;
+                };
                 match call.rpc {
-                    _ if call.code == Code::DeadlineExceeded => state = after.csi_state(volume, node),
+                    _ if call.code == Code::DeadlineExceeded => {
+                        state = after.csi_state(volume, node)
+                    }
                     _ if call.code != Code::Ok => {}
                     Rpc::NodePublishVolume if pods > 0 => pods += 1,
                     Rpc::NodeUnpublishVolume if pods > 1 => pods -= 1,
@@ -177,17 +225,28 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
                     // Cleanup after the disk has been detached is already outside the diagram.
                     Rpc::NodeUnpublishVolume | Rpc::NodeUnstageVolume if state.is_none() => {}
                     // ControllerPublishVolume and ControllerUnpublishVolume are idempotent.
-                    Rpc::ControllerUnpublishVolume | Rpc::ControllerPublishVolume if state == Some(to) => {}
+                    Rpc::ControllerUnpublishVolume | Rpc::ControllerPublishVolume
+                        if state == Some(to) => {}
                     _ => {
-                        assert_eq!(state, Some(from), "{:?} was called in the wrong state", call.rpc);
+                        assert_eq!(
+                            state,
+                            Some(from),
+                            "{:?} was called in the wrong state",
+                            call.rpc
+                        );
                         state = Some(to);
                         pods = usize::from(to == VolumeState::Published);
                     }
                 }
             }
-            let cleaned_up = state.is_none() && after.csi_state(volume, node) == Some(VolumeState::Created);
+            let cleaned_up =
+                state.is_none() && after.csi_state(volume, node) == Some(VolumeState::Created);
             if !power && !cleaned_up {
-                assert_eq!(state, after.csi_state(volume, node), "{command:?} changed the state of a volume without a call");
+                assert_eq!(
+                    state,
+                    after.csi_state(volume, node),
+                    "{command:?} changed the state of a volume without a call"
+                );
             }
         }
     }
@@ -195,8 +254,23 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
 
 /// Prints the size of the search and compares it with the expected counts.
 #[track_caller]
-pub(crate) fn assert_counts(name: &str, result: &Exploration, states: usize, moves: usize, truncated: usize) {
-    let Exploration { states: w, moves: m, truncated: c, .. } = result;
+pub(crate) fn assert_counts(
+    name: &str,
+    result: &Exploration,
+    states: usize,
+    moves: usize,
+    truncated: usize,
+) {
+    let Exploration {
+        states: w,
+        moves: m,
+        truncated: c,
+        ..
+    } = result;
     println!("{name}: {w} states, {m} transitions, {c} histories truncated at the horizon");
-    assert_eq!((*w, *m, *c), (states, moves, truncated), "{name}: states, transitions, truncated histories");
+    assert_eq!(
+        (*w, *m, *c),
+        (states, moves, truncated),
+        "{name}: states, transitions, truncated histories"
+    );
 }

@@ -3,8 +3,10 @@
 //! No row matches the commonly quoted "5 + 6 = 11 minutes".
 
 use tsunagu_model::Model;
-use tsunagu_model::cluster::examples::{self, DEFAULT_FIX_DELAY, Failure, Outage, Outcome, Fix, Workload};
-use tsunagu_model::cluster::{ClaimSpec, Command, Resolution, Forecast, PodSpec, Rule, Eta, World};
+use tsunagu_model::cluster::examples::{
+    self, DEFAULT_FIX_DELAY, Failure, Fix, Outage, Outcome, Workload,
+};
+use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, Rule, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -46,18 +48,36 @@ Pod          network  repair          never           1 none
 ";
 
 fn all_cases() -> impl Iterator<Item = (Workload, Failure, Fix)> {
-    let failures = |workload| Failure::ALL.into_iter().map(move |failure| (workload, failure));
-    let with_fixes = |(workload, failure)| Fix::ALL.into_iter().map(move |fix| (workload, failure, fix));
-    Workload::ALL.into_iter().flat_map(failures).flat_map(with_fixes)
+    let failures = |workload| {
+        Failure::ALL
+            .into_iter()
+            .map(move |failure| (workload, failure))
+    };
+    let with_fixes = |(workload, failure)| {
+        Fix::ALL
+            .into_iter()
+            .map(move |fix| (workload, failure, fix))
+    };
+    Workload::ALL
+        .into_iter()
+        .flat_map(failures)
+        .flat_map(with_fixes)
 }
 
 #[test]
 fn outcomes_match_table() {
     let mut table = String::new();
     for (workload, failure, fix) in all_cases() {
-        let Outcome { recovery: back, writers, damage, .. } = Outage::new(workload, failure, fix).outcome();
+        let Outcome {
+            recovery: back,
+            writers,
+            damage,
+            ..
+        } = Outage::new(workload, failure, fix).outcome();
         let tenths = |time: Millis| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100);
-        let back = back.map_or("never".into(), |(from, to)| format!("{}..{}", tenths(from), tenths(to)));
+        let back = back.map_or("never".into(), |(from, to)| {
+            format!("{}..{}", tenths(from), tenths(to))
+        });
         let damage = damage.map_or("none", |damage| damage.as_str());
         let [workload, failure, fix] = [workload.as_str(), failure.as_str(), fix.as_str()];
         table += &format!("{workload:<12} {failure:<8} {fix:<15} {back:<15} {writers} {damage}\n");
@@ -69,9 +89,10 @@ fn outcomes_match_table() {
 /// damage from the table.
 #[test]
 fn forecast_finds_the_four_fixes() {
-    for (workload, failure) in
-        [(Workload::StatefulSet, Failure::Power), (Workload::Deployment, Failure::Network)]
-    {
+    for (workload, failure) in [
+        (Workload::StatefulSet, Failure::Power),
+        (Workload::Deployment, Failure::Network),
+    ] {
         let mut world = examples::world(workload, Pace::Typical);
         for command in Outage::new(workload, failure, Fix::Wait).commands(&world) {
             world.apply(&command).unwrap();
@@ -82,16 +103,31 @@ fn forecast_finds_the_four_fixes() {
         let fixes = fix_search::search_fixes(&forecast, waiting);
         for fix in [Fix::ForceDelete, Fix::Taint, Fix::DeleteNode, Fix::Repair] {
             let outage = Outage::new(workload, failure, fix);
-            let command = outage.commands(&examples::world(workload, Pace::Typical)).pop().unwrap();
-            let candidate = fixes.iter().find(|candidate| candidate.commands.contains(&command)).unwrap();
+            let command = outage
+                .commands(&examples::world(workload, Pace::Typical))
+                .pop()
+                .unwrap();
+            let candidate = fixes
+                .iter()
+                .find(|candidate| candidate.commands.contains(&command))
+                .unwrap();
             let outcome = outage.outcome();
             let (from, to) = outcome.recovery.unwrap();
-            let Eta::Within(first, last) = candidate.ready else { panic!("{candidate:?}") };
+            let Eta::Within(first, last) = candidate.ready else {
+                panic!("{candidate:?}")
+            };
             let (first, last) = (DEFAULT_FIX_DELAY + first, DEFAULT_FIX_DELAY + last);
             // The forecast also covers the pod moving to the other node, which adds a status
             // report, a detach and an attach.
-            let to = if fix == Fix::Repair { to + Millis::secs(40) } else { to };
-            assert!(from <= first && last <= to, "{fix:?}: {candidate:?} is not within {from:?} to {to:?}");
+            let to = if fix == Fix::Repair {
+                to + Millis::secs(40)
+            } else {
+                to
+            };
+            assert!(
+                from <= first && last <= to,
+                "{fix:?}: {candidate:?} is not within {from:?} to {to:?}"
+            );
             assert_eq!(candidate.damage, outcome.damage, "{fix:?}");
         }
         assert_eq!(fixes.len(), 4, "{fixes:?}");
@@ -105,8 +141,10 @@ fn retained_volume_needs_claim_ref_cleared() {
     let mut world = examples::world(Workload::Pod, Pace::Typical);
     let (volume, _) = world.volumes().last().unwrap();
     let (old, claim) = world.claims().last().unwrap();
-    let spec =
-        ClaimSpec { volume_name: Some(world.volume(volume).unwrap().spec.name.clone()), ..claim.spec.clone() };
+    let spec = ClaimSpec {
+        volume_name: Some(world.volume(volume).unwrap().spec.name.clone()),
+        ..claim.spec.clone()
+    };
     let (pod, _) = world.pods().last().unwrap();
     for command in [
         Command::SetReclaimPolicy(volume, ReclaimPolicy::Retain),
@@ -121,7 +159,10 @@ fn retained_volume_needs_claim_ref_cleared() {
     let (next, _) = world.pods().last().unwrap();
     let fixes = fix_search::search_fixes(&Forecast::from(&world), next);
     assert_eq!(
-        fixes.iter().map(|fix| &fix.commands[..]).collect::<Vec<_>>(),
+        fixes
+            .iter()
+            .map(|fix| &fix.commands[..])
+            .collect::<Vec<_>>(),
         [[Command::ClearClaimRef(volume, false)]]
     );
 }
@@ -135,7 +176,10 @@ fn predicted_resolutions_come_true() {
         for pace in Pace::ALL {
             let mut world = examples::world(workload, pace);
             let commands = Outage::new(workload, failure, fix).commands(&world);
-            for command in commands.into_iter().chain([Command::Advance(DEFAULT_FIX_DELAY)]) {
+            for command in commands
+                .into_iter()
+                .chain([Command::Advance(DEFAULT_FIX_DELAY)])
+            {
                 if let Command::Advance(length) = command {
                     // Check once per second.
                     for _ in 0..length.0 / 1000 {
@@ -156,8 +200,15 @@ fn predicted_resolutions_come_true() {
 fn check(world: &World, resolved: &mut u32, never: &mut u32) {
     for (id, _) in world.pods() {
         let blockers = world.pod_blockers(id);
-        let Some(last) = blockers.last() else { continue };
-        let rule = |world: &World| world.pod_blockers(id).last().map(|blocker| (blocker.rule, blocker.refs.clone()));
+        let Some(last) = blockers.last() else {
+            continue;
+        };
+        let rule = |world: &World| {
+            world
+                .pod_blockers(id)
+                .last()
+                .map(|blocker| (blocker.rule, blocker.refs.clone()))
+        };
         let still_blocked = |until: Millis| {
             let mut later = world.clone();
             later.apply(&Command::Advance(until - world.now())).unwrap();
@@ -165,12 +216,20 @@ fn check(world: &World, resolved: &mut u32, never: &mut u32) {
         };
         match last.resolution {
             Resolution::Never => {
-                assert!(still_blocked(world.now() + examples::HORIZON), "{:?} resolved unexpectedly", last.rule);
+                assert!(
+                    still_blocked(world.now() + examples::HORIZON),
+                    "{:?} resolved unexpectedly",
+                    last.rule
+                );
                 *never += 1;
             }
             Resolution::Between(from, to) => {
                 if from > world.now() + Millis(1) && last.rule != Rule::TaintTolerated {
-                    assert!(still_blocked(from - Millis(1)), "{:?} resolved too early", last.rule);
+                    assert!(
+                        still_blocked(from - Millis(1)),
+                        "{:?} resolved too early",
+                        last.rule
+                    );
                 }
                 assert!(
                     !still_blocked(to.max(world.now()) + Millis(1)),

@@ -19,9 +19,9 @@ use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    MountMethod, Agent, SandboxOwner, Cascade, ClaimSpec, Command, Cwd, Harm, NodeHealth, SandboxPhase, ReadyLocation, MountMode, FileOwner, Pod,
-    PodId, MountPropagation, Rule, Setup, TamperAction, MountTarget, Template, VolumeId, VolumePhase, VolumeSpec, World,
-    presets,
+    Agent, Cascade, ClaimSpec, Command, Cwd, FileOwner, Harm, MountMethod, MountMode,
+    MountPropagation, MountTarget, NodeHealth, Pod, PodId, ReadyLocation, Rule, SandboxOwner,
+    SandboxPhase, Setup, TamperAction, Template, VolumeId, VolumePhase, VolumeSpec, World, presets,
 };
 
 /// A search that exceeds this many states is assumed not to terminate.
@@ -45,10 +45,18 @@ enum Eviction {
 
 /// Creates two warm sandboxes and a volume with three files from an earlier session.
 fn start_with(setup: Setup) -> World {
-    let owner = if setup.storage.root_squash { FileOwner::Agent } else { FileOwner::Root };
+    let owner = if setup.storage.root_squash {
+        FileOwner::Agent
+    } else {
+        FileOwner::Root
+    };
     let mut world = World::new(setup);
     world.run_until_stable();
-    let spec = VolumeSpec { files: 3, owner, ..VolumeSpec::new(Name::new("data").unwrap()) };
+    let spec = VolumeSpec {
+        files: 3,
+        owner,
+        ..VolumeSpec::new(Name::new("data").unwrap())
+    };
     world.apply(&Command::CreateVolume { spec }).unwrap();
     world.run_until_stable();
     world
@@ -72,24 +80,40 @@ fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
         return Vec::new();
     }
     let mut faults = vec![Command::StorageDown];
-    for node in world.node_ids().filter(|&id| world.pod_ids().any(|pod| used(&pod) && node(pod) == Some(id)))
-    {
-        faults.extend([Command::PowerOff { node }, Command::Disconnect { node }, Command::StopDaemon { node }]);
+    for node in world.node_ids().filter(|&id| {
+        world
+            .pod_ids()
+            .any(|pod| used(&pod) && node(pod) == Some(id))
+    }) {
+        faults.extend([
+            Command::PowerOff { node },
+            Command::Disconnect { node },
+            Command::StopDaemon { node },
+        ]);
         faults.extend(all.then_some(Command::Drain { node }));
     }
     for pod in world.pod_ids().filter(used) {
-        faults.extend([Command::RestartContainer { pod }, Command::DeletePod { pod, force: false }]);
+        faults.extend([
+            Command::RestartContainer { pod },
+            Command::DeletePod { pod, force: false },
+        ]);
         faults.extend((eviction == Eviction::Enabled).then_some(Command::Evict { pod }));
     }
     if !all {
         return faults;
     }
-    for claim in world.claim_ids().filter(|id| !world.claims()[id.index()].removed) {
+    for claim in world
+        .claim_ids()
+        .filter(|id| !world.claims()[id.index()].removed)
+    {
         faults.push(Command::ExpireClaim { claim });
     }
     for (sandbox, state) in world.sandbox_ids().zip(world.sandboxes()) {
         if state.phase == SandboxPhase::Running && state.owner != SandboxOwner::Pool {
-            faults.extend([Command::Suspend { sandbox }, Command::DeleteSandbox { sandbox }]);
+            faults.extend([
+                Command::Suspend { sandbox },
+                Command::DeleteSandbox { sandbox },
+            ]);
         }
     }
     faults
@@ -120,19 +144,38 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
     if world.claims().len() <= sessions as usize && bound {
         let name = Name::new(["session-1", "session-2"][world.claims().len()]).unwrap();
         for finalizer in [true, false] {
-            moves.push(Command::CreateClaim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name.clone()) } });
+            moves.push(Command::CreateClaim {
+                spec: ClaimSpec {
+                    finalizer,
+                    ..ClaimSpec::new(name.clone())
+                },
+            });
         }
     }
-    for (claim, state) in world.claim_ids().zip(world.claims()).filter(|(_, state)| !state.removed) {
+    for (claim, state) in world
+        .claim_ids()
+        .zip(world.claims())
+        .filter(|(_, state)| !state.removed)
+    {
         if state.deletion.is_none() {
-            moves.push(Command::DeleteClaim { claim, cascade: Cascade::Background });
+            moves.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            });
         }
         if state.deletion.is_none() {
-            moves.push(Command::DeleteClaim { claim, cascade: Cascade::Foreground });
+            moves.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Foreground,
+            });
         }
         moves.push(Command::RemoveFinalizers { claim });
     }
-    for (pod, state) in world.pod_ids().zip(world.pods()).filter(|(_, state)| !state.removed) {
+    for (pod, state) in world
+        .pod_ids()
+        .zip(world.pods())
+        .filter(|(_, state)| !state.removed)
+    {
         if world.claim_of(pod).is_none() && !world.is_bypassed(Rule::MountBeforeOwnership) {
             continue;
         }
@@ -143,14 +186,30 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
         }
         if state.mounts.len() < 2 {
             let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
-            moves.push(Command::BindMount { pod, volume, mode, target });
-            moves.push(Command::BindMount { pod, volume, mode, target: MountTarget::Root });
+            moves.push(Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target,
+            });
+            moves.push(Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target: MountTarget::Root,
+            });
         }
         if !state.mounts.is_empty() {
-            moves.extend([Command::Unmount { pod, lazy: false }, Command::Unmount { pod, lazy: true }]);
+            moves.extend([
+                Command::Unmount { pod, lazy: false },
+                Command::Unmount { pod, lazy: true },
+            ]);
         }
         if !state.signaled {
-            moves.extend([ReadyLocation::Directory, ReadyLocation::Volume].map(|mark| Command::SignalReady { pod, mark }));
+            moves.extend(
+                [ReadyLocation::Directory, ReadyLocation::Volume]
+                    .map(|mark| Command::SignalReady { pod, mark }),
+            );
         }
         if matches!(state.agent, Agent::Working(_)) {
             moves.push(Command::StopAgent { pod });
@@ -169,7 +228,10 @@ fn agent(world: &World) -> Vec<Command> {
             moves.push(Command::Write { pod });
         }
         if state.agent == Agent::Waiting && state.mounts.is_empty() {
-            moves.push(Command::Tamper { pod, action: TamperAction::Symlink });
+            moves.push(Command::Tamper {
+                pod,
+                action: TamperAction::Symlink,
+            });
         }
     }
     moves
@@ -230,7 +292,12 @@ fn explore(start: World, eviction: Eviction, sessions: Sessions) -> Exploration 
 }
 
 /// Applies every command in every reachable state, until the first harm that matches `is_target`.
-fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: fn(&Harm) -> bool) -> Exploration {
+fn explore_for(
+    start: World,
+    eviction: Eviction,
+    sessions: Sessions,
+    is_target: fn(&Harm) -> bool,
+) -> Exploration {
     let mut visited = HashSet::from([fingerprint(&start, false)]);
     let guard_bypassed = Rule::GUARDS.iter().any(|guard| start.is_bypassed(*guard));
     // How each state was reached: the index of its parent and the command.
@@ -240,8 +307,18 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: 
     let mut covered = BTreeSet::new();
     while let Some((index, world, faulty)) = queue.pop_front() {
         let mut moves: Vec<(Command, bool)> = Vec::new();
-        let fault_free = [orchestrator(&world, sessions), agent(&world), repairs(&world), due(&world, sessions)];
-        moves.extend(fault_free.into_iter().flatten().map(|command| (command, faulty)));
+        let fault_free = [
+            orchestrator(&world, sessions),
+            agent(&world),
+            repairs(&world),
+            due(&world, sessions),
+        ];
+        moves.extend(
+            fault_free
+                .into_iter()
+                .flatten()
+                .map(|command| (command, faulty)),
+        );
         if !faulty {
             moves.extend(
                 faults(&world, eviction, sessions == Sessions::One)
@@ -257,9 +334,22 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: 
             after.apply(&command).unwrap();
             if let Command::CreateClaim { .. } = command {
                 let claim = after.claim_ids().last().unwrap();
-                after.apply(&Command::SelectVolume { claim, volume: volume(&after) }).unwrap();
-                let adoption = [Command::PickSandbox { claim, waited: false }, Command::AdoptSandbox { claim }];
-                if claim.index() == 1 && adoption.iter().any(|command| after.apply(command).is_err()) {
+                after
+                    .apply(&Command::SelectVolume {
+                        claim,
+                        volume: volume(&after),
+                    })
+                    .unwrap();
+                let adoption = [
+                    Command::PickSandbox {
+                        claim,
+                        waited: false,
+                    },
+                    Command::AdoptSandbox { claim },
+                ];
+                if claim.index() == 1
+                    && adoption.iter().any(|command| after.apply(command).is_err())
+                {
                     continue;
                 }
             }
@@ -268,7 +358,11 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: 
             }
             assert_eq!(after.violated_invariant(), None, "after {command:?}");
             if !guard_bypassed {
-                assert_eq!(violated_transition_invariant(&world, &command, &after), None, "{command:?}");
+                assert_eq!(
+                    violated_transition_invariant(&world, &command, &after),
+                    None,
+                    "{command:?}"
+                );
             }
             record_coverage(&after, &mut covered);
             states += 1;
@@ -276,29 +370,45 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: 
             parents.push((index, Some(command)));
             let current = parents.len() - 1;
             if let Some(harm) = after.harms().into_iter().find(is_target) {
-                return Exploration { states, covered: covered, harm: Some((harm, history(&parents, current))) };
+                return Exploration {
+                    states,
+                    covered: covered,
+                    harm: Some((harm, history(&parents, current))),
+                };
             }
             queue.push_back((current, after, faulty));
         }
     }
-    Exploration { states, covered: covered, harm: None }
+    Exploration {
+        states,
+        covered: covered,
+        harm: None,
+    }
 }
 
 /// Checks the invariants that concern a transition rather than a single state. The other invariants
 /// are either harms or hold even without guards (`World::broken`).
-fn violated_transition_invariant(before: &World, command: &Command, after: &World) -> Option<&'static str> {
+fn violated_transition_invariant(
+    before: &World,
+    command: &Command,
+    after: &World,
+) -> Option<&'static str> {
     let pods = || before.pods().iter().zip(after.pods());
     if pods().any(|(pod, next)| pod.finalizer && !next.finalizer && !pod.mounts.is_empty()) {
         return Some("I2: a pod's finalizer was removed while its volume was mounted");
     }
-    for (claim, (state, next)) in before.claim_ids().zip(before.claims().iter().zip(after.claims())) {
+    for (claim, (state, next)) in before
+        .claim_ids()
+        .zip(before.claims().iter().zip(after.claims()))
+    {
         let pod = before.pod_of(claim).map(|pod| &before.pods()[pod.index()]);
         let mounted = pod.is_some_and(|pod| !pod.removed && !pod.mounts.is_empty());
         if state.finalizer && !next.finalizer && mounted {
             return Some("I2: a claim's finalizer was removed while its volume was mounted");
         }
     }
-    let is_unbound = |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
+    let is_unbound =
+        |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
     let mut volumes = before.volumes().iter().zip(after.volumes());
     if volumes.any(|(volume, next)| is_unbound(&volume.phase, &next.phase))
         && !matches!(command, Command::DeleteVolume { .. })
@@ -323,19 +433,34 @@ fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Comman
 
 fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let volume = volume(world);
-    let is_working = |pod: &&Pod| world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true));
+    let is_working = |pod: &&Pod| {
+        world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true))
+    };
     let working = world.pods().iter().filter(is_working).count();
     let finished = world.claims().iter().filter(|claim| claim.removed).count();
     let mounted = world.pods().iter().any(|pod| !pod.mounts.is_empty());
     let facts = [
         (working == 1, "an agent works on the volume"),
-        (finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed), "a session is over"),
-        (finished == 1 && working == 1, "the next session works on the same volume"),
+        (
+            finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed),
+            "a session is over",
+        ),
+        (
+            finished == 1 && working == 1,
+            "the next session works on the same volume",
+        ),
         (finished == 2, "two sessions are over"),
         (world.pods().len() == 3, "a pod was recreated"),
-        (world.volumes()[volume.index()].phase == VolumePhase::Deleted, "the volume was deleted on purpose"),
         (
-            mounted && world.nodes().iter().any(|node| node.health == NodeHealth::Partitioned),
+            world.volumes()[volume.index()].phase == VolumePhase::Deleted,
+            "the volume was deleted on purpose",
+        ),
+        (
+            mounted
+                && world
+                    .nodes()
+                    .iter()
+                    .any(|node| node.health == NodeHealth::Partitioned),
             "a bound node is cut off",
         ),
     ];
@@ -358,12 +483,26 @@ fn format_history(moves: &[Command]) -> String {
 
 /// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
 fn story_commands(guard: Rule) -> String {
-    let path =
-        format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
+    let path = format!(
+        "{}/../../tests/stories/sandbox/guards/{}.yaml",
+        env!("CARGO_MANIFEST_DIR"),
+        guard.as_str()
+    );
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let steps = text.split("steps:").nth(1).unwrap().split("expect:").next().unwrap();
-    let moves = steps.lines().filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
-    moves.filter(|name| !["provision", "settle", "select"].contains(name)).collect::<Vec<_>>().join(" ")
+    let steps = text
+        .split("steps:")
+        .nth(1)
+        .unwrap()
+        .split("expect:")
+        .next()
+        .unwrap();
+    let moves = steps
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
+    moves
+        .filter(|name| !["provision", "settle", "select"].contains(name))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[test]
@@ -385,7 +524,10 @@ fn no_harm_with_all_guards_enabled() {
         let two = explore(start(false), Eviction::Disabled, Sessions::Two);
         assert!(two.harm.is_none(), "{:?}", two.harm);
         assert_eq!(two.states, 771_688);
-        let only_two = ["the next session works on the same volume", "two sessions are over"];
+        let only_two = [
+            "the next session works on the same volume",
+            "two sessions are over",
+        ];
         assert_eq!(two.covered, common.into_iter().chain(only_two).collect());
     }
 }
@@ -397,7 +539,10 @@ fn only_root_squash_protects_against_eviction() {
     let found = explore(start(false), Eviction::Enabled, Sessions::One);
     let (harm, moves) = found.harm.unwrap();
     assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
-    assert_eq!(format_history(&moves), "claim pick adopt protect bind evict remove-dir end-removal");
+    assert_eq!(
+        format_history(&moves),
+        "claim pick adopt protect bind evict remove-dir end-removal"
+    );
 
     let wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
     let found = explore_for(start(true), Eviction::Enabled, Sessions::One, wiped);
@@ -406,14 +551,29 @@ fn only_root_squash_protects_against_eviction() {
 
 /// Each guard, with the shortest history that causes harm without it.
 const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
-    (Rule::ClaimFinalizer, "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal"),
+    (
+        Rule::ClaimFinalizer,
+        "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal",
+    ),
     (Rule::MountBeforeOwnership, "protect bind"),
-    (Rule::PodUnprotected, "claim pick adopt drain bind stop remove-dir end-removal"),
+    (
+        Rule::PodUnprotected,
+        "claim pick adopt drain bind stop remove-dir end-removal",
+    ),
     (Rule::MountOnRoot, "claim pick adopt protect bind signal"),
-    (Rule::MountPointOutside, "claim tamper pick adopt protect bind"),
-    (Rule::IncompatibleTemplate, "claim pick adopt protect bind signal wake"),
+    (
+        Rule::MountPointOutside,
+        "claim tamper pick adopt protect bind",
+    ),
+    (
+        Rule::IncompatibleTemplate,
+        "claim pick adopt protect bind signal wake",
+    ),
     (Rule::AlreadyMounted, "claim pick adopt protect bind bind"),
-    (Rule::VolumeHasLiveWriter, "claim claim pick adopt protect bind pick adopt protect bind"),
+    (
+        Rule::VolumeHasLiveWriter,
+        "claim claim pick adopt protect bind pick adopt protect bind",
+    ),
     (Rule::SignalBeforeMount, "claim pick adopt signal wake"),
     (Rule::ReadyOnVolume, "claim pick adopt protect bind signal"),
     (
@@ -424,12 +584,18 @@ const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
         Rule::FinalizerBeforeUnmount,
         "claim pick adopt protect bind delete-claim release collect stop remove-dir end-removal",
     ),
-    (Rule::UnmountFirst, "claim pick adopt protect bind drain stop remove-dir end-removal"),
+    (
+        Rule::UnmountFirst,
+        "claim pick adopt protect bind drain stop remove-dir end-removal",
+    ),
     (
         Rule::NodeNotFenced,
         "claim pick adopt protect bind delete-claim cut-off release revive collect stop remove-dir end-removal",
     ),
-    (Rule::VolumeInUse, "claim pick adopt protect bind delete-volume"),
+    (
+        Rule::VolumeInUse,
+        "claim pick adopt protect bind delete-volume",
+    ),
 ];
 
 /// The first harm that occurs without each guard.
@@ -454,13 +620,27 @@ const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
 /// Returns the first harm that occurs without `guard`, and the history that leads to it.
 fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
     let mut world = start_with(setup);
-    world.apply(&Command::BypassGuard { guard, bypass: true }).unwrap();
+    world
+        .apply(&Command::BypassGuard {
+            guard,
+            bypass: true,
+        })
+        .unwrap();
     // A competing writer requires two sessions.
     let two = guard == Rule::VolumeHasLiveWriter;
-    let found = explore(world, Eviction::Disabled, if two { Sessions::Two } else { Sessions::One });
-    let (harm, moves) = found.harm.unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
+    let found = explore(
+        world,
+        Eviction::Disabled,
+        if two { Sessions::Two } else { Sessions::One },
+    );
+    let (harm, moves) = found
+        .harm
+        .unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
     let harm = format!("{harm:?}");
-    (harm.split('(').next().unwrap().to_owned(), format_history(&moves))
+    (
+        harm.split('(').next().unwrap().to_owned(),
+        format_history(&moves),
+    )
 }
 
 #[test]
@@ -474,8 +654,16 @@ fn each_guard_is_needed() {
             Rule::AlreadyMounted => setup.storage.mount_method = MountMethod::Bind,
             _ => {}
         }
-        assert_eq!(first_harm_without(guard, setup), (harm.to_owned(), moves.to_owned()), "{guard:?}");
-        assert_eq!(story_commands(guard), moves, "the story of {guard:?} is the shortest history");
+        assert_eq!(
+            first_harm_without(guard, setup),
+            (harm.to_owned(), moves.to_owned()),
+            "{guard:?}"
+        );
+        assert_eq!(
+            story_commands(guard),
+            moves,
+            "the story of {guard:?} is the shortest history"
+        );
     }
 }
 
@@ -486,7 +674,15 @@ fn each_part_of_the_template_is_needed() {
     let wait = "claim pick adopt protect bind signal";
     let beside = "claim pick adopt protect bind signal wake";
     for (template, shared, harm, moves) in [
-        (Template { force_shared: false, ..late }, true, "WaitsForEver", wait),
+        (
+            Template {
+                force_shared: false,
+                ..late
+            },
+            true,
+            "WaitsForEver",
+            wait,
+        ),
         (late, false, "BesideVolume", beside),
     ] {
         let mut setup = presets::setup();
@@ -494,6 +690,9 @@ fn each_part_of_the_template_is_needed() {
         for node in &mut setup.nodes {
             node.shared_mounts = shared;
         }
-        assert_eq!(first_harm_without(Rule::IncompatibleTemplate, setup), (harm.to_owned(), moves.to_owned()));
+        assert_eq!(
+            first_harm_without(Rule::IncompatibleTemplate, setup),
+            (harm.to_owned(), moves.to_owned())
+        );
     }
 }

@@ -38,7 +38,11 @@ struct Exploration {
 
 impl Exploration {
     fn pruned(&self) -> usize {
-        self.states.values().flatten().filter(|edge| edge.1.is_none()).count()
+        self.states
+            .values()
+            .flatten()
+            .filter(|edge| edge.1.is_none())
+            .count()
     }
 
     fn edge_count(&self) -> usize {
@@ -47,9 +51,16 @@ impl Exploration {
 }
 
 /// Applies every command in every reachable state. `next` takes the next state from the queue.
-fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Option<World>) -> Exploration {
+fn explore(
+    setting: Setting,
+    force: bool,
+    next: fn(&mut VecDeque<World>) -> Option<World>,
+) -> Exploration {
     let start = setting.start();
-    let mut result = Exploration { states: BTreeMap::from([(key(&start), Vec::new())]), covered: BTreeSet::new() };
+    let mut result = Exploration {
+        states: BTreeMap::from([(key(&start), Vec::new())]),
+        covered: BTreeSet::new(),
+    };
     let mut queue = VecDeque::from([start]);
     while let Some(world) = next(&mut queue) {
         let commands = moves(setting, &world);
@@ -65,7 +76,10 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
             assert_eq!(outcome, world.decide(&command), "apply agrees with decide");
             match outcome {
                 Err(rejection) => {
-                    assert_eq!(after, world, "{command:?} was rejected but changed the state");
+                    assert_eq!(
+                        after, world,
+                        "{command:?} was rejected but changed the state"
+                    );
                     let slug = rejection.rule().as_str();
                     result.covered.insert(slug);
                     edges.push((slug, Some(current_key)));
@@ -89,7 +103,10 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
             }
         }
         result.states.insert(current_key, edges);
-        assert!(result.states.len() <= MAX_STATES, "{setting:?}: more than {MAX_STATES} states");
+        assert!(
+            result.states.len() <= MAX_STATES,
+            "{setting:?}: more than {MAX_STATES} states"
+        );
     }
     result
 }
@@ -136,7 +153,11 @@ fn all_settings(mode: AccessMode, counts: Counts) {
         let forced = explore(setting, true, VecDeque::pop_front);
         let unforced = explore(setting, false, VecDeque::pop_front);
         for (result, force) in [(&forced, true), (&unforced, false)] {
-            assert_eq!(result.covered, setting.expected(force), "{setting:?}, force detach: {force}");
+            assert_eq!(
+                result.covered,
+                setting.expected(force),
+                "{setting:?}, force detach: {force}"
+            );
         }
         let (states, without) = (forced.states.len(), unforced.states.len());
         println!(
@@ -175,9 +196,14 @@ fn read_write_once_pod() {
 #[test]
 fn deleted_objects_do_not_affect_outcomes() {
     for setting in AccessMode::ALL.into_iter().flat_map(Setting::all) {
-        let force = is_full_run() && setting.mode == ReadWriteOncePod && setting.reclaim == ReclaimPolicy::Delete;
+        let force = is_full_run()
+            && setting.mode == ReadWriteOncePod
+            && setting.reclaim == ReclaimPolicy::Delete;
         let breadth_first = explore(setting, force, VecDeque::pop_front);
         let depth_first = explore(setting, force, VecDeque::pop_back);
-        assert!(breadth_first.states == depth_first.states, "{setting:?}: breadth-first and depth-first search disagree");
+        assert!(
+            breadth_first.states == depth_first.states,
+            "{setting:?}: breadth-first and depth-first search disagree"
+        );
     }
 }

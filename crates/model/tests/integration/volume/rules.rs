@@ -3,7 +3,7 @@
 
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
-use tsunagu_model::volume::{StorageClass, Command, Node, Rejection, Rule, World};
+use tsunagu_model::volume::{Command, Node, Rejection, Rule, StorageClass, World};
 use tsunagu_tests::volume_fixture::{Fixture, name};
 
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
@@ -19,16 +19,24 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     let pod = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
     match rule {
         Rule::UnknownStorageClass => scenario(&[], "request data gold", Some(Rule::InvalidSize)),
-        Rule::InvalidSize => scenario(&[], "request data now ReadWriteOnce 0", Some(Rule::ClaimExists)),
+        Rule::InvalidSize => scenario(
+            &[],
+            "request data now ReadWriteOnce 0",
+            Some(Rule::ClaimExists),
+        ),
         Rule::ClaimExists => scenario(&[data], "request data now", Some(Rule::UnknownClaim)),
         Rule::UnknownClaim => {
-            let (mut fixture, command, next) = scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
+            let (mut fixture, command, next) =
+                scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
             fixture.ok("delete-claim data");
             (fixture, command, next)
         }
         Rule::UnknownNode => {
             let fixture = Fixture::after(true, &[data]);
-            let command = Command::Attach { claim: fixture.claim("data"), node: unknown_node() };
+            let command = Command::Attach {
+                claim: fixture.claim("data"),
+                node: unknown_node(),
+            };
             (fixture, command, Some(Rule::UnknownVolume))
         }
         Rule::UnknownVolume => scenario(
@@ -38,9 +46,15 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         ),
         Rule::ClaimTerminating => {
             let setup = [&mounted[..], &["delete-claim data"]].concat();
-            scenario(&setup, "mount data node-a web-2", Some(Rule::NotProvisioned))
+            scenario(
+                &setup,
+                "mount data node-a web-2",
+                Some(Rule::NotProvisioned),
+            )
         }
-        Rule::NotProvisioned => scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch)),
+        Rule::NotProvisioned => {
+            scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch))
+        }
         Rule::ZoneMismatch => scenario(
             &["request data now ReadWriteOnce 20 zone-a"],
             "attach data node-b",
@@ -50,8 +64,14 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             let setup = ["request data now", "attach data node-a"];
             scenario(&setup, "attach data node-b", Some(Rule::NotAttachedToNode))
         }
-        Rule::NotAttachedToNode => scenario(&mounted, "mount data node-b web-1", Some(Rule::ReadWriteOncePodConflict)),
-        Rule::ReadWriteOncePodConflict => scenario(&pod, "mount data node-a web-2", Some(Rule::StillMounted)),
+        Rule::NotAttachedToNode => scenario(
+            &mounted,
+            "mount data node-b web-1",
+            Some(Rule::ReadWriteOncePodConflict),
+        ),
+        Rule::ReadWriteOncePodConflict => {
+            scenario(&pod, "mount data node-a web-2", Some(Rule::StillMounted))
+        }
         Rule::StillMounted => scenario(&mounted, "detach data", Some(Rule::NotReleased)),
         Rule::NotReleased => scenario(&mounted, "clear-claim-ref pv-1", None),
     }
@@ -59,8 +79,15 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
 
 /// Returns a node ID that does not exist in a two-node cluster.
 fn unknown_node() -> NodeId {
-    let nodes = ["node-a", "node-b", "node-c"].map(|text| Node { name: name(text), zone: None });
-    World::new([] as [StorageClass; 0], nodes).unwrap().node_ids().last().unwrap()
+    let nodes = ["node-a", "node-b", "node-c"].map(|text| Node {
+        name: name(text),
+        zone: None,
+    });
+    World::new([] as [StorageClass; 0], nodes)
+        .unwrap()
+        .node_ids()
+        .last()
+        .unwrap()
 }
 
 /// Asserts that `rule` rejects the command, that `decide` and `apply` agree, and that the state is
@@ -69,10 +96,24 @@ fn unknown_node() -> NodeId {
 fn assert_rejected(fixture: &mut Fixture, command: &Command, rule: Rule) {
     let before = fixture.world.clone();
     let decided: Result<_, Rejection> = fixture.world.decide(command);
-    assert_eq!(decided.as_ref().map_err(Rejection::rule), Err(rule), "{command:?}");
-    assert_eq!(fixture.world, before, "decide changed the state: {command:?}");
-    assert_eq!(fixture.world.apply(command), decided, "apply agrees with decide");
-    assert_eq!(fixture.world, before, "a rejected command changed the state: {command:?}");
+    assert_eq!(
+        decided.as_ref().map_err(Rejection::rule),
+        Err(rule),
+        "{command:?}"
+    );
+    assert_eq!(
+        fixture.world, before,
+        "decide changed the state: {command:?}"
+    );
+    assert_eq!(
+        fixture.world.apply(command),
+        decided,
+        "apply agrees with decide"
+    );
+    assert_eq!(
+        fixture.world, before,
+        "a rejected command changed the state: {command:?}"
+    );
     assert_eq!(fixture.world.violated_invariant(), None);
 }
 
@@ -86,7 +127,11 @@ fn every_rule_is_triggered_in_order_of_precedence() {
         triggered.push(rule);
         next = successor;
     }
-    assert_eq!(triggered, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
+    assert_eq!(
+        triggered,
+        Rule::ALL,
+        "Rule::ALL lists every rule in order of precedence"
+    );
     assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
 }
 
@@ -100,7 +145,10 @@ fn every_rule_has_a_unique_slug_and_a_source() {
         let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
         assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
         let source = rule.source();
-        assert!(!source.document.is_empty() && !source.location.is_empty(), "{rule:?}");
+        assert!(
+            !source.document.is_empty() && !source.location.is_empty(),
+            "{rule:?}"
+        );
     }
 }
 
@@ -115,13 +163,33 @@ struct Pair {
 
 const ZONES: bool = true;
 const NO_ZONES: bool = false;
-const USED: &[&str] = &["request data now", "attach data node-a", "mount data node-a web-1"];
-const USED_LATE: &[&str] = &["request data late", "attach data node-a", "mount data node-a web-1"];
-const TERMINATING: &[&str] =
-    &["request data now", "attach data node-a", "mount data node-a web-1", "delete-claim data"];
-const TERMINATING_LATE: &[&str] =
-    &["request data late", "attach data node-a", "mount data node-a web-1", "delete-claim data"];
-const POD: &[&str] = &["request data now ReadWriteOncePod", "attach data node-a", "mount data node-a web-1"];
+const USED: &[&str] = &[
+    "request data now",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
+const USED_LATE: &[&str] = &[
+    "request data late",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
+const TERMINATING: &[&str] = &[
+    "request data now",
+    "attach data node-a",
+    "mount data node-a web-1",
+    "delete-claim data",
+];
+const TERMINATING_LATE: &[&str] = &[
+    "request data late",
+    "attach data node-a",
+    "mount data node-a web-1",
+    "delete-claim data",
+];
+const POD: &[&str] = &[
+    "request data now ReadWriteOncePod",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
 const TERMINATING_POD: &[&str] = &[
     "request data now ReadWriteOncePod",
     "attach data node-a",
@@ -133,10 +201,16 @@ const PENDING: &[&str] = &["request data late"];
 #[test]
 fn earlier_of_two_violated_rules_is_reported() {
     use Rule::{
-        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedToNode, NotProvisioned,
-        NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume, ZoneMismatch,
+        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedToNode,
+        NotProvisioned, NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume,
+        ZoneMismatch,
     };
-    let pair = |earlier, later, both, later_only| Pair { earlier, later, both, later_only };
+    let pair = |earlier, later, both, later_only| Pair {
+        earlier,
+        later,
+        both,
+        later_only,
+    };
     let pairs = [
         pair(
             UnknownStorageClass,
@@ -159,7 +233,11 @@ fn earlier_of_two_violated_rules_is_reported() {
         pair(
             UnknownVolume,
             NotReleased,
-            (NO_ZONES, &["request data now", "delete-claim data"], "clear-claim-ref pv-1"),
+            (
+                NO_ZONES,
+                &["request data now", "delete-claim data"],
+                "clear-claim-ref pv-1",
+            ),
             (NO_ZONES, &["request data now"], "clear-claim-ref pv-1"),
         ),
         pair(
@@ -205,7 +283,13 @@ fn earlier_of_two_violated_rules_is_reported() {
             (NO_ZONES, POD, "mount data node-a web-2"),
         ),
     ];
-    for Pair { earlier, later, both, later_only } in pairs {
+    for Pair {
+        earlier,
+        later,
+        both,
+        later_only,
+    } in pairs
+    {
         assert!(earlier < later);
         for (rule, (zones, setup, line)) in [(earlier, both), (later, later_only)] {
             let mut fixture = Fixture::after(zones, setup);
@@ -220,10 +304,24 @@ fn on_claim_and_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
     let claim = fixture.claim("data");
     [
         Command::Attach { claim, node },
-        Command::Mount { claim, node, pod: name("web-2") },
-        Command::Unmount { claim, node, pod: name("web-2") },
-        Command::Detach { claim, node: Some(node) },
-        Command::ForceDetach { claim, node: Some(node) },
+        Command::Mount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Unmount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Detach {
+            claim,
+            node: Some(node),
+        },
+        Command::ForceDetach {
+            claim,
+            node: Some(node),
+        },
     ]
 }
 
@@ -246,8 +344,14 @@ fn unknown_node_precedes_all_later_rules() {
     // The rules that reject attach, mount and detach if the node exists.
     let later = [
         (PENDING, [None, Some(NotProvisioned), Some(NotProvisioned)]),
-        (USED, [Some(AttachedElsewhere), Some(NotAttachedToNode), None]),
-        (TERMINATING, [Some(ClaimTerminating), Some(ClaimTerminating), None]),
+        (
+            USED,
+            [Some(AttachedElsewhere), Some(NotAttachedToNode), None],
+        ),
+        (
+            TERMINATING,
+            [Some(ClaimTerminating), Some(ClaimTerminating), None],
+        ),
     ];
     for (setup, rules) in later {
         let mut fixture = Fixture::after(NO_ZONES, setup);
@@ -256,7 +360,11 @@ fn unknown_node_precedes_all_later_rules() {
         }
         let [attach, mount, _, detach, _] = on_claim_and_node(&fixture, fixture.node("node-b"));
         for (command, rule) in [attach, mount, detach].iter().zip(rules) {
-            let actual = fixture.world.decide(command).err().map(|rejection| rejection.rule());
+            let actual = fixture
+                .world
+                .decide(command)
+                .err()
+                .map(|rejection| rejection.rule());
             assert_eq!(actual, rule, "{command:?}");
         }
     }
@@ -266,7 +374,13 @@ fn unknown_node_precedes_all_later_rules() {
 fn unknown_name_is_included_in_the_rejection() {
     let fixture = Fixture::new(NO_ZONES);
     let claim = name("data");
-    assert_eq!(fixture.world.claim_named(&claim), Err(Rejection::UnknownClaim { claim: Some(claim) }));
+    assert_eq!(
+        fixture.world.claim_named(&claim),
+        Err(Rejection::UnknownClaim { claim: Some(claim) })
+    );
     let node = name("node-z");
-    assert_eq!(fixture.world.node_named(&node), Err(Rejection::UnknownNode { node: Some(node) }));
+    assert_eq!(
+        fixture.world.node_named(&node),
+        Err(Rejection::UnknownNode { node: Some(node) })
+    );
 }

@@ -5,7 +5,8 @@ use crate::format::{Name, Set};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_lessons::blackout::{
-    OutageReport, WorkloadReport, Recovery, LoadBalancerReport, Layout, MachineRole, Availability, SessionReport, AtCheckpoints, RunbookStep, VolumeReport, World,
+    AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
+    RunbookStep, SessionReport, VolumeReport, WorkloadReport, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
@@ -135,20 +136,36 @@ enum RecoveryStep {
 }
 
 pub(super) fn observe(world: &World) -> Fact {
-    let Some(answer) = world.report() else { return Fact::Record(Vec::new()) };
+    let Some(answer) = world.report() else {
+        return Fact::Record(Vec::new());
+    };
     let layout = world.layout();
     let machine_name = |index: usize| layout.machines()[index].name.as_str();
 
     let (from, to) = recovery_times(answer.write_recovery);
-    let writes = [("from", from), ("to", to), ("dark", Fact::Bool(answer.during_outage.quorum.leader().is_some()))];
+    let writes = [
+        ("from", from),
+        ("to", to),
+        (
+            "dark",
+            Fact::Bool(answer.during_outage.quorum.leader().is_some()),
+        ),
+    ];
     let api_servers = layout
         .machines_with_role(MachineRole::ControlPlane)
         .zip(&answer.api_servers)
-        .map(|(index, serves)| (machine_name(index), phases(serves, |serves| Fact::Bool(*serves))));
-    let load_balancers = answer
-        .balancers
-        .iter()
-        .map(|balancer| (machine_name(balancer.machine), observe_load_balancer(layout, answer, balancer)));
+        .map(|(index, serves)| {
+            (
+                machine_name(index),
+                phases(serves, |serves| Fact::Bool(*serves)),
+            )
+        });
+    let load_balancers = answer.balancers.iter().map(|balancer| {
+        (
+            machine_name(balancer.machine),
+            observe_load_balancer(layout, answer, balancer),
+        )
+    });
     let workloads = layout
         .workloads()
         .iter()
@@ -158,9 +175,12 @@ pub(super) fn observe(world: &World) -> Fact {
         let name = answer.end.cluster.volume(volume.volume)?.spec.name.as_str();
         Some((name, observe_volume(layout, answer, volume)))
     });
-    let sessions = (1..)
-        .zip(&answer.sessions)
-        .map(|(number, session)| (format!("session-{number}"), observe_session(answer, session)));
+    let sessions = (1..).zip(&answer.sessions).map(|(number, session)| {
+        (
+            format!("session-{number}"),
+            observe_session(answer, session),
+        )
+    });
     let tainted = answer.steps.iter().filter_map(|step| match step {
         RunbookStep::Taint { node, .. } => Some(node_name(answer, *node)),
         _ => None,
@@ -172,7 +192,10 @@ pub(super) fn observe(world: &World) -> Fact {
         ("workloads", Fact::record(workloads)),
         ("volumes", Fact::record(volumes)),
         ("sessions", Fact::record(sessions)),
-        ("steps", Fact::texts(answer.steps.iter().map(|step| step.as_str()))),
+        (
+            "steps",
+            Fact::texts(answer.steps.iter().map(|step| step.as_str())),
+        ),
         ("taints", Fact::List(tainted.collect())),
     ])
 }
@@ -188,36 +211,62 @@ fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
 }
 
 fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
-    Fact::record([("dark", observe(&values.during_outage)), ("end", observe(&values.end))])
+    Fact::record([
+        ("dark", observe(&values.during_outage)),
+        ("end", observe(&values.end)),
+    ])
 }
 
-fn observe_load_balancer(layout: &Layout, answer: &OutageReport, balancer: &LoadBalancerReport) -> Fact {
-    let during_outage =
-        |(time, _): &&(Millis, Availability)| *time < answer.during_outage.at || answer.outage.duration.is_none();
-    let served = |entry: Option<&(Millis, Availability)>| Fact::optional(entry.map(|(_, served)| served.as_str()));
-    Fact::record(layout.workloads().iter().zip(&balancer.served).map(|(workload, history)| {
-        let dark = history.iter().rfind(during_outage).or(history.first());
-        let rule = dark.and_then(|(_, served)| served.rule());
-        let facts = Fact::record([
-            ("first", served(history.first())),
-            ("dark", served(dark)),
-            ("end", served(history.last())),
-            ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
-        ]);
-        (workload.name.as_str(), facts)
-    }))
+fn observe_load_balancer(
+    layout: &Layout,
+    answer: &OutageReport,
+    balancer: &LoadBalancerReport,
+) -> Fact {
+    let during_outage = |(time, _): &&(Millis, Availability)| {
+        *time < answer.during_outage.at || answer.outage.duration.is_none()
+    };
+    let served = |entry: Option<&(Millis, Availability)>| {
+        Fact::optional(entry.map(|(_, served)| served.as_str()))
+    };
+    Fact::record(
+        layout
+            .workloads()
+            .iter()
+            .zip(&balancer.served)
+            .map(|(workload, history)| {
+                let dark = history.iter().rfind(during_outage).or(history.first());
+                let rule = dark.and_then(|(_, served)| served.rule());
+                let facts = Fact::record([
+                    ("first", served(history.first())),
+                    ("dark", served(dark)),
+                    ("end", served(history.last())),
+                    ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
+                ]);
+                (workload.name.as_str(), facts)
+            }),
+    )
 }
 
 fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
-    let min_working = app.working.iter().map(|(_, pods)| *pods).min().unwrap_or_default();
+    let min_working = app
+        .working
+        .iter()
+        .map(|(_, pods)| *pods)
+        .min()
+        .unwrap_or_default();
     let (one_from, one_to) = recovery_times(app.first_pod_recovery);
     let (all_from, all_to) = recovery_times(app.all_pods_recovery);
     Fact::record([
         ("least", Fact::count(min_working as usize)),
-        ("runsOn", phases(&app.nodes, |nodes| node_names(answer, nodes))),
+        (
+            "runsOn",
+            phases(&app.nodes, |nodes| node_names(answer, nodes)),
+        ),
         (
             "waitsFor",
-            phases(&app.blockers, |causes| Fact::optional(causes.last().map(|cause| cause.rule.as_str()))),
+            phases(&app.blockers, |causes| {
+                Fact::optional(causes.last().map(|cause| cause.rule.as_str()))
+            }),
         ),
         ("oneFrom", one_from),
         ("oneTo", one_to),
@@ -228,17 +277,39 @@ fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
 
 fn observe_volume(layout: &Layout, answer: &OutageReport, volume: &VolumeReport) -> Fact {
     Fact::record([
-        ("store", Fact::optional(volume.store.map(|index| &layout.machines()[index].name))),
-        ("attached", phases(&volume.attached, |nodes| node_names(answer, nodes))),
-        ("risk", phases(&volume.risk, |risk| Fact::text(risk.as_str()))),
+        (
+            "store",
+            Fact::optional(volume.store.map(|index| &layout.machines()[index].name)),
+        ),
+        (
+            "attached",
+            phases(&volume.attached, |nodes| node_names(answer, nodes)),
+        ),
+        (
+            "risk",
+            phases(&volume.risk, |risk| Fact::text(risk.as_str())),
+        ),
     ])
 }
 
 fn observe_session(answer: &OutageReport, session: &SessionReport) -> Fact {
     Fact::record([
-        ("node", session.node.map_or(Fact::Absent, |node| node_name(answer, node))),
-        ("standing", phases(&session.status, |status| Fact::text(status.as_str()))),
-        ("why", phases(&session.status, |status| Fact::optional(status.rule().map(|rule| rule.as_str())))),
+        (
+            "node",
+            session
+                .node
+                .map_or(Fact::Absent, |node| node_name(answer, node)),
+        ),
+        (
+            "standing",
+            phases(&session.status, |status| Fact::text(status.as_str())),
+        ),
+        (
+            "why",
+            phases(&session.status, |status| {
+                Fact::optional(status.rule().map(|rule| rule.as_str()))
+            }),
+        ),
     ])
 }
 

@@ -9,8 +9,8 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::cluster::csi::VolumeState;
 use tsunagu_model::cluster::{
-    Claim, ClaimId, EVENT_TTL, Resolution, Blocker, Node, Pod, PodId, PodPhase, Rule, Snapshot, SnapshotId, Volume,
-    VolumeId, VolumePhase, Workload, WorkloadId, World,
+    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Snapshot,
+    SnapshotId, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
 use tsunagu_model::place::{self, NodeId};
 
@@ -230,19 +230,33 @@ enum Damage {
 
 pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
     let named = world.pods().map(|(id, pod)| (pod.name.as_str(), id, pod));
-    let aliased = aliases.iter().filter_map(|(alias, id)| Some((alias.as_str(), *id, world.pod(*id)?)));
-    let pods = named.chain(aliased).map(|(name, id, pod)| (name, observe_pod(world, id, pod)));
-    let nodes = world.nodes().map(|(id, node)| (node.spec.name.as_str(), observe_node(world, id, node)));
-    let claims =
-        world.claims().map(|(id, claim)| (claim.spec.name.as_str(), observe_claim(world, id, claim)));
-    let volumes =
-        world.volumes().map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
-    let snapshots = world
-        .snapshots()
-        .map(|(id, snapshot)| (snapshot.spec.name.as_str(), observe_snapshot(world, id, snapshot)));
-    let workloads = world
-        .workloads()
-        .map(|(id, workload)| (workload.name().as_str(), observe_workload(world, id, workload)));
+    let aliased = aliases
+        .iter()
+        .filter_map(|(alias, id)| Some((alias.as_str(), *id, world.pod(*id)?)));
+    let pods = named
+        .chain(aliased)
+        .map(|(name, id, pod)| (name, observe_pod(world, id, pod)));
+    let nodes = world
+        .nodes()
+        .map(|(id, node)| (node.spec.name.as_str(), observe_node(world, id, node)));
+    let claims = world
+        .claims()
+        .map(|(id, claim)| (claim.spec.name.as_str(), observe_claim(world, id, claim)));
+    let volumes = world
+        .volumes()
+        .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
+    let snapshots = world.snapshots().map(|(id, snapshot)| {
+        (
+            snapshot.spec.name.as_str(),
+            observe_snapshot(world, id, snapshot),
+        )
+    });
+    let workloads = world.workloads().map(|(id, workload)| {
+        (
+            workload.name().as_str(),
+            observe_workload(world, id, workload),
+        )
+    });
     Fact::record([
         ("time", Fact::time(world.now())),
         ("writes", Fact::Bool(world.api_outage_since().is_none())),
@@ -260,14 +274,29 @@ fn observe_blockers(world: &World, causes: &[Blocker]) -> [(&'static str, Fact);
     let root_cause = causes.last();
     let remaining = root_cause.map_or(Fact::Absent, |cause| match cause.resolution {
         Resolution::Never | Resolution::WithNext => Fact::Never,
-        Resolution::Between(from, to) => {
-            Fact::Interval(Unit::Milliseconds, (from - world.now()).0, (to - world.now()).0)
-        }
+        Resolution::Between(from, to) => Fact::Interval(
+            Unit::Milliseconds,
+            (from - world.now()).0,
+            (to - world.now()).0,
+        ),
     });
     [
-        ("waitsFor", Fact::optional(root_cause.map(|cause| cause.rule.as_str()))),
-        ("why", Fact::texts(causes.iter().map(|cause| cause.rule.as_str()))),
-        ("code", Fact::optional(root_cause.and_then(|cause| cause.rule.code()).map(|code| code.as_str()))),
+        (
+            "waitsFor",
+            Fact::optional(root_cause.map(|cause| cause.rule.as_str())),
+        ),
+        (
+            "why",
+            Fact::texts(causes.iter().map(|cause| cause.rule.as_str())),
+        ),
+        (
+            "code",
+            Fact::optional(
+                root_cause
+                    .and_then(|cause| cause.rule.code())
+                    .map(|code| code.as_str()),
+            ),
+        ),
         ("waitEnds", remaining),
     ]
 }
@@ -276,13 +305,21 @@ fn observe_node(world: &World, id: NodeId, node: &Node) -> Fact {
     if node.removed_at.is_some() {
         return Fact::Absent;
     }
-    let running = world.pods().filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
+    let running = world
+        .pods()
+        .filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
     Fact::record([
         ("ready", Fact::Bool(node.ready())),
         ("unreachable", Fact::Bool(node.no_execute_since.is_some())),
         ("outOfService", Fact::Bool(node.out_of_service.is_some())),
-        ("volumesInUse", volume_names(world, node.volumes_in_use.iter().copied())),
-        ("volumesAttached", volume_names(world, node.volumes_attached.iter().copied())),
+        (
+            "volumesInUse",
+            volume_names(world, node.volumes_in_use.iter().copied()),
+        ),
+        (
+            "volumesAttached",
+            volume_names(world, node.volumes_attached.iter().copied()),
+        ),
         ("processes", Fact::texts(running.map(|(_, pod)| &pod.name))),
     ])
 }
@@ -299,22 +336,48 @@ fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
         _ if pod.node.is_some() => "ContainerCreating",
         _ => "Pending",
     };
-    let excluded_nodes =
-        pod.unschedulable.iter().map(|(rule, nodes)| (rule.as_str(), Fact::count(*nodes as usize)));
-    let contents = |claim: &place::Name| Some((claim.to_string(), Fact::texts(world.visible_records(id, claim)?)));
-    let events_visible = pod.last_multi_attach_at.is_some_and(|time| time + EVENT_TTL > world.now());
+    let excluded_nodes = pod
+        .unschedulable
+        .iter()
+        .map(|(rule, nodes)| (rule.as_str(), Fact::count(*nodes as usize)));
+    let contents = |claim: &place::Name| {
+        Some((
+            claim.to_string(),
+            Fact::texts(world.visible_records(id, claim)?),
+        ))
+    };
+    let events_visible = pod
+        .last_multi_attach_at
+        .is_some_and(|time| time + EVENT_TTL > world.now());
     let fields = [
         ("status", Fact::text(status)),
         ("node", node_name(world, pod.node_id())),
         ("ready", Fact::Bool(pod.ready)),
         ("processRuns", Fact::Bool(pod.process_running)),
-        ("runningSince", Fact::time(pod.running_since.filter(|_| pod.ready))),
+        (
+            "runningSince",
+            Fact::time(pod.running_since.filter(|_| pod.ready)),
+        ),
         ("unschedulable", Fact::record(excluded_nodes)),
-        ("sees", Fact::record(pod.spec.claims.iter().filter_map(contents))),
+        (
+            "sees",
+            Fact::record(pod.spec.claims.iter().filter_map(contents)),
+        ),
         ("multiAttach", Fact::count(pod.multi_attach_events as usize)),
-        ("multiAttachShown", Fact::count(if events_visible { pod.multi_attach_events as usize } else { 0 })),
+        (
+            "multiAttachShown",
+            Fact::count(if events_visible {
+                pod.multi_attach_events as usize
+            } else {
+                0
+            }),
+        ),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.pod_blockers(id))))
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.pod_blockers(id))),
+    )
 }
 
 fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
@@ -330,20 +393,37 @@ fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
     } else {
         "Pending"
     };
-    let volume = claim.volume.filter(|_| claim.bound).and_then(|id| world.volume(id));
-    let excluded =
-        world.mismatched_volumes(id).map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
+    let volume = claim
+        .volume
+        .filter(|_| claim.bound)
+        .and_then(|id| world.volume(id));
+    let excluded = world
+        .mismatched_volumes(id)
+        .map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
     let fields = [
         ("phase", Fact::text(phase)),
         ("passesOver", Fact::record(excluded)),
-        ("volume", Fact::optional(volume.map(|volume| &volume.spec.name))),
+        (
+            "volume",
+            Fact::optional(volume.map(|volume| &volume.spec.name)),
+        ),
         ("storage", Fact::text(&claim.spec.size)),
-        ("condition", Fact::optional(claim.resize_condition().map(|condition| condition.as_str()))),
+        (
+            "condition",
+            Fact::optional(claim.resize_condition().map(|condition| condition.as_str())),
+        ),
         ("capacity", Fact::optional(claim.capacity.as_ref())),
-        ("storageClassName", Fact::optional(claim.spec.class.as_ref())),
+        (
+            "storageClassName",
+            Fact::optional(claim.spec.class.as_ref()),
+        ),
         ("selectedNode", node_name(world, claim.selected_node)),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.claim_blockers(id))))
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.claim_blockers(id))),
+    )
 }
 
 fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
@@ -356,31 +436,79 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
     };
     let attached_nodes = |confirmed| {
         let entries = world.attach_detach().entries(id);
-        entries.filter(move |entry| entry.confirmed == confirmed).map(|entry| entry.node)
+        entries
+            .filter(move |entry| entry.confirmed == confirmed)
+            .map(|entry| entry.node)
     };
-    let csi_states = world.nodes().filter_map(|(node_id, node)| match world.csi_state(id, node_id) {
-        Some(VolumeState::Created) => None,
-        state => Some((node.spec.name.as_str(), Fact::text(state.map_or("none", |state| state.as_str())))),
-    });
-    let csi_mode = world.driver_of(id).and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok());
-    let bound_claim = volume.claim.and_then(|id| world.claim(id)).map(|claim| &claim.spec.name);
+    let csi_states =
+        world
+            .nodes()
+            .filter_map(|(node_id, node)| match world.csi_state(id, node_id) {
+                Some(VolumeState::Created) => None,
+                state => Some((
+                    node.spec.name.as_str(),
+                    Fact::text(state.map_or("none", |state| state.as_str())),
+                )),
+            });
+    let csi_mode = world
+        .driver_of(id)
+        .and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok());
+    let bound_claim = volume
+        .claim
+        .and_then(|id| world.claim(id))
+        .map(|claim| &claim.spec.name);
     let claim = bound_claim.or(volume.spec.claim_ref.as_ref().map(|claim| &claim.name));
     Fact::record([
         ("phase", Fact::text(phase)),
         ("capacity", Fact::text(&volume.spec.size)),
         ("claim", Fact::optional(claim)),
-        ("terminating", Fact::Bool(volume.deletion_timestamp.is_some())),
+        (
+            "terminating",
+            Fact::Bool(volume.deletion_timestamp.is_some()),
+        ),
         ("attached", node_names(world, attached_nodes(true))),
         ("uncertain", node_names(world, attached_nodes(false))),
-        ("attachments", node_names(world, world.attachments_of(id).map(|attachment| attachment.node))),
-        ("places", Fact::texts(volume.spec.requirements().flat_map(|requirement| &requirement.values))),
+        (
+            "attachments",
+            node_names(
+                world,
+                world.attachments_of(id).map(|attachment| attachment.node),
+            ),
+        ),
+        (
+            "places",
+            Fact::texts(
+                volume
+                    .spec
+                    .requirements()
+                    .flat_map(|requirement| &requirement.values),
+            ),
+        ),
         ("csi", Fact::record(csi_states)),
-        ("csiMode", Fact::optional(csi_mode.map(|mode| mode.as_str()))),
-        ("keptBy", Fact::optional(volume.delete_blocker.map(|rule| rule.as_str()))),
+        (
+            "csiMode",
+            Fact::optional(csi_mode.map(|mode| mode.as_str())),
+        ),
+        (
+            "keptBy",
+            Fact::optional(volume.delete_blocker.map(|rule| rule.as_str())),
+        ),
         ("contents", Fact::texts(world.contents(id))),
-        ("writers", Fact::count(volume.writes.iter().filter(|session| session.end.is_none()).count())),
+        (
+            "writers",
+            Fact::count(
+                volume
+                    .writes
+                    .iter()
+                    .filter(|session| session.end.is_none())
+                    .count(),
+            ),
+        ),
         ("mostWriters", Fact::count(volume.max_concurrent_writers())),
-        ("damage", Fact::text(volume.damage().map_or("none", |damage| damage.as_str()))),
+        (
+            "damage",
+            Fact::text(volume.damage().map_or("none", |damage| damage.as_str())),
+        ),
     ])
 }
 
@@ -392,24 +520,53 @@ fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact 
     let source = content.and_then(|content| world.volume(content.volume));
     let fields = [
         ("readyToUse", Fact::Bool(snapshot.ready)),
-        ("terminating", Fact::Bool(snapshot.deletion_timestamp.is_some())),
-        ("volume", Fact::optional(source.map(|volume| &volume.spec.name))),
-        ("contents", Fact::texts(content.map_or(&[][..], |content| &content.records))),
-        ("restoreSize", Fact::optional(content.map(|content| &content.size))),
+        (
+            "terminating",
+            Fact::Bool(snapshot.deletion_timestamp.is_some()),
+        ),
+        (
+            "volume",
+            Fact::optional(source.map(|volume| &volume.spec.name)),
+        ),
+        (
+            "contents",
+            Fact::texts(content.map_or(&[][..], |content| &content.records)),
+        ),
+        (
+            "restoreSize",
+            Fact::optional(content.map(|content| &content.size)),
+        ),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.snapshot_blockers(id))))
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.snapshot_blockers(id))),
+    )
 }
 
 fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact {
     if workload.removed {
         return Fact::Absent;
     }
-    let active = || workload.pods.iter().filter_map(|&id| world.pod(id)).filter(|pod| pod.is_active());
+    let active = || {
+        workload
+            .pods
+            .iter()
+            .filter_map(|&id| world.pod(id))
+            .filter(|pod| pod.is_active())
+    };
     let fields = [
         ("pods", Fact::count(active().count())),
-        ("ready", Fact::count(active().filter(|pod| pod.ready).count())),
+        (
+            "ready",
+            Fact::count(active().filter(|pod| pod.ready).count()),
+        ),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.workload_blockers(id))))
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.workload_blockers(id))),
+    )
 }
 
 fn node_name(world: &World, id: Option<NodeId>) -> Fact {
@@ -421,5 +578,8 @@ fn node_names(world: &World, ids: impl Iterator<Item = NodeId>) -> Fact {
 }
 
 fn volume_names(world: &World, ids: impl Iterator<Item = VolumeId>) -> Fact {
-    Fact::texts(ids.filter_map(|id| world.volume(id)).map(|volume| &volume.spec.name))
+    Fact::texts(
+        ids.filter_map(|id| world.volume(id))
+            .map(|volume| &volume.spec.name),
+    )
 }

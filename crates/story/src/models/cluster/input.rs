@@ -1,8 +1,8 @@
 //! The `given` block and the actions of the `cluster` model.
 
 use super::objects::{
-    Claim, Deployment, CsiDriver, Namespace, Node, Pod, Snapshot, SnapshotClass, StatefulSet, StorageClass,
-    Strategy, Volume,
+    Claim, CsiDriver, Deployment, Namespace, Node, Pod, Snapshot, SnapshotClass, StatefulSet,
+    StorageClass, Strategy, Volume,
 };
 use crate::format::{Duration, Keyword, Name, NameRef, Quantity};
 use crate::yaml::Spanned;

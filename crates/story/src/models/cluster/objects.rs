@@ -1,13 +1,15 @@
 //! The Kubernetes objects that `cluster` stories can create, and their conversion to model types.
 
 use crate::error::Result;
-use crate::format::{Duration, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Zone, vocabulary};
+use crate::format::{
+    Duration, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Zone, vocabulary,
+};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::cluster::{self as model, Operator, NoExecuteToleration, WorkloadKind};
+use tsunagu_model::cluster::{self as model, NoExecuteToleration, Operator, WorkloadKind};
 use tsunagu_model::place;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const MAX_REPLICAS: u32 = 1000;
 /// The highest priority that Kubernetes allows for a user-defined PriorityClass.
@@ -26,7 +28,10 @@ pub(crate) struct Namespace(Option<Name>);
 
 impl Namespace {
     pub(super) fn get(&self) -> place::Name {
-        self.0.as_ref().map_or_else(|| place::Name::new("default").expect("a valid name"), Name::get)
+        self.0.as_ref().map_or_else(
+            || place::Name::new("default").expect("a valid name"),
+            Name::get,
+        )
     }
 }
 
@@ -37,7 +42,10 @@ struct Label {
 }
 
 fn labels(labels: &[Label]) -> Vec<model::Label> {
-    labels.iter().map(|label| model::Label::new(&label.key.0, &label.value.0)).collect()
+    labels
+        .iter()
+        .map(|label| model::Label::new(&label.key.0, &label.value.0))
+        .collect()
 }
 
 #[derive(Clone, Deserialize, JsonSchema)]
@@ -54,7 +62,11 @@ impl Requirement {
         model::Requirement {
             key: self.key.0.as_str().into(),
             operator: self.operator.0,
-            values: self.values.iter().map(|value| value.0.as_str().into()).collect(),
+            values: self
+                .values
+                .iter()
+                .map(|value| value.0.as_str().into())
+                .collect(),
         }
     }
 }
@@ -136,7 +148,11 @@ impl CsiDriver {
             Some(DriverKind::File) => model::CsiDriver::file(self.name.get()),
             Some(DriverKind::Local) => model::CsiDriver::local(self.name.get()),
         };
-        driver.topology_key = self.topology_key.as_ref().map(|key| key.0.as_str().into()).or(driver.topology_key);
+        driver.topology_key = self
+            .topology_key
+            .as_ref()
+            .map(|key| key.0.as_str().into())
+            .or(driver.topology_key);
         driver.multi_node = match self.multi_node {
             Some(MultiNodeSupport::Never) => model::MultiNodeSupport::Never,
             Some(MultiNodeSupport::Block) => model::MultiNodeSupport::Block,
@@ -151,7 +167,11 @@ impl CsiDriver {
         };
         driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
         driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
-        driver.max_size = self.max_size.as_ref().map(Quantity::get).or(driver.max_size);
+        driver.max_size = self
+            .max_size
+            .as_ref()
+            .map(Quantity::get)
+            .or(driver.max_size);
         driver.snapshots = self.snapshots.unwrap_or(driver.snapshots);
         driver.clones = self.clones.unwrap_or(driver.clones);
         driver.cross_zone_restore = !self.snapshots_stay_in_place;
@@ -302,11 +322,17 @@ struct NodeSelectorTerm {
 impl Volume {
     pub(super) fn to_model(&self) -> model::VolumeSpec {
         let term = |term: &NodeSelectorTerm| model::NodeSelectorTerm {
-            expressions: term.match_expressions.iter().map(Requirement::to_model).collect(),
+            expressions: term
+                .match_expressions
+                .iter()
+                .map(Requirement::to_model)
+                .collect(),
             has_match_fields: term.match_fields,
         };
-        let claim_ref =
-            |claim: &ClaimRef| model::ClaimRef { namespace: claim.namespace.get(), name: claim.name.get() };
+        let claim_ref = |claim: &ClaimRef| model::ClaimRef {
+            namespace: claim.namespace.get(),
+            name: claim.name.get(),
+        };
         model::VolumeSpec {
             name: self.name.get(),
             driver: self.driver.get(),
@@ -362,7 +388,10 @@ impl Claim {
     pub(super) fn to_model(&self) -> model::ClaimSpec {
         let data_source = |data_source: &DataSource| match &data_source.snapshot {
             Some(snapshot) => Some(model::Source::Snapshot(snapshot.get())),
-            None => data_source.claim.as_ref().map(|claim| model::Source::Claim(claim.get())),
+            None => data_source
+                .claim
+                .as_ref()
+                .map(|claim| model::Source::Claim(claim.get())),
         };
         model::ClaimSpec {
             namespace: self.namespace.get(),
@@ -458,8 +487,10 @@ struct PodTemplate {
 
 impl PodTemplate {
     fn to_model(&self) -> model::PodSpec {
-        let mut pod =
-            model::PodSpec::new(self.name.get(), self.claims.iter().map(Name::get).collect::<Vec<_>>());
+        let mut pod = model::PodSpec::new(
+            self.name.get(),
+            self.claims.iter().map(Name::get).collect::<Vec<_>>(),
+        );
         pod.namespace = self.namespace.get();
         pod.read_only = self.read_only.iter().map(Name::get).collect();
         pod.node_selector = labels(&self.node_selector);
@@ -481,7 +512,9 @@ impl PodTemplate {
         replicas: Option<&Spanned<u32>>,
     ) -> Result<model::WorkloadSpec> {
         if let Some(replicas) = replicas.filter(|replicas| replicas.value > MAX_REPLICAS) {
-            return Err(replicas.location.error(format!("`replicas` must be at most {MAX_REPLICAS}")));
+            return Err(replicas
+                .location
+                .error(format!("`replicas` must be at most {MAX_REPLICAS}")));
         }
         Ok(model::WorkloadSpec {
             kind,
@@ -585,10 +618,16 @@ impl StatefulSet {
     pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
         let retention = &self.persistent_volume_claim_retention_policy;
         Ok(model::WorkloadSpec {
-            claim_templates: self.volume_claim_templates.iter().map(Claim::to_model).collect(),
+            claim_templates: self
+                .volume_claim_templates
+                .iter()
+                .map(Claim::to_model)
+                .collect(),
             when_scaled: Keyword::or(retention.when_scaled, ReclaimPolicy::Retain),
             when_deleted: Keyword::or(retention.when_deleted, ReclaimPolicy::Retain),
-            ..self.template.to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?
+            ..self
+                .template
+                .to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?
         })
     }
 }

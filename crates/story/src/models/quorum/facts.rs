@@ -5,7 +5,9 @@ use crate::format::{Keyword, Name, Set, vocabulary};
 use crate::runner::Aliases;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::quorum::{Domains, DomainKind, MemberId, Members, Role, ClusterFunction, World, quorum};
+use tsunagu_model::quorum::{
+    ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, quorum,
+};
 use tsunagu_model::time::Millis;
 
 facts! {
@@ -121,25 +123,56 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let reach = world.reachability();
     let leader = world.leader();
     let voters = placement.voters();
-    let margin = leader.map(|leader| reach.reachable_from(leader).intersection(voters).len() - quorum(voters.len()));
+    let margin = leader.map(|leader| {
+        reach.reachable_from(leader).intersection(voters).len() - quorum(voters.len())
+    });
     let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
     let cuts = placement.minimal_cuts(world.failed(), 2);
     let cuts_of_size = |size: usize| cuts.iter().copied().filter(move |cut| cut.len() == size);
-    let working = ClusterFunction::ALL.iter().filter(|work| world.is_available(**work));
+    let working = ClusterFunction::ALL
+        .iter()
+        .filter(|work| world.is_available(**work));
     Fact::record([
-        ("leader", Fact::optional(leader.map(|id| member_name(world, id)))),
-        ("pause", Fact::optional(leader.map(|_| world.pause().as_str()))),
+        (
+            "leader",
+            Fact::optional(leader.map(|id| member_name(world, id))),
+        ),
+        (
+            "pause",
+            Fact::optional(leader.map(|_| world.pause().as_str())),
+        ),
         ("outage", observe_outage(world)),
-        ("possibleLeaders", member_names(world, reach.possible_leaders())),
+        (
+            "possibleLeaders",
+            member_names(world, reach.possible_leaders()),
+        ),
         ("margin", margin.map_or(Fact::Absent, Fact::count)),
-        ("singlePoints", domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::union))),
-        ("fatalPairs", Fact::List(cuts_of_size(2).map(|pair| domain_names(world, pair)).collect())),
-        ("confirmedWrites", Fact::count(world.committed_writes() as usize)),
+        (
+            "singlePoints",
+            domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::union)),
+        ),
+        (
+            "fatalPairs",
+            Fact::List(
+                cuts_of_size(2)
+                    .map(|pair| domain_names(world, pair))
+                    .collect(),
+            ),
+        ),
+        (
+            "confirmedWrites",
+            Fact::count(world.committed_writes() as usize),
+        ),
         (
             "snapshotWrites",
-            world.snapshot_writes().map_or(Fact::Absent, |writes| Fact::count(writes as usize)),
+            world
+                .snapshot_writes()
+                .map_or(Fact::Absent, |writes| Fact::count(writes as usize)),
         ),
-        ("otherHistory", member_names(world, world.split_brain_leaders())),
+        (
+            "otherHistory",
+            member_names(world, world.split_brain_leaders()),
+        ),
         ("commitLatency", Fact::time(latency)),
         ("goesOn", Fact::texts(working.map(|work| work.as_str()))),
         ("siteChange", observe_site_change(world)),
@@ -160,7 +193,9 @@ fn observe_outage(world: &World) -> Fact {
 }
 
 fn observe_site_change(world: &World) -> Fact {
-    let Some(change) = world.placement().recommend_change(DomainKind::Site) else { return Fact::Absent };
+    let Some(change) = world.placement().recommend_change(DomainKind::Site) else {
+        return Fact::Absent;
+    };
     Fact::record([
         ("moved", Fact::count(change.moved)),
         ("added", Fact::count(change.added)),
@@ -171,10 +206,15 @@ fn observe_site_change(world: &World) -> Fact {
 }
 
 fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
-    let named =
-        Members::first_n(world.placement().members().len()).iter().map(|id| (member_name(world, id), id));
+    let named = Members::first_n(world.placement().members().len())
+        .iter()
+        .map(|id| (member_name(world, id), id));
     let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
-    Fact::record(named.chain(aliased).map(|(name, id)| (name, observe_member(world, id))))
+    Fact::record(
+        named
+            .chain(aliased)
+            .map(|(name, id)| (name, observe_member(world, id))),
+    )
 }
 
 fn observe_member(world: &World, id: MemberId) -> Fact {
@@ -191,7 +231,10 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
         ("linearizable", Fact::Bool(endpoint.linearizable)),
         ("serializable", Fact::Bool(endpoint.serializable)),
         ("stale", Fact::Bool(endpoint.stale)),
-        ("hasWrites", Fact::count(world.committed_writes_on(id) as usize)),
+        (
+            "hasWrites",
+            Fact::count(world.committed_writes_on(id) as usize),
+        ),
     ])
 }
 
@@ -200,21 +243,39 @@ fn observe_domains(world: &World) -> Fact {
     Fact::record(placement.domain_ids().iter().filter_map(|id| {
         let facts = Fact::record([
             ("failed", Fact::Bool(world.failed().contains(id))),
-            ("weight", Fact::count(placement.voters_lost_with(world.failed(), id))),
+            (
+                "weight",
+                Fact::count(placement.voters_lost_with(world.failed(), id)),
+            ),
         ]);
         Some((&*placement.domain(id)?.name, facts))
     }))
 }
 
 fn observe_api_servers(world: &World) -> Fact {
-    Fact::record(world.api_servers().iter().enumerate().map(|(index, server)| {
-        let status = world.api_server_status(index);
-        (&*server.name, Fact::record([("up", Fact::Bool(status.up)), ("serves", Fact::Bool(status.serving))]))
-    }))
+    Fact::record(
+        world
+            .api_servers()
+            .iter()
+            .enumerate()
+            .map(|(index, server)| {
+                let status = world.api_server_status(index);
+                (
+                    &*server.name,
+                    Fact::record([
+                        ("up", Fact::Bool(status.up)),
+                        ("serves", Fact::Bool(status.serving)),
+                    ]),
+                )
+            }),
+    )
 }
 
 fn member_name(world: &World, id: MemberId) -> &str {
-    world.placement().member(id).map_or("", |member| &member.name)
+    world
+        .placement()
+        .member(id)
+        .map_or("", |member| &member.name)
 }
 
 fn member_names(world: &World, members: Members) -> Fact {
@@ -222,5 +283,10 @@ fn member_names(world: &World, members: Members) -> Fact {
 }
 
 fn domain_names(world: &World, domains: Domains) -> Fact {
-    Fact::texts(domains.iter().filter_map(|id| world.placement().domain(id)).map(|domain| &domain.name))
+    Fact::texts(
+        domains
+            .iter()
+            .filter_map(|id| world.placement().domain(id))
+            .map(|domain| &domain.name),
+    )
 }

@@ -6,8 +6,8 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use tsunagu_model::sandbox::{
-    Agent, SandboxOwner, Claim, ContainerState, Cwd, HARM_SLUGS, SandboxPhase, FileOwner, PodId, EmptyDirRemoval, Sandbox, MountView, Volume,
-    VolumeId, VolumePhase, Wiped, World,
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileOwner, HARM_SLUGS, MountView, PodId,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumeId, VolumePhase, Wiped, World,
 };
 
 facts! {
@@ -162,19 +162,29 @@ impl Vocabulary for Harm {
 }
 
 pub(super) fn observe(world: &World) -> Fact {
-    let claims = world.claims().iter().map(|claim| (claim.spec.name.as_str(), observe_claim(world, claim)));
-    let sandboxes =
-        world.sandboxes().iter().map(|sandbox| (sandbox.name.as_str(), observe_sandbox(world, sandbox)));
-    let pods = world.pod_ids().map(|id| (world.pod_name(id).as_str(), observe_pod(world, id)));
+    let claims = world
+        .claims()
+        .iter()
+        .map(|claim| (claim.spec.name.as_str(), observe_claim(world, claim)));
+    let sandboxes = world
+        .sandboxes()
+        .iter()
+        .map(|sandbox| (sandbox.name.as_str(), observe_sandbox(world, sandbox)));
+    let pods = world
+        .pod_ids()
+        .map(|id| (world.pod_name(id).as_str(), observe_pod(world, id)));
     let volumes = world
         .volume_ids()
         .zip(world.volumes())
         .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
-    let unclaimed = world
-        .sandboxes()
-        .iter()
-        .filter(|sandbox| sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted);
-    let harms: BTreeSet<&str> = world.harms().into_iter().map(|harm| harm.as_str()).collect();
+    let unclaimed = world.sandboxes().iter().filter(|sandbox| {
+        sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
+    });
+    let harms: BTreeSet<&str> = world
+        .harms()
+        .into_iter()
+        .map(|harm| harm.as_str())
+        .collect();
     Fact::record([
         ("claims", Fact::by_name(claims)),
         ("sandboxes", Fact::by_name(sandboxes)),
@@ -198,8 +208,18 @@ fn observe_claim(world: &World, claim: &Claim) -> Fact {
     };
     Fact::record([
         ("phase", Fact::text(phase)),
-        ("sandbox", Fact::optional(sandbox.map(|sandbox| &sandbox.name))),
-        ("volume", Fact::optional(claim.volume.map(|id| &world.volumes()[id.index()].spec.name))),
+        (
+            "sandbox",
+            Fact::optional(sandbox.map(|sandbox| &sandbox.name)),
+        ),
+        (
+            "volume",
+            Fact::optional(
+                claim
+                    .volume
+                    .map(|id| &world.volumes()[id.index()].spec.name),
+            ),
+        ),
         ("finalizer", Fact::Bool(claim.finalizer)),
     ])
 }
@@ -217,7 +237,10 @@ fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
     };
     Fact::record([
         ("claim", Fact::optional(claim)),
-        ("launchType", Fact::optional(sandbox.warm.map(|warm| if warm { "warm" } else { "cold" }))),
+        (
+            "launchType",
+            Fact::optional(sandbox.warm.map(|warm| if warm { "warm" } else { "cold" })),
+        ),
         ("operatingMode", Fact::text(mode)),
         ("stale", Fact::Bool(sandbox.stale)),
     ])
@@ -228,7 +251,9 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
     if pod.removed {
         return Fact::Absent;
     }
-    let same_name = world.pod_ids().filter(|other| world.pod_name(*other) == world.pod_name(id));
+    let same_name = world
+        .pod_ids()
+        .filter(|other| world.pod_name(*other) == world.pod_name(id));
     let containers = match pod.containers {
         ContainerState::Unscheduled => "unscheduled",
         ContainerState::Starting => "starting",
@@ -253,13 +278,19 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
     };
     let volume_name = |id: VolumeId| &world.volumes()[id.index()].spec.name;
     Fact::record([
-        ("node", Fact::optional(pod.node.map(|node| &world.nodes()[node.index()].name))),
+        (
+            "node",
+            Fact::optional(pod.node.map(|node| &world.nodes()[node.index()].name)),
+        ),
         ("containers", Fact::text(containers)),
         ("failed", Fact::Bool(pod.failed)),
         ("terminating", Fact::Bool(pod.terminating)),
         ("finalizer", Fact::Bool(pod.finalizer)),
         ("made", Fact::count(same_name.count())),
-        ("mounts", Fact::texts(pod.mounts.iter().map(|mount| volume_name(mount.volume)))),
+        (
+            "mounts",
+            Fact::texts(pod.mounts.iter().map(|mount| volume_name(mount.volume))),
+        ),
         ("sees", Fact::optional(visible_volume.map(volume_name))),
         ("ready", Fact::Bool(pod.has_ready_file)),
         ("agent", Fact::text(agent)),
@@ -283,10 +314,16 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
     };
     Fact::record([
         ("phase", Fact::text(phase)),
-        ("sandbox", Fact::optional(volume.owner.map(|id| &world.sandboxes()[id.index()].name))),
+        (
+            "sandbox",
+            Fact::optional(volume.owner.map(|id| &world.sandboxes()[id.index()].name)),
+        ),
         ("files", Fact::count(volume.initial_files as usize)),
         ("filesOf", Fact::text(volume.files_owner.as_str())),
-        ("writtenBy", unique_pod_names(world, volume.written_by.iter().copied())),
+        (
+            "writtenBy",
+            unique_pod_names(world, volume.written_by.iter().copied()),
+        ),
         ("writers", unique_pod_names(world, world.writers(id))),
         ("ready", Fact::Bool(volume.has_ready_file)),
         ("wiped", Fact::text(wiped)),
@@ -294,5 +331,8 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
 }
 
 fn unique_pod_names(world: &World, pods: impl Iterator<Item = PodId>) -> Fact {
-    Fact::texts(pods.map(|pod| world.pod_name(pod).as_str()).collect::<BTreeSet<_>>())
+    Fact::texts(
+        pods.map(|pod| world.pod_name(pod).as_str())
+            .collect::<BTreeSet<_>>(),
+    )
 }

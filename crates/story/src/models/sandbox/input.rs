@@ -5,9 +5,10 @@ use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::sandbox::{
-    MountMethod, Cascade, ReadyLocation, MountMode, FileOwner, MountPropagation, Rule, Runtime, ShutdownPolicy, UpdateStrategy, TamperAction, MountTarget,
+    Cascade, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Rule,
+    Runtime, ShutdownPolicy, TamperAction, UpdateStrategy,
 };
-use tsunagu_model::volume::{VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 vocabulary! {
     "Cascade" => Cascade,
@@ -28,7 +29,10 @@ impl Vocabulary for Rule {
     const NAME: &'static str = "Guard";
 
     fn keywords() -> Vec<(&'static str, Rule)> {
-        Rule::GUARDS.iter().map(|guard| (guard.as_str(), *guard)).collect()
+        Rule::GUARDS
+            .iter()
+            .map(|guard| (guard.as_str(), *guard))
+            .collect()
     }
 }
 
@@ -138,7 +142,10 @@ pub(crate) enum Action {
     /// Updates the template. Omitted fields keep their values.
     EditTemplate(Template),
     /// Updates the warm pool. Omitted fields keep their values.
-    EditPool { replicas: Option<Spanned<u32>>, update_strategy: Option<Keyword<UpdateStrategy>> },
+    EditPool {
+        replicas: Option<Spanned<u32>>,
+        update_strategy: Option<Keyword<UpdateStrategy>>,
+    },
     /// Deletes the warm pool.
     DeletePool {},
 
@@ -194,7 +201,10 @@ pub(crate) enum Action {
     /// The agent deletes all files that it can see.
     RemoveFiles { pod: NameRef },
     /// The agent modifies the mount point.
-    Tamper { pod: NameRef, how: Keyword<TamperAction> },
+    Tamper {
+        pod: NameRef,
+        how: Keyword<TamperAction>,
+    },
     /// The agent unmounts the volume inside its container.
     UnmountInside { pod: NameRef },
 

@@ -10,7 +10,9 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::place::{self, NodeId};
-use tsunagu_model::volume::{AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+};
 
 facts! {
     pub(crate) struct Facts {
@@ -63,11 +65,20 @@ enum PvPhase {
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
-    let named = world.claim_ids().filter_map(|id| Some((world.claim(id)?.spec.name.as_str(), id)));
+    let named = world
+        .claim_ids()
+        .filter_map(|id| Some((world.claim(id)?.spec.name.as_str(), id)));
     let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
-    let claims = named.chain(aliased).map(|(name, id)| (name, observe_claim(world, id)));
-    let volumes = world.volumes().map(|volume| (volume.name.as_str(), observe_volume(world, volume)));
-    Fact::record([("claims", Fact::by_name(claims)), ("volumes", Fact::record(volumes))])
+    let claims = named
+        .chain(aliased)
+        .map(|(name, id)| (name, observe_claim(world, id)));
+    let volumes = world
+        .volumes()
+        .map(|volume| (volume.name.as_str(), observe_volume(world, volume)));
+    Fact::record([
+        ("claims", Fact::by_name(claims)),
+        ("volumes", Fact::record(volumes)),
+    ])
 }
 
 /// Returns the PVC that a PV is bound to, or was last bound to.
@@ -101,7 +112,10 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         VolumePhase::Deleted => return Fact::Absent,
     };
     let node_name = |id: NodeId| world.node(id).map_or("", |node| node.name.as_str());
-    let attached = volume.attachments.iter().map(|attachment| node_name(attachment.node));
+    let attached = volume
+        .attachments
+        .iter()
+        .map(|attachment| node_name(attachment.node));
     let pods = volume
         .attachments
         .iter()
@@ -110,18 +124,32 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
     for mount in &volume.unconfirmed {
         unconfirmed.entry(mount.node).or_default().push(&mount.pod);
     }
-    let unconfirmed = unconfirmed.into_iter().map(|(node, pods)| (node_name(node), Fact::texts(pods)));
+    let unconfirmed = unconfirmed
+        .into_iter()
+        .map(|(node, pods)| (node_name(node), Fact::texts(pods)));
     Fact::record([
         ("phase", Fact::text(phase)),
-        ("claim", Fact::optional(claim_ref.map(|claim| &claim.spec.name))),
+        (
+            "claim",
+            Fact::optional(claim_ref.map(|claim| &claim.spec.name)),
+        ),
         ("attached", Fact::texts(attached)),
         ("pods", Fact::record(pods)),
         ("unconfirmed", Fact::record(unconfirmed)),
         ("zone", Fact::optional(volume.zone.as_ref())),
-        ("storage", Fact::Number(Unit::Gibibytes, u64::from(volume.size_gib))),
+        (
+            "storage",
+            Fact::Number(Unit::Gibibytes, u64::from(volume.size_gib)),
+        ),
         ("accessModes", Fact::texts([volume.mode.as_str()])),
         ("reclaimPolicy", Fact::text(volume.reclaim.as_str())),
-        ("storageClassName", Fact::optional(world.class(volume.class).map(|class| &class.name))),
-        ("twoMayWrite", Fact::Bool(volume.may_have_concurrent_writers())),
+        (
+            "storageClassName",
+            Fact::optional(world.class(volume.class).map(|class| &class.name)),
+        ),
+        (
+            "twoMayWrite",
+            Fact::Bool(volume.may_have_concurrent_writers()),
+        ),
     ])
 }

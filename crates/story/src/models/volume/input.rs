@@ -6,7 +6,7 @@ use crate::unit::Unit;
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Given {
@@ -66,15 +66,29 @@ pub(crate) enum Action {
     /// Attaches a PVC's volume to a node. A Pending PVC is provisioned first, in the node's zone.
     Attach { claim: NameRef, node: NameRef },
     /// Mounts the volume into a pod.
-    Mount { claim: NameRef, node: NameRef, pod: Name },
+    Mount {
+        claim: NameRef,
+        node: NameRef,
+        pod: Name,
+    },
     /// Unmounts the volume from a pod. After a force detach, confirms that the pod has stopped.
-    Unmount { claim: NameRef, node: NameRef, pod: Name },
+    Unmount {
+        claim: NameRef,
+        node: NameRef,
+        pod: Name,
+    },
     /// Unmounts the volume from all pods.
     UnmountAll { claim: NameRef },
     /// Detaches the volume from a node, or from all nodes if `node` is omitted.
-    Detach { claim: NameRef, node: Option<NameRef> },
+    Detach {
+        claim: NameRef,
+        node: Option<NameRef>,
+    },
     /// Like `detach`, but does not wait for the unmount. The pods become `unconfirmed`.
-    ForceDetach { claim: NameRef, node: Option<NameRef> },
+    ForceDetach {
+        claim: NameRef,
+        node: Option<NameRef>,
+    },
     /// Deletes a PVC.
     DeleteClaim { claim: NameRef },
     /// Removes the `claimRef` of a Released PV, so that another PVC can bind to it.
@@ -92,7 +106,10 @@ impl TryFrom<String> for VolumeName {
     fn try_from(text: String) -> Result<VolumeName, String> {
         let number = text.strip_prefix("pv-").unwrap_or_default();
         if number.starts_with('0') || Unit::Count.parse(number).is_none() {
-            return Err(format!("invalid PV name {}; PVs are named `pv-1`, `pv-2` and so on", quote(&text)));
+            return Err(format!(
+                "invalid PV name {}; PVs are named `pv-1`, `pv-2` and so on",
+                quote(&text)
+            ));
         }
         Name::try_from(text).map(VolumeName)
     }

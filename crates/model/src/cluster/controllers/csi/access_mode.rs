@@ -43,7 +43,10 @@ impl CsiAccessMode {
     /// node.
     #[must_use]
     pub const fn is_single_target(self) -> bool {
-        matches!(self, CsiAccessMode::SingleNodeWriter | CsiAccessMode::SingleNodeSingleWriter)
+        matches!(
+            self,
+            CsiAccessMode::SingleNodeWriter | CsiAccessMode::SingleNodeSingleWriter
+        )
     }
 }
 
@@ -56,14 +59,23 @@ impl AccessModes {
     /// ReadWriteOncePod with any other mode, or no mode at all.
     pub fn to_csi(self, multi_writer: bool) -> Result<CsiAccessMode, Rule> {
         let is_only = |mode| self == AccessModes::from(mode);
-        if self.contains(AccessMode::ReadWriteMany) && !self.contains(AccessMode::ReadWriteOncePod) {
+        if self.contains(AccessMode::ReadWriteMany) && !self.contains(AccessMode::ReadWriteOncePod)
+        {
             Ok(CsiAccessMode::MultiNodeMultiWriter)
         } else if is_only(AccessMode::ReadOnlyMany) {
             Ok(CsiAccessMode::MultiNodeReaderOnly)
         } else if is_only(AccessMode::ReadWriteOnce) {
-            Ok(if multi_writer { CsiAccessMode::SingleNodeMultiWriter } else { CsiAccessMode::SingleNodeWriter })
+            Ok(if multi_writer {
+                CsiAccessMode::SingleNodeMultiWriter
+            } else {
+                CsiAccessMode::SingleNodeWriter
+            })
         } else if is_only(AccessMode::ReadWriteOncePod) {
-            Ok(if multi_writer { CsiAccessMode::SingleNodeSingleWriter } else { CsiAccessMode::SingleNodeWriter })
+            Ok(if multi_writer {
+                CsiAccessMode::SingleNodeSingleWriter
+            } else {
+                CsiAccessMode::SingleNodeWriter
+            })
         } else {
             Err(Rule::AccessModesConflict)
         }

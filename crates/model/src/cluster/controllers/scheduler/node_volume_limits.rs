@@ -24,7 +24,12 @@ impl World {
     ///
     /// # Errors
     /// Fails if a PVC of the pod does not exist, or if the node's limit would be exceeded.
-    pub fn check_volume_limits(&self, pod: &Pod, node: NodeId, excluded: &[PodId]) -> Result<(), Rule> {
+    pub fn check_volume_limits(
+        &self,
+        pod: &Pod,
+        node: NodeId,
+        excluded: &[PodId],
+    ) -> Result<(), Rule> {
         let mut new: Vec<VolumeKey> = Vec::new();
         for claim in self.claims_of(pod) {
             let id = claim.ok_or(Rule::ClaimMissing)?;
@@ -33,28 +38,49 @@ impl World {
             }
         }
         let node_object = &self.nodes[node.index()];
-        if new.is_empty() || node_object.spec.limits.iter().all(|limit| limit.advertised.is_none()) {
+        if new.is_empty()
+            || node_object
+                .spec
+                .limits
+                .iter()
+                .all(|limit| limit.advertised.is_none())
+        {
             return Ok(());
         }
         let mut used: Vec<VolumeKey> = Vec::new();
-        for other in node_object.pods.iter().filter(|pod| !excluded.contains(pod)) {
+        for other in node_object
+            .pods
+            .iter()
+            .filter(|pod| !excluded.contains(pod))
+        {
             let other = &self.pods[other.index()];
             if !other.is_finished_or_removed() {
                 let claims = self.claims_of(other).flatten();
-                for volume_key in claims.filter_map(|id| self.volume_key(id, &self.claims[id.index()])) {
+                for volume_key in
+                    claims.filter_map(|id| self.volume_key(id, &self.claims[id.index()]))
+                {
                     insert_sorted(&mut used, volume_key);
                 }
             }
         }
         new.retain(|volume_key| used.binary_search(volume_key).is_err());
         let mut attached: Vec<VolumeKey> = Vec::new();
-        for attachment in self.attachments.iter().filter(|attachment| attachment.node == node) {
+        for attachment in self
+            .attachments
+            .iter()
+            .filter(|attachment| attachment.node == node)
+        {
             let spec = &self.volumes[attachment.volume.index()].spec;
             insert_sorted(&mut attached, (&spec.driver, Ok(&*spec.handle)));
         }
         attached.retain(|volume_key| used.binary_search(volume_key).is_err());
         for limit in &node_object.spec.limits {
-            let count = |disks: &[VolumeKey]| disks.iter().filter(|volume_key| *volume_key.0 == limit.driver).count();
+            let count = |disks: &[VolumeKey]| {
+                disks
+                    .iter()
+                    .filter(|volume_key| *volume_key.0 == limit.driver)
+                    .count()
+            };
             let added = count(&new);
             let total = added + count(&used) + count(&attached);
             if added > 0 && limit.advertised.is_some_and(|max| total > max as usize) {
@@ -72,7 +98,9 @@ impl World {
                 let spec = &self.volumes[volume.index()].spec;
                 Some((&spec.driver, Ok(&*spec.handle)))
             }
-            VolumeLookup::NotFound | VolumeLookup::Unset => self.class_of(claim).map(|class| (&class.driver, Err(id))),
+            VolumeLookup::NotFound | VolumeLookup::Unset => {
+                self.class_of(claim).map(|class| (&class.driver, Err(id)))
+            }
         }
     }
 }

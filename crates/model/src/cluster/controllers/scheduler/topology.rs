@@ -58,15 +58,27 @@ impl World {
 
     pub(crate) fn topology<'w>(&'w self, pod: &'w PodSpec, excluded: &[PodId]) -> Topology<'w> {
         let scheduling = &pod.scheduling;
-        let mut state = Topology { pod, affinity_domains: Vec::new(), anti_affinity_domains: Vec::new(), skewed_domains: Vec::new() };
+        let mut state = Topology {
+            pod,
+            affinity_domains: Vec::new(),
+            anti_affinity_domains: Vec::new(),
+            skewed_domains: Vec::new(),
+        };
         for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
-            self.residents(node, excluded).for_each(|other| state.add_resident(node, &other));
+            self.residents(node, excluded)
+                .for_each(|other| state.add_resident(node, &other));
         }
         for constraint in &scheduling.spread {
             let counts = self.spread_counts(pod, constraint, excluded);
             let minimum = counts.iter().map(|(_, count)| *count).min();
-            let minimum = minimum.filter(|_| counts.len() >= constraint.min_domains as usize).unwrap_or(0);
-            let self_match = usize::from(constraint.pods.matches(pod.namespace.as_str(), &scheduling.labels));
+            let minimum = minimum
+                .filter(|_| counts.len() >= constraint.min_domains as usize)
+                .unwrap_or(0);
+            let self_match = usize::from(
+                constraint
+                    .pods
+                    .matches(pod.namespace.as_str(), &scheduling.labels),
+            );
             for (domain, count) in counts {
                 if count + self_match - minimum > constraint.max_skew as usize {
                     insert_sorted(&mut state.skewed_domains, domain);
@@ -85,20 +97,32 @@ impl World {
     ) -> Vec<(Domain<'w>, usize)> {
         let eligible = |node: &&Node| {
             node.removed_at.is_none()
-                && pod.scheduling.spread.iter().all(|spread| domain(node, &spread.topology_key).is_some())
+                && pod
+                    .scheduling
+                    .spread
+                    .iter()
+                    .all(|spread| domain(node, &spread.topology_key).is_some())
                 && (!constraint.honor_node_affinity || pod.selects(node))
                 && (!constraint.honor_taints || pod.tolerates_taints(node))
         };
         // Unlike everywhere else, an empty selector matches nothing here (`countPodsMatchSelector`).
-        let selective = constraint.pods.labels.as_ref().is_some_and(|labels| !labels.is_empty());
+        let selective = constraint
+            .pods
+            .labels
+            .as_ref()
+            .is_some_and(|labels| !labels.is_empty());
         let counted = |other: &Resident| {
             selective
                 && !other.terminating
-                && constraint.pods.matches(other.namespace, &other.scheduling.labels)
+                && constraint
+                    .pods
+                    .matches(other.namespace, &other.scheduling.labels)
         };
         let mut counts: Vec<(Domain, usize)> = Vec::new();
         for node in self.nodes.iter().filter(eligible) {
-            let Some(domain) = domain(node, &constraint.topology_key) else { continue };
+            let Some(domain) = domain(node, &constraint.topology_key) else {
+                continue;
+            };
             let count = self.residents(node, excluded).filter(counted).count();
             match counts.binary_search_by_key(&domain, |(domain, _)| *domain) {
                 Ok(index) => counts[index].1 += count,
@@ -120,8 +144,15 @@ impl<'w> Topology<'w> {
                 insert_sorted(&mut self.affinity_domains, domain);
             }
         }
-        let ours = scheduling.pod_anti_affinity.iter().filter(|term| selects_other(term));
-        let theirs = other.scheduling.pod_anti_affinity.iter().filter(|term| selects(term, pod));
+        let ours = scheduling
+            .pod_anti_affinity
+            .iter()
+            .filter(|term| selects_other(term));
+        let theirs = other
+            .scheduling
+            .pod_anti_affinity
+            .iter()
+            .filter(|term| selects(term, pod));
         for domain in ours.chain(theirs).filter_map(domain_of) {
             insert_sorted(&mut self.anti_affinity_domains, domain);
         }
@@ -130,17 +161,35 @@ impl<'w> Topology<'w> {
     /// Runs both filters on a node.
     pub(crate) fn filter(&self, node: &Node) -> Result<(), Rule> {
         let scheduling = &self.pod.scheduling;
-        let mut spread = scheduling.spread.iter().map(|constraint| domain(node, &constraint.topology_key));
-        if spread.any(|domain| domain.is_none_or(|domain| self.skewed_domains.binary_search(&domain).is_ok())) {
+        let mut spread = scheduling
+            .spread
+            .iter()
+            .map(|constraint| domain(node, &constraint.topology_key));
+        if spread.any(|domain| {
+            domain.is_none_or(|domain| self.skewed_domains.binary_search(&domain).is_ok())
+        }) {
             return Err(Rule::TopologySpread);
         }
         // The first pod of a group that has affinity to itself may go to any domain.
-        let first = self.affinity_domains.is_empty() && scheduling.pod_affinity.iter().all(|term| selects(term, self.pod));
-        let satisfies_affinity = |domain: Domain| first || self.affinity_domains.binary_search(&domain).is_ok();
-        if !scheduling.pod_affinity.iter().all(|term| domain(node, &term.topology_key).is_some_and(satisfies_affinity)) {
+        let first = self.affinity_domains.is_empty()
+            && scheduling
+                .pod_affinity
+                .iter()
+                .all(|term| selects(term, self.pod));
+        let satisfies_affinity =
+            |domain: Domain| first || self.affinity_domains.binary_search(&domain).is_ok();
+        if !scheduling
+            .pod_affinity
+            .iter()
+            .all(|term| domain(node, &term.topology_key).is_some_and(satisfies_affinity))
+        {
             return Err(Rule::PodAffinity);
         }
-        if node.labels.iter().any(|label| self.anti_affinity_domains.binary_search(&(&label.key, &label.value)).is_ok()) {
+        if node.labels.iter().any(|label| {
+            self.anti_affinity_domains
+                .binary_search(&(&label.key, &label.value))
+                .is_ok()
+        }) {
             return Err(Rule::PodAntiAffinity);
         }
         Ok(())
@@ -148,5 +197,6 @@ impl<'w> Topology<'w> {
 }
 
 fn selects(term: &PodAffinityTerm, pod: &PodSpec) -> bool {
-    term.pods.matches(pod.namespace.as_str(), &pod.scheduling.labels)
+    term.pods
+        .matches(pod.namespace.as_str(), &pod.scheduling.labels)
 }

@@ -26,8 +26,15 @@ impl World {
     pub fn volume_restrictions<'w>(&'w self, pod: &'w Pod) -> Result<VolumeRestrictions<'w>, Rule> {
         let mut state = VolumeRestrictions::default();
         for (name, claim) in pod.spec.claims.iter().zip(self.claims_of(pod)) {
-            let claim = claim.and_then(|id| self.claim(id)).ok_or(Rule::ClaimMissing)?;
-            if claim.spec.access_modes.contains(AccessMode::ReadWriteOncePod) && !state.claims.contains(&name) {
+            let claim = claim
+                .and_then(|id| self.claim(id))
+                .ok_or(Rule::ClaimMissing)?;
+            if claim
+                .spec
+                .access_modes
+                .contains(AccessMode::ReadWriteOncePod)
+                && !state.claims.contains(&name)
+            {
                 state.claims.push(name);
                 state.conflicts += i64::from(self.is_claim_in_use(&pod.spec.namespace, name));
             }
@@ -48,7 +55,8 @@ impl World {
     ) -> impl Iterator<Item = PodId> + 'w {
         self.live_pods.iter().copied().filter(move |id| {
             let pod = &self.pods[id.index()];
-            let scheduled = (pod.node.is_some() || pod.selected_node.is_some()) && !pod.is_finished_or_removed();
+            let scheduled = (pod.node.is_some() || pod.selected_node.is_some())
+                && !pod.is_finished_or_removed();
             scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
         })
     }
@@ -60,7 +68,11 @@ impl VolumeRestrictions<'_> {
     /// in another namespace also helps.
     #[must_use]
     pub fn without_pod(mut self, pod: &Pod) -> Self {
-        let matching = pod.spec.claims.iter().filter(|name| self.claims.contains(name));
+        let matching = pod
+            .spec
+            .claims
+            .iter()
+            .filter(|name| self.claims.contains(name));
         self.conflicts -= matching.count() as i64;
         self
     }
@@ -70,6 +82,10 @@ impl VolumeRestrictions<'_> {
     /// # Errors
     /// Fails if another pod uses one of the PVCs.
     pub fn check(&self) -> Result<(), Rule> {
-        if self.conflicts > 0 { Err(Rule::ReadWriteOncePodConflict) } else { Ok(()) }
+        if self.conflicts > 0 {
+            Err(Rule::ReadWriteOncePodConflict)
+        } else {
+            Ok(())
+        }
     }
 }

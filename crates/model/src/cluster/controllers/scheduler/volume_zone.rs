@@ -13,9 +13,15 @@ use alloc::vec::Vec;
 /// different fallback.
 const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", ZONE),
-    ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
+    (
+        "failure-domain.beta.kubernetes.io/region",
+        "topology.kubernetes.io/region",
+    ),
     (ZONE, ZONE),
-    ("topology.kubernetes.io/region", "topology.kubernetes.io/region"),
+    (
+        "topology.kubernetes.io/region",
+        "topology.kubernetes.io/region",
+    ),
 ];
 
 /// The zones that a pod's volumes require, as keys from `TOPOLOGY_LABELS` and their values.
@@ -30,15 +36,20 @@ impl World {
     pub fn volume_zones(&self, pod: &Pod) -> Result<VolumeZones<'_>, Rule> {
         let mut zones = VolumeZones::default();
         for claim in self.claims_of(pod) {
-            let claim = claim.and_then(|id| self.claim(id)).ok_or(Rule::ClaimMissing)?;
+            let claim = claim
+                .and_then(|id| self.claim(id))
+                .ok_or(Rule::ClaimMissing)?;
             match self.resolve_volume_name(claim) {
                 VolumeLookup::Found(volume) => {
                     let labels = &self.volumes[volume.index()].spec.labels;
                     for keys in TOPOLOGY_LABELS {
                         let value = Label::find(labels, keys.0);
                         // A label with an empty element is not a valid set of zones.
-                        let is_valid = |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
-                        zones.0.extend(value.filter(is_valid).map(|value| (keys, value)));
+                        let is_valid =
+                            |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
+                        zones
+                            .0
+                            .extend(value.filter(is_valid).map(|value| (keys, value)));
                     }
                 }
                 VolumeLookup::NotFound => return Err(Rule::VolumeLost),
@@ -50,15 +61,20 @@ impl World {
     }
 
     pub(crate) fn waits_for_consumer(&self, claim: &Claim) -> bool {
-        self.class_of(claim).is_some_and(|class| class.binding_mode == VolumeBindingMode::WaitForFirstConsumer)
+        self.class_of(claim)
+            .is_some_and(|class| class.binding_mode == VolumeBindingMode::WaitForFirstConsumer)
     }
 
     /// Looks up the PV that a PVC's `spec.volumeName` refers to.
     pub(crate) fn resolve_volume_name(&self, claim: &Claim) -> VolumeLookup {
         match (claim.volume, &claim.spec.volume_name) {
-            (Some(volume), _) if self.volumes[volume.index()].exists() => VolumeLookup::Found(volume),
+            (Some(volume), _) if self.volumes[volume.index()].exists() => {
+                VolumeLookup::Found(volume)
+            }
             (Some(_), _) => VolumeLookup::NotFound,
-            (None, Some(name)) => self.volume_named(name).map_or(VolumeLookup::NotFound, VolumeLookup::Found),
+            (None, Some(name)) => self
+                .volume_named(name)
+                .map_or(VolumeLookup::NotFound, VolumeLookup::Found),
             (None, None) => VolumeLookup::Unset,
         }
     }
@@ -78,12 +94,17 @@ impl VolumeZones<'_> {
     /// # Errors
     /// Fails if the node is in a different zone or region.
     pub fn check(&self, node: &[Label]) -> Result<(), Rule> {
-        if TOPOLOGY_LABELS.iter().all(|keys| Label::find(node, keys.0).is_none()) {
+        if TOPOLOGY_LABELS
+            .iter()
+            .all(|keys| Label::find(node, keys.0).is_none())
+        {
             return Ok(());
         }
         for ((key, fallback), values) in &self.0 {
             let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
-            if !node_value.is_some_and(|node_value| values.split("__").any(|value| value.trim() == node_value)) {
+            if !node_value.is_some_and(|node_value| {
+                values.split("__").any(|value| value.trim() == node_value)
+            }) {
                 return Err(Rule::VolumeZoneConflict);
             }
         }

@@ -28,36 +28,67 @@ pub(crate) struct ResolvedSource<'w> {
 
 impl World {
     /// Returns the PVC's data source if it has one, or the reason why it cannot be used.
-    pub(crate) fn resolve_data_source(&self, claim: &Claim) -> Result<Option<ResolvedSource<'_>>, Rule> {
+    pub(crate) fn resolve_data_source(
+        &self,
+        claim: &Claim,
+    ) -> Result<Option<ResolvedSource<'_>>, Rule> {
         let namespace = &claim.spec.namespace;
         match &claim.spec.data_source {
             None => Ok(None),
             Some(Source::Snapshot(name)) => {
-                let id = self.snapshot_named(namespace, name).ok_or(Rule::SourceMissing)?;
-                self.resolve_snapshot_source(&self.snapshots[id.index()]).map(Some)
+                let id = self
+                    .snapshot_named(namespace, name)
+                    .ok_or(Rule::SourceMissing)?;
+                self.resolve_snapshot_source(&self.snapshots[id.index()])
+                    .map(Some)
             }
             Some(Source::Claim(name)) => {
-                let id = self.claim_named(namespace, name).ok_or(Rule::SourceMissing)?;
-                self.resolve_clone_source(&self.claims[id.index()]).map(Some)
+                let id = self
+                    .claim_named(namespace, name)
+                    .ok_or(Rule::SourceMissing)?;
+                self.resolve_clone_source(&self.claims[id.index()])
+                    .map(Some)
             }
         }
     }
 
-    fn resolve_snapshot_source<'w>(&'w self, snapshot: &'w Snapshot) -> Result<ResolvedSource<'w>, Rule> {
+    fn resolve_snapshot_source<'w>(
+        &'w self,
+        snapshot: &'w Snapshot,
+    ) -> Result<ResolvedSource<'w>, Rule> {
         let usable = snapshot.ready && snapshot.deletion_timestamp.is_none();
-        let content = snapshot.content.as_ref().filter(|_| usable).ok_or(Rule::SourceNotReady)?;
-        let cross_zone = self.driver_named(&content.driver).is_some_and(|driver| driver.cross_zone_restore);
+        let content = snapshot
+            .content
+            .as_ref()
+            .filter(|_| usable)
+            .ok_or(Rule::SourceNotReady)?;
+        let cross_zone = self
+            .driver_named(&content.driver)
+            .is_some_and(|driver| driver.cross_zone_restore);
         let topology = content.topology.as_deref().filter(|_| !cross_zone);
-        Ok(ResolvedSource { size: &content.size, block: content.block, driver: &content.driver, topology })
+        Ok(ResolvedSource {
+            size: &content.size,
+            block: content.block,
+            driver: &content.driver,
+            topology,
+        })
     }
 
     /// The minimum size of a clone is the source PVC's request, not the capacity of its PV.
     fn resolve_clone_source<'w>(&'w self, claim: &'w Claim) -> Result<ResolvedSource<'w>, Rule> {
         let usable = claim.bound && claim.deletion_timestamp.is_none();
-        let volume = claim.volume.filter(|_| usable).ok_or(Rule::SourceNotReady)?;
+        let volume = claim
+            .volume
+            .filter(|_| usable)
+            .ok_or(Rule::SourceNotReady)?;
         let volume_spec = &self.volumes[volume.index()].spec;
         let (driver, topology) = (&volume_spec.driver, volume_spec.node_affinity.as_deref());
-        Ok(ResolvedSource { size: &claim.spec.size, block: volume_spec.block, driver, topology })
+        Ok(ResolvedSource {
+            size: &claim.spec.size,
+            block: volume_spec.block,
+            driver,
+            topology,
+        })
     }
 
     /// Returns why a volume cannot be provisioned from the PVC's data source.
@@ -83,19 +114,24 @@ impl World {
             return Some(Rule::SourceVolumeModeMismatch);
         }
         let target = self.choose_topology(claim);
-        (!target.is_none_or(|label| matches_any_term(source.topology, &[label]))).then_some(Rule::SourceTopologyMismatch)
+        (!target.is_none_or(|label| matches_any_term(source.topology, &[label])))
+            .then_some(Rule::SourceTopologyMismatch)
     }
 
     /// Returns `true` if the PVC is being cloned or snapshotted, which blocks its removal.
     pub(crate) fn is_data_source(&self, id: ClaimId) -> bool {
         let source = &self.claims[id.index()].spec;
         let is_snapshotting = |snapshot: &Snapshot| {
-            let in_progress = snapshot.driver_call.is_some() && !snapshot.ready && !snapshot.removed;
-            in_progress && snapshot.spec.namespace == source.namespace && snapshot.spec.claim == source.name
+            let in_progress =
+                snapshot.driver_call.is_some() && !snapshot.ready && !snapshot.removed;
+            in_progress
+                && snapshot.spec.namespace == source.namespace
+                && snapshot.spec.claim == source.name
         };
         let is_cloning = |claim: &Claim| {
             let is_clone = matches!(&claim.spec.data_source, Some(Source::Claim(name)) if *name == source.name);
-            is_clone && claim.spec.namespace == source.namespace
+            is_clone
+                && claim.spec.namespace == source.namespace
                 && !claim.removed
                 && !claim.bound
                 && claim.driver_call.is_some()

@@ -5,7 +5,7 @@
 //! `pkg/controller/volume/persistentvolume`.
 
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, ClassId};
 use crate::cluster::api::spec::ClaimSpec;
 use crate::cluster::state::world::{EventLog, World};
@@ -31,14 +31,29 @@ impl World {
 
     /// Returns the default StorageClass to assign to a PVC whose `storageClassName` is unset.
     pub(crate) fn default_class_for(&self, spec: &ClaimSpec) -> Option<ClassId> {
-        self.default_class().filter(|_| spec.class.is_none() && !spec.explicitly_no_class)
+        self.default_class()
+            .filter(|_| spec.class.is_none() && !spec.explicitly_no_class)
     }
 
-    pub(crate) fn assign_default_class(&mut self, id: ClaimId, class: ClassId, actor: Actor, log: &mut EventLog) {
+    pub(crate) fn assign_default_class(
+        &mut self,
+        id: ClaimId,
+        class: ClassId,
+        actor: Actor,
+        log: &mut EventLog,
+    ) {
         let name = self.classes[class.index()].name.clone();
         let claim = &mut self.claims[id.index()];
         (claim.class, claim.spec.class) = (Some(class), Some(name.clone()));
-        self.record_event(log, actor, EventKind::DefaultClassAssigned, ObjectRefs { name: Some(name), ..ObjectRefs::claim(id) });
+        self.record_event(
+            log,
+            actor,
+            EventKind::DefaultClassAssigned,
+            ObjectRefs {
+                name: Some(name),
+                ..ObjectRefs::claim(id)
+            },
+        );
         self.bump_generation();
     }
 }

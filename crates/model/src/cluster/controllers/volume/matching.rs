@@ -35,15 +35,31 @@ impl ClaimMatcher<'_> {
         volumes: impl Iterator<Item = (VolumeId, &'v Volume)>,
         delayed: bool,
     ) -> Option<VolumeId> {
-        let fits = |volume: &Volume| self.passes_common_checks(volume) && volume.spec.access_modes.satisfies(self.spec.access_modes);
-        let candidates: Vec<(VolumeId, &Volume)> = volumes.filter(|(_, volume)| fits(volume)).collect();
+        let fits = |volume: &Volume| {
+            self.passes_common_checks(volume)
+                && volume.spec.access_modes.satisfies(self.spec.access_modes)
+        };
+        let candidates: Vec<(VolumeId, &Volume)> =
+            volumes.filter(|(_, volume)| fits(volume)).collect();
         let mut groups: Vec<(usize, AccessModes)> = Vec::new();
         for (_, volume) in &candidates {
-            insert_sorted(&mut groups, (volume.spec.access_modes.iter().count(), volume.spec.access_modes));
+            insert_sorted(
+                &mut groups,
+                (
+                    volume.spec.access_modes.iter().count(),
+                    volume.spec.access_modes,
+                ),
+            );
         }
         groups.into_iter().find_map(|(_, modes)| {
-            let group = candidates.iter().copied().filter(|(_, volume)| volume.spec.access_modes == modes);
-            self.best_candidate(group, |volume| !delayed && self.passes_unreserved_checks(volume)).map(|(id, _)| id)
+            let group = candidates
+                .iter()
+                .copied()
+                .filter(|(_, volume)| volume.spec.access_modes == modes);
+            self.best_candidate(group, |volume| {
+                !delayed && self.passes_unreserved_checks(volume)
+            })
+            .map(|(id, _)| id)
         })
     }
 
@@ -75,7 +91,10 @@ impl ClaimMatcher<'_> {
             if volume.is_reserved_for(self) {
                 return Some((id, volume));
             }
-            if fits(volume) && best_candidate.is_none_or(|(_, best_candidate)| volume.spec.size < best_candidate.spec.size) {
+            if fits(volume)
+                && best_candidate
+                    .is_none_or(|(_, best_candidate)| volume.spec.size < best_candidate.spec.size)
+            {
                 best_candidate = Some((id, volume));
             }
         }
@@ -94,7 +113,12 @@ impl ClaimMatcher<'_> {
 
     /// The additional checks for an unclaimed PV.
     fn passes_unreserved_checks(self, volume: &Volume) -> bool {
-        let selected = || self.spec.selector.iter().all(|requirement| requirement.matches(&volume.spec.labels));
+        let selected = || {
+            self.spec
+                .selector
+                .iter()
+                .all(|requirement| requirement.matches(&volume.spec.labels))
+        };
         volume.is_unclaimed()
             && volume.phase == VolumePhase::Available
             && volume.spec.class == self.spec.class
@@ -113,17 +137,32 @@ impl ClaimMatcher<'_> {
         // different ones.
         let (reserved, scheduler) = (volume.is_reserved_for(self), node.is_some());
         let available = volume.is_unclaimed() && volume.phase == VolumePhase::Available;
-        let selected = requested.selector.iter().all(|requirement| requirement.matches(&spec.labels));
+        let selected = requested
+            .selector
+            .iter()
+            .all(|requirement| requirement.matches(&spec.labels));
         let checks = [
             (!reserved && !available, Rule::VolumeAlreadyBound),
             (volume.deletion_timestamp.is_some(), Rule::VolumeDeleting),
             (spec.size < requested.size, Rule::VolumeTooSmall),
-            ((!reserved || scheduler) && spec.class != requested.class, Rule::StorageClassMismatch),
-            (spec.attributes_class != requested.attributes_class, Rule::AttributesMismatch),
+            (
+                (!reserved || scheduler) && spec.class != requested.class,
+                Rule::StorageClassMismatch,
+            ),
+            (
+                spec.attributes_class != requested.attributes_class,
+                Rule::AttributesMismatch,
+            ),
             (spec.block != requested.block, Rule::VolumeModeMismatch),
-            (!(reserved && scheduler || spec.access_modes.satisfies(requested.access_modes)), Rule::AccessModesMismatch),
+            (
+                !(reserved && scheduler || spec.access_modes.satisfies(requested.access_modes)),
+                Rule::AccessModesMismatch,
+            ),
             (!reserved && !selected, Rule::LabelsMismatch),
-            (node.is_some_and(|labels| !spec.is_accessible_from(labels)), Rule::VolumeNodeAffinityConflict),
+            (
+                node.is_some_and(|labels| !spec.is_accessible_from(labels)),
+                Rule::VolumeNodeAffinityConflict,
+            ),
         ];
         first_failure(&checks)
     }
@@ -141,9 +180,15 @@ impl ClaimMatcher<'_> {
             (volume.deletion_timestamp.is_some(), Rule::VolumeDeleting),
             (too_small, Rule::VolumeTooSmall),
             (spec.class != requested.class, Rule::StorageClassMismatch),
-            (spec.attributes_class != requested.attributes_class, Rule::AttributesMismatch),
+            (
+                spec.attributes_class != requested.attributes_class,
+                Rule::AttributesMismatch,
+            ),
             (spec.block != requested.block, Rule::VolumeModeMismatch),
-            (!spec.access_modes.satisfies(requested.access_modes), Rule::AccessModesMismatch),
+            (
+                !spec.access_modes.satisfies(requested.access_modes),
+                Rule::AccessModesMismatch,
+            ),
         ];
         first_failure(&checks)
     }
@@ -151,7 +196,10 @@ impl ClaimMatcher<'_> {
 
 /// Returns the first rule whose check failed.
 fn first_failure(checks: &[(bool, Rule)]) -> Result<(), Rule> {
-    checks.iter().find(|(failed, _)| *failed).map_or(Ok(()), |(_, rule)| Err(*rule))
+    checks
+        .iter()
+        .find(|(failed, _)| *failed)
+        .map_or(Ok(()), |(_, rule)| Err(*rule))
 }
 
 impl Volume {
@@ -167,7 +215,9 @@ impl Volume {
     pub fn is_reserved_for(&self, claim: ClaimMatcher<'_>) -> bool {
         match (self.claim, &self.spec.claim_ref) {
             (Some(uid), _) => uid == claim.id,
-            (None, Some(name)) => name.namespace == claim.spec.namespace && name.name == claim.spec.name,
+            (None, Some(name)) => {
+                name.namespace == claim.spec.namespace && name.name == claim.spec.name
+            }
             (None, None) => false,
         }
     }

@@ -7,12 +7,12 @@
 
 use super::matching::ClaimMatcher;
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, VolumeId};
-use crate::cluster::api::object::{Claim, Volume, VolumePhase, DriverCall};
+use crate::cluster::api::object::{Claim, DriverCall, Volume, VolumePhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::selector::{matches_any_term, terms_for_any_label};
-use crate::cluster::api::spec::{StorageClass, Label, VolumeSpec};
+use crate::cluster::api::spec::{Label, StorageClass, VolumeSpec};
 use crate::cluster::controllers::csi::Code;
 use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
 use crate::cluster::controllers::work_queue::Agenda;
@@ -37,7 +37,9 @@ const PROVISIONER_ERRORS: [Rule; 8] = [
 impl World {
     pub(crate) fn plan_volumes(&self, plans: &mut Agenda) {
         for (id, claim) in self.claims() {
-            if !claim.removed && (!claim.bound || claim.deletion_timestamp.is_some() || claim.claim_ref_mismatch) {
+            if !claim.removed
+                && (!claim.bound || claim.deletion_timestamp.is_some() || claim.claim_ref_mismatch)
+            {
                 plans.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
                 plans.add(self.provision_at(id), ControllerAction::Provision(id));
             }
@@ -56,12 +58,17 @@ impl World {
         let claim = &self.claims[id.index()];
         let is_unreported = || claim.last_error != self.claim_pending_reason(id);
         let due = if claim.deletion_timestamp.is_some() {
-            let in_use = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name).next().is_some();
+            let in_use = self
+                .pods_protecting_claim(&claim.spec.namespace, &claim.spec.name)
+                .next()
+                .is_some();
             !in_use && !self.is_data_source(id)
         } else if claim.bound {
             claim.claim_ref_mismatch && (self.volume_to_rebind(id).is_some() || is_unreported())
         } else {
-            let default = || claim.spec.volume_name.is_none() && self.default_class_for(&claim.spec).is_some();
+            let default = || {
+                claim.spec.volume_name.is_none() && self.default_class_for(&claim.spec).is_some()
+            };
             self.find_matching_volume(id).is_some() || default() || is_unreported()
         };
         (due && !claim.removed).then_some(claim.next_sync_at.unwrap_or(self.now))
@@ -75,12 +82,17 @@ impl World {
         }
         // The controller notices changes to other objects only at its periodic resync, but is
         // notified when the scheduler updates the PVC itself.
-        let notified = claim.last_error.is_none_or(|rule| rule == Rule::WaitForFirstConsumer);
+        let notified = claim
+            .last_error
+            .is_none_or(|rule| rule == Rule::WaitForFirstConsumer);
         let mut sync_at = self.now;
         if !notified {
             sync_at += self.duration_of(|timings| timings.pv_controller_sync);
         }
-        if claim.spec.volume_name.is_some() && !claim.bound && self.find_matching_volume(id).is_some() {
+        if claim.spec.volume_name.is_some()
+            && !claim.bound
+            && self.find_matching_volume(id).is_some()
+        {
             sync_at += self.duration_of(|timings| timings.bind_conflict);
         }
         if claim.next_sync_at.is_none() && sync_at > self.now {
@@ -89,11 +101,18 @@ impl World {
         }
         self.claims[id.index()].next_sync_at = None;
         let claim = &self.claims[id.index()];
-        if let Some(volume) = if claim.bound { self.volume_to_rebind(id) } else { self.find_matching_volume(id) } {
+        if let Some(volume) = if claim.bound {
+            self.volume_to_rebind(id)
+        } else {
+            self.find_matching_volume(id)
+        } {
             self.bind_claim(id, volume, Actor::PvController, log);
             return;
         }
-        if let Some(class) = self.default_class_for(&claim.spec).filter(|_| claim.spec.volume_name.is_none()) {
+        if let Some(class) = self
+            .default_class_for(&claim.spec)
+            .filter(|_| claim.spec.volume_name.is_none())
+        {
             self.assign_default_class(id, class, Actor::PvController, log);
             return;
         }
@@ -105,7 +124,12 @@ impl World {
             _ => EventKind::ClaimPending,
         };
         if let Some(rule) = blocker {
-            self.record_event(log, Actor::PvController, kind, ObjectRefs::claim(id).with_rule(rule));
+            self.record_event(
+                log,
+                Actor::PvController,
+                kind,
+                ObjectRefs::claim(id).with_rule(rule),
+            );
         }
     }
 
@@ -113,23 +137,38 @@ impl World {
     fn find_matching_volume(&self, id: ClaimId) -> Option<VolumeId> {
         let claim = &self.claims[id.index()];
         match self.resolve_volume_name(claim) {
-            VolumeLookup::Found(volume) => self.prebound_mismatch(id, volume).is_none().then_some(volume),
+            VolumeLookup::Found(volume) => self
+                .prebound_mismatch(id, volume)
+                .is_none()
+                .then_some(volume),
             VolumeLookup::NotFound => None,
-            VolumeLookup::Unset => self.claim_matcher(id).find_best_match(self.volumes(), self.waits_for_consumer(claim)),
+            VolumeLookup::Unset => self
+                .claim_matcher(id)
+                .find_best_match(self.volumes(), self.waits_for_consumer(claim)),
         }
     }
 
     /// Returns why each existing PV does not match a Pending PVC without a `volumeName`. This
     /// applies the checks of the PV controller, which ignores nodes.
     pub fn mismatched_volumes(&self, id: ClaimId) -> impl Iterator<Item = (&Volume, Rule)> {
-        let needs_match = |claim: &&Claim| !claim.bound && !claim.removed && claim.spec.volume_name.is_none();
-        let matcher = self.claim(id).filter(needs_match).map(|claim| ClaimMatcher { id, spec: &claim.spec });
+        let needs_match =
+            |claim: &&Claim| !claim.bound && !claim.removed && claim.spec.volume_name.is_none();
+        let matcher = self
+            .claim(id)
+            .filter(needs_match)
+            .map(|claim| ClaimMatcher {
+                id,
+                spec: &claim.spec,
+            });
         let volumes = self.volumes.iter().filter(|volume| volume.exists());
         volumes.filter_map(move |volume| Some((volume, matcher?.check_match(volume, None).err()?)))
     }
 
     pub(crate) fn claim_matcher(&self, id: ClaimId) -> ClaimMatcher<'_> {
-        ClaimMatcher { id, spec: &self.claims[id.index()].spec }
+        ClaimMatcher {
+            id,
+            spec: &self.claims[id.index()].spec,
+        }
     }
 
     /// Returns why a PVC cannot bind to the PV that it names. A PV that is reserved for the PVC is
@@ -151,15 +190,22 @@ impl World {
         match (self.resolve_volume_name(claim), self.class_of(claim)) {
             (VolumeLookup::Found(volume), _) => self.prebound_mismatch(id, volume),
             (VolumeLookup::NotFound, _) => Some(Rule::VolumeLost),
-            (VolumeLookup::Unset, None) if claim.spec.class.is_some() => Some(Rule::StorageClassNotFound),
+            (VolumeLookup::Unset, None) if claim.spec.class.is_some() => {
+                Some(Rule::StorageClassNotFound)
+            }
             (VolumeLookup::Unset, None) => Some(Rule::NoStorageClass),
-            (VolumeLookup::Unset, Some(class)) if !self.can_provision(class) && !self.waits_for_consumer(claim) => {
+            (VolumeLookup::Unset, Some(class))
+                if !self.can_provision(class) && !self.waits_for_consumer(claim) =>
+            {
                 Some(Rule::NoProvisioner)
             }
             (VolumeLookup::Unset, Some(_)) => {
                 // The last provisioning error, if there is one.
-                let error = claim.last_error.filter(|rule| PROVISIONER_ERRORS.contains(rule) || rule.code().is_some());
-                let waits_for_consumer = self.waits_for_consumer(claim) && claim.selected_node.is_none();
+                let error = claim
+                    .last_error
+                    .filter(|rule| PROVISIONER_ERRORS.contains(rule) || rule.code().is_some());
+                let waits_for_consumer =
+                    self.waits_for_consumer(claim) && claim.selected_node.is_none();
                 error.or(waits_for_consumer.then_some(Rule::WaitForFirstConsumer))
             }
         }
@@ -171,13 +217,19 @@ impl World {
             && !claim.removed
             && claim.deletion_timestamp.is_none()
             && matches!(self.resolve_volume_name(claim), VolumeLookup::Unset)
-            && self.class_of(claim).is_some_and(|class| self.can_provision(class))
+            && self
+                .class_of(claim)
+                .is_some_and(|class| self.can_provision(class))
             && (claim.selected_node.is_some() || !self.waits_for_consumer(claim));
         match claim.driver_call {
             _ if !needs_provisioning => None,
             // Wait until the PV controller has requested provisioning.
-            None => (claim.next_sync_at.is_none() && self.find_matching_volume(id).is_none()).then_some(self.now),
-            Some(DriverCall::Backoff(..)) if self.is_provisioning_error_resolved(claim) || self.is_selection_abandoned(id) => {
+            None => (claim.next_sync_at.is_none() && self.find_matching_volume(id).is_none())
+                .then_some(self.now),
+            Some(DriverCall::Backoff(..))
+                if self.is_provisioning_error_resolved(claim)
+                    || self.is_selection_abandoned(id) =>
+            {
                 Some(self.now)
             }
             Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) => Some(time),
@@ -186,13 +238,19 @@ impl World {
 
     /// Calls the driver, or handles its response.
     pub(crate) fn provision(&mut self, id: ClaimId, log: &mut EventLog) {
-        let is_deleted = |selected: crate::place::NodeId| self.nodes[selected.index()].removed_at.is_some();
+        let is_deleted =
+            |selected: crate::place::NodeId| self.nodes[selected.index()].removed_at.is_some();
         let claim = &self.claims[id.index()];
         if claim.selected_node.is_some_and(is_deleted) {
             let claim = &mut self.claims[id.index()];
             let node = claim.selected_node.take();
             (claim.driver_call, claim.last_error) = (None, None);
-            self.record_event(log, Actor::Provisioner, EventKind::SelectedNodeCleared, ObjectRefs::claim(id).with_node(node));
+            self.record_event(
+                log,
+                Actor::Provisioner,
+                EventKind::SelectedNodeCleared,
+                ObjectRefs::claim(id).with_node(node),
+            );
             self.bump_generation();
             return;
         }
@@ -201,7 +259,9 @@ impl World {
                 self.complete_provisioning(id, log);
                 return;
             }
-            Some(DriverCall::Backoff(_, failures)) if self.is_provisioning_error_resolved(claim) => {
+            Some(DriverCall::Backoff(_, failures))
+                if self.is_provisioning_error_resolved(claim) =>
+            {
                 return self.retry_provision(id, failures);
             }
             Some(DriverCall::Backoff(_, failures)) => failures,
@@ -212,13 +272,23 @@ impl World {
                 let retry = self.schedule_retry(failures);
                 let claim = &mut self.claims[id.index()];
                 (claim.driver_call, claim.last_error) = (Some(retry), Some(rule));
-                self.record_event(log, Actor::Provisioner, EventKind::ProvisioningFailed, ObjectRefs::claim(id).with_rule(rule));
+                self.record_event(
+                    log,
+                    Actor::Provisioner,
+                    EventKind::ProvisioningFailed,
+                    ObjectRefs::claim(id).with_rule(rule),
+                );
                 self.reschedule(id, rule, log);
             }
             None => {
                 let end = self.now + self.duration_of(|timings| timings.provision);
                 self.claims[id.index()].driver_call = Some(DriverCall::InFlight(end));
-                self.record_event(log, Actor::Provisioner, EventKind::Provisioning, ObjectRefs::claim(id));
+                self.record_event(
+                    log,
+                    Actor::Provisioner,
+                    EventKind::Provisioning,
+                    ObjectRefs::claim(id),
+                );
             }
         }
     }
@@ -230,7 +300,12 @@ impl World {
         if rule.code() == Some(Code::ResourceExhausted)
             && let Some(node) = self.claims[id.index()].selected_node.take()
         {
-            self.record_event(log, Actor::Provisioner, EventKind::SelectedNodeCleared, ObjectRefs::claim(id).with_node(Some(node)));
+            self.record_event(
+                log,
+                Actor::Provisioner,
+                EventKind::SelectedNodeCleared,
+                ObjectRefs::claim(id).with_node(Some(node)),
+            );
             self.bump_generation();
         }
     }
@@ -243,8 +318,11 @@ impl World {
     /// Returns `true` if a rescheduled PVC still has the node that was selected for a pod that is
     /// now gone.
     fn is_selection_abandoned(&self, id: ClaimId) -> bool {
-        let mut waiting =
-            self.live_pods.iter().map(|pod| &self.pods[pod.index()]).filter(|pod| pod.selected_node.is_some());
+        let mut waiting = self
+            .live_pods
+            .iter()
+            .map(|pod| &self.pods[pod.index()])
+            .filter(|pod| pod.selected_node.is_some());
         is_rescheduled(&self.claims[id.index()])
             && !waiting.any(|pod| self.claims_of(pod).any(|claim| claim == Some(id)))
     }
@@ -252,15 +330,19 @@ impl World {
     /// Schedules the retry that will succeed.
     fn retry_provision(&mut self, id: ClaimId, failures: u32) {
         let claim = &self.claims[id.index()];
-        let time =
-            if is_rescheduled(claim) { self.now } else { self.next_retry(self.retry_interval(failures)) };
+        let time = if is_rescheduled(claim) {
+            self.now
+        } else {
+            self.next_retry(self.retry_interval(failures))
+        };
         let claim = &mut self.claims[id.index()];
         (claim.driver_call, claim.last_error) = (Some(DriverCall::Backoff(time, failures)), None);
     }
 
     /// Returns `true` if the StorageClass has a provisioner.
     pub(crate) fn can_provision(&self, class: &StorageClass) -> bool {
-        self.driver_named(&class.driver).is_some_and(|driver| driver.has_provisioner)
+        self.driver_named(&class.driver)
+            .is_some_and(|driver| driver.has_provisioner)
     }
 
     fn provisioning_error(&self, claim: &Claim) -> Option<Rule> {
@@ -276,7 +358,9 @@ impl World {
             return Some(rule);
         }
         // The allowed topologies do not apply if the driver has no topology key.
-        let has_topology = driver.topology_key.is_none() || class.allowed_topologies.is_empty() || self.choose_topology(claim).is_some();
+        let has_topology = driver.topology_key.is_none()
+            || class.allowed_topologies.is_empty()
+            || self.choose_topology(claim).is_some();
         (!has_topology).then_some(Rule::TopologyNotAllowed)
     }
 
@@ -291,28 +375,53 @@ impl World {
         };
         let mut values: Vec<&str> = Vec::new();
         for (id, node) in self.nodes() {
-            let eligible = claim.selected_node.map_or(node.removed_at.is_none(), |selected| selected == id);
-            if let Some(value) = Label::find(&node.labels, &key).filter(|value| eligible && allowed(value)) {
+            let eligible = claim
+                .selected_node
+                .map_or(node.removed_at.is_none(), |selected| selected == id);
+            if let Some(value) =
+                Label::find(&node.labels, &key).filter(|value| eligible && allowed(value))
+            {
                 insert_sorted(&mut values, value);
             }
         }
         // If the driver is free to choose, it prefers the topology of the data source.
-        let source = self.resolve_data_source(claim).ok().flatten().filter(|_| claim.selected_node.is_none());
+        let source = self
+            .resolve_data_source(claim)
+            .ok()
+            .flatten()
+            .filter(|_| claim.selected_node.is_none());
         let source_topology = source.and_then(|source| source.topology);
         let is_near_source = |value: &&str| {
-            source_topology.is_some() && matches_any_term(source_topology, &[Label { key: key.clone(), value: (*value).into() }])
+            source_topology.is_some()
+                && matches_any_term(
+                    source_topology,
+                    &[Label {
+                        key: key.clone(),
+                        value: (*value).into(),
+                    }],
+                )
         };
         if let Some(value) = values.iter().copied().find(is_near_source) {
-            return Some(Label { key: key.clone(), value: value.into() });
+            return Some(Label {
+                key: key.clone(),
+                value: value.into(),
+            });
         }
         let index = zone_spread_hash(&claim.spec.name) as usize % values.len().max(1);
-        values.get(index).map(|value| Label { key: key.clone(), value: (*value).into() })
+        values.get(index).map(|value| Label {
+            key: key.clone(),
+            value: (*value).into(),
+        })
     }
 
     fn complete_provisioning(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
-        let Some(class) = self.class_of(claim) else { return };
-        let name = Name::first_unused("pv-", self.volumes.len() + 1, |name| self.volume_named(name).is_some());
+        let Some(class) = self.class_of(claim) else {
+            return;
+        };
+        let name = Name::first_unused("pv-", self.volumes.len() + 1, |name| {
+            self.volume_named(name).is_some()
+        });
         let spec = VolumeSpec {
             handle: name.as_str().into(),
             name,
@@ -336,14 +445,25 @@ impl World {
         self.bind_claim(id, volume, Actor::PvController, log);
     }
 
-    pub(crate) fn bind_claim(&mut self, id: ClaimId, volume: VolumeId, actor: Actor, log: &mut EventLog) {
+    pub(crate) fn bind_claim(
+        &mut self,
+        id: ClaimId,
+        volume: VolumeId,
+        actor: Actor,
+        log: &mut EventLog,
+    ) {
         let claim = &mut self.claims[id.index()];
         (claim.volume, claim.bound, claim.claim_ref_mismatch) = (Some(volume), true, false);
         (claim.driver_call, claim.last_error) = (None, None);
         let pv = &mut self.volumes[volume.index()];
         claim.capacity.get_or_insert_with(|| pv.spec.size.clone());
         (pv.claim, pv.phase, pv.delete_blocker) = (Some(id), VolumePhase::Bound, None);
-        self.record_event(log, actor, EventKind::Bound, ObjectRefs::claim(id).with_volume(Some(volume)));
+        self.record_event(
+            log,
+            actor,
+            EventKind::Bound,
+            ObjectRefs::claim(id).with_volume(Some(volume)),
+        );
         // Update the pods that were bound to a node before their PVC was bound.
         for pod in self.live_pods.clone() {
             if self.pods[pod.index()].node.is_some() && self.pods[pod.index()].volumes.is_none() {
@@ -358,8 +478,12 @@ impl World {
         let pod = &self.pods[id.index()];
         let mut volumes: Vec<VolumeId> = Vec::new();
         for claim in self.claims_of(pod) {
-            let claim = claim.map(|id| &self.claims[id.index()]).filter(|claim| claim.bound);
-            let Some(volume) = claim.and_then(|claim| claim.volume) else { return };
+            let claim = claim
+                .map(|id| &self.claims[id.index()])
+                .filter(|claim| claim.bound);
+            let Some(volume) = claim.and_then(|claim| claim.volume) else {
+                return;
+            };
             if !volumes.contains(&volume) {
                 volumes.push(volume);
             }
@@ -376,7 +500,8 @@ impl World {
 /// again. That resets the backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The
 /// model delays only those retries that change nothing.
 fn is_rescheduled(claim: &Claim) -> bool {
-    claim.selected_node.is_some() && claim.last_error.and_then(Rule::code) == Some(Code::ResourceExhausted)
+    claim.selected_node.is_some()
+        && claim.last_error.and_then(Rule::code) == Some(Code::ResourceExhausted)
 }
 
 /// Hashes a PVC's name and adds its StatefulSet ordinal, so that replicas are spread across zones.

@@ -8,7 +8,7 @@
 //! Not modeled: finalizers as strings that users can remove; the Recycle reclaim policy.
 
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object::{Volume, VolumePhase};
 use crate::cluster::api::rule::Rule;
@@ -37,7 +37,9 @@ impl World {
     /// has only lost its `claimRef` is bound again instead.
     #[must_use]
     pub fn is_claim_lost(&self, id: ClaimId) -> bool {
-        self.claim(id).is_some_and(|claim| claim.claim_ref_mismatch && !claim.removed) && self.volume_to_rebind(id).is_none()
+        self.claim(id)
+            .is_some_and(|claim| claim.claim_ref_mismatch && !claim.removed)
+            && self.volume_to_rebind(id).is_none()
     }
 
     pub(crate) fn volume_to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
@@ -52,13 +54,23 @@ impl World {
         let claim = &mut self.claims[id.index()];
         claim.removed = true;
         let volume = claim.volume.filter(|_| claim.bound);
-        self.record_event(log, Actor::PvController, EventKind::ClaimDeleted, ObjectRefs::claim(id));
+        self.record_event(
+            log,
+            Actor::PvController,
+            EventKind::ClaimDeleted,
+            ObjectRefs::claim(id),
+        );
         self.record_missed_deletion(id);
         if let Some(volume) = volume
             && self.volumes[volume.index()].claim == Some(id)
         {
             self.volumes[volume.index()].phase = VolumePhase::Released;
-            self.record_event(log, Actor::PvController, EventKind::Released, ObjectRefs::volume(volume));
+            self.record_event(
+                log,
+                Actor::PvController,
+                EventKind::Released,
+                ObjectRefs::volume(volume),
+            );
         }
         self.bump_generation();
     }
@@ -67,7 +79,8 @@ impl World {
     /// blocker once.
     pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
-        let due = volume.exists() && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume());
+        let due = volume.exists()
+            && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume());
         let blocker = self.volume_delete_blocker(id);
         (due && (blocker.is_none() || blocker != volume.delete_blocker))
             .then_some(volume.delete_retry.unwrap_or(self.now))
@@ -79,48 +92,73 @@ impl World {
         if volume.phase == VolumePhase::Bound {
             return Some(Rule::VolumeBound);
         }
-        if volume.should_delete_backing_volume() && volume.deletion_timestamp.is_none() && !self.has_provisioner(id) {
+        if volume.should_delete_backing_volume()
+            && volume.deletion_timestamp.is_none()
+            && !self.has_provisioner(id)
+        {
             return Some(Rule::NoDeleter);
         }
         if self.attachments_of(id).next().is_some() {
             return Some(Rule::StillAttached);
         }
         if volume.should_delete_backing_volume()
-            && self.driver_of(id).is_some_and(|driver| driver.snapshots_block_delete)
+            && self
+                .driver_of(id)
+                .is_some_and(|driver| driver.snapshots_block_delete)
             && self.has_snapshots(id)
         {
             return Some(Rule::HasSnapshots);
         }
-        let local = volume.spec.requirements().any(|requirement| *requirement.key == *HOSTNAME);
+        let local = volume
+            .spec
+            .requirements()
+            .any(|requirement| *requirement.key == *HOSTNAME);
         let mut nodes = self.nodes.iter().filter(|node| node.removed_at.is_none());
-        let missing = local && volume.should_delete_backing_volume() && !nodes.any(|node| volume.spec.is_accessible_from(&node.labels));
+        let missing = local
+            && volume.should_delete_backing_volume()
+            && !nodes.any(|node| volume.spec.is_accessible_from(&node.labels));
         missing.then_some(Rule::NodeMissing)
     }
 
     /// Returns `true` if the volume's driver has a provisioner that creates and deletes volumes.
     fn has_provisioner(&self, id: VolumeId) -> bool {
-        self.driver_of(id).is_some_and(|driver| driver.has_provisioner)
+        self.driver_of(id)
+            .is_some_and(|driver| driver.has_provisioner)
     }
 
     pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut EventLog) {
         let blocker = self.volume_delete_blocker(id);
-        let deletes_disk = self.volumes[id.index()].should_delete_backing_volume() && self.has_provisioner(id);
-        let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| deletes_disk);
+        let deletes_disk =
+            self.volumes[id.index()].should_delete_backing_volume() && self.has_provisioner(id);
+        let failing_since = self.volumes[id.index()]
+            .delete_failing_since
+            .filter(|_| deletes_disk);
         // With exponential backoff, the current interval is about as long as all earlier ones
         // together.
-        let retry = failing_since.filter(|_| blocker.is_none()).map(|since| self.next_retry(self.now - since));
+        let retry = failing_since
+            .filter(|_| blocker.is_none())
+            .map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
         (volume.delete_blocker, volume.delete_retry) = (blocker, retry);
         volume.delete_failing_since =
             (deletes_disk && blocker.is_some()).then(|| failing_since.unwrap_or(self.now));
-        let actor = if deletes_disk { Actor::Provisioner } else { Actor::PvController };
+        let actor = if deletes_disk {
+            Actor::Provisioner
+        } else {
+            Actor::PvController
+        };
         let refs = ObjectRefs::volume(id);
         match blocker {
             Some(rule) => {
                 if rule == Rule::NoDeleter {
                     volume.phase = VolumePhase::Failed;
                 }
-                self.record_event(log, actor, EventKind::VolumeNotDeleted, refs.with_rule(rule));
+                self.record_event(
+                    log,
+                    actor,
+                    EventKind::VolumeNotDeleted,
+                    refs.with_rule(rule),
+                );
             }
             None if retry.is_some_and(|time| time > self.now) => {}
             None => {
@@ -128,7 +166,11 @@ impl World {
                 if deletes_disk {
                     self.erase_disk(id);
                 }
-                let kind = if deletes_disk { EventKind::VolumeDeleted } else { EventKind::VolumeObjectDeleted };
+                let kind = if deletes_disk {
+                    EventKind::VolumeDeleted
+                } else {
+                    EventKind::VolumeObjectDeleted
+                };
                 self.record_event(log, actor, kind, refs);
                 self.bump_generation();
             }
@@ -145,7 +187,9 @@ impl Rule {
             Rule::ClaimIsSource => "snapshot.storage.kubernetes.io/pvc-as-source-protection",
             Rule::VolumeBound => "kubernetes.io/pv-protection",
             Rule::StillAttached => "external-attacher",
-            Rule::HasSnapshots | Rule::NodeMissing => "external-provisioner.volume.kubernetes.io/finalizer",
+            Rule::HasSnapshots | Rule::NodeMissing => {
+                "external-provisioner.volume.kubernetes.io/finalizer"
+            }
             _ => return None,
         })
     }

@@ -6,11 +6,11 @@
 //! (`deletionPolicy: Retain`) cannot be bound to another VolumeSnapshot manually; group snapshots.
 
 use crate::cluster::api::command::{Actor, ControllerAction};
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, SnapshotId, VolumeId};
 use crate::cluster::api::object::DriverCall;
 use crate::cluster::api::rule::{Rejection, Rule};
-use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, SnapshotContent};
+use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
 use crate::cluster::api::spec::{ClaimSpec, Source};
 use crate::cluster::controllers::work_queue::Agenda;
 use crate::cluster::state::world::{EventLog, World, reject};
@@ -19,9 +19,19 @@ use crate::time::Millis;
 use crate::volume::ReclaimPolicy;
 
 impl World {
-    pub(crate) fn create_snapshot(&mut self, spec: &SnapshotSpec, log: &mut EventLog) -> Result<(), Rejection> {
+    pub(crate) fn create_snapshot(
+        &mut self,
+        spec: &SnapshotSpec,
+        log: &mut EventLog,
+    ) -> Result<(), Rejection> {
         if let Some(old) = self.snapshot_named(&spec.namespace, &spec.name) {
-            return reject(Rule::AlreadyExists, ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::snapshot(old) });
+            return reject(
+                Rule::AlreadyExists,
+                ObjectRefs {
+                    name: Some(spec.name.clone()),
+                    ..ObjectRefs::snapshot(old)
+                },
+            );
         }
         let id = SnapshotId(self.snapshots.len() as u32);
         self.snapshots.push(Snapshot {
@@ -34,17 +44,35 @@ impl World {
             removed: false,
             content_deleted: false,
         });
-        self.record_event(log, Actor::User, EventKind::SnapshotCreated, ObjectRefs::snapshot(id));
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::SnapshotCreated,
+            ObjectRefs::snapshot(id),
+        );
         Ok(())
     }
 
-    pub(crate) fn delete_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) -> Result<(), Rejection> {
+    pub(crate) fn delete_snapshot(
+        &mut self,
+        id: SnapshotId,
+        log: &mut EventLog,
+    ) -> Result<(), Rejection> {
         let now = self.now;
-        let Some(snapshot) = self.snapshots.get_mut(id.index()).filter(|snapshot| !snapshot.removed) else {
+        let Some(snapshot) = self
+            .snapshots
+            .get_mut(id.index())
+            .filter(|snapshot| !snapshot.removed)
+        else {
             return reject(Rule::SnapshotNotFound, ObjectRefs::snapshot(id));
         };
         snapshot.deletion_timestamp.get_or_insert(now);
-        self.record_event(log, Actor::User, EventKind::SnapshotTerminating, ObjectRefs::snapshot(id));
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::SnapshotTerminating,
+            ObjectRefs::snapshot(id),
+        );
         Ok(())
     }
 
@@ -52,7 +80,10 @@ impl World {
         for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.removed) {
             let is_steady = snapshot.ready && snapshot.deletion_timestamp.is_none();
             if !is_steady {
-                plans.add(self.snapshot_sync_at(id), ControllerAction::SyncSnapshot(id));
+                plans.add(
+                    self.snapshot_sync_at(id),
+                    ControllerAction::SyncSnapshot(id),
+                );
             }
         }
     }
@@ -60,10 +91,15 @@ impl World {
     /// Returns when a snapshot is next synced: to cut it, to mark it ready, or to remove it once no
     /// PVC is being restored from it.
     pub(crate) fn snapshot_sync_at(&self, id: SnapshotId) -> Option<Millis> {
-        let snapshot = self.snapshots.get(id.index()).filter(|snapshot| !snapshot.removed)?;
+        let snapshot = self
+            .snapshots
+            .get(id.index())
+            .filter(|snapshot| !snapshot.removed)?;
         match snapshot.driver_call {
             Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) => Some(time),
-            None if snapshot.deletion_timestamp.is_some() => self.claim_restoring_from(id).is_none().then_some(self.now),
+            None if snapshot.deletion_timestamp.is_some() => {
+                self.claim_restoring_from(id).is_none().then_some(self.now)
+            }
             None if snapshot.content.is_some() => None,
             None => {
                 let blocker = self.snapshot_blocker(id);
@@ -75,7 +111,12 @@ impl World {
     pub(crate) fn sync_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &self.snapshots[id.index()];
         let (driver_call, has_content) = (snapshot.driver_call, snapshot.content.is_some());
-        let refs = ObjectRefs::snapshot(id).with_volume(snapshot.content.as_ref().map(|has_content| has_content.volume));
+        let refs = ObjectRefs::snapshot(id).with_volume(
+            snapshot
+                .content
+                .as_ref()
+                .map(|has_content| has_content.volume),
+        );
         match driver_call {
             Some(_) if has_content => {
                 let snapshot = &mut self.snapshots[id.index()];
@@ -91,11 +132,21 @@ impl World {
                 snapshot.last_error = blocker;
                 match blocker {
                     Some(rule) => {
-                        self.record_event(log, Actor::Snapshotter, EventKind::SnapshotPending, refs.with_rule(rule));
+                        self.record_event(
+                            log,
+                            Actor::Snapshotter,
+                            EventKind::SnapshotPending,
+                            refs.with_rule(rule),
+                        );
                     }
                     None => {
                         snapshot.driver_call = Some(DriverCall::InFlight(end));
-                        self.record_event(log, Actor::Snapshotter, EventKind::CreatingSnapshot, refs);
+                        self.record_event(
+                            log,
+                            Actor::Snapshotter,
+                            EventKind::CreatingSnapshot,
+                            refs,
+                        );
                     }
                 }
             }
@@ -104,9 +155,14 @@ impl World {
 
     /// Returns the PV of the snapshot's source PVC, once that is bound.
     fn snapshot_source_volume(&self, spec: &SnapshotSpec) -> Result<VolumeId, Rule> {
-        let claim = self.claim_named(&spec.namespace, &spec.claim).ok_or(Rule::SourceMissing)?;
+        let claim = self
+            .claim_named(&spec.namespace, &spec.claim)
+            .ok_or(Rule::SourceMissing)?;
         let claim = &self.claims[claim.index()];
-        claim.volume.filter(|_| claim.bound).ok_or(Rule::SourceNotReady)
+        claim
+            .volume
+            .filter(|_| claim.bound)
+            .ok_or(Rule::SourceNotReady)
     }
 
     /// Returns the class that the snapshot names, or else the driver's only default class.
@@ -138,9 +194,13 @@ impl World {
 
     fn take_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let spec = &self.snapshots[id.index()].spec;
-        let Ok(volume_id) = self.snapshot_source_volume(spec) else { return };
+        let Ok(volume_id) = self.snapshot_source_volume(spec) else {
+            return;
+        };
         let volume_spec = &self.volumes[volume_id.index()].spec;
-        let policy = self.snapshot_class(spec, &volume_spec.driver).map(|class| class.deletion_policy);
+        let policy = self
+            .snapshot_class(spec, &volume_spec.driver)
+            .map(|class| class.deletion_policy);
         let content = SnapshotContent {
             creation_time: self.now,
             volume: volume_id,
@@ -154,13 +214,21 @@ impl World {
         let end = self.now + self.duration_of(|timings| timings.snapshot_ready);
         let snapshot = &mut self.snapshots[id.index()];
         (snapshot.content, snapshot.driver_call) = (Some(content), Some(DriverCall::InFlight(end)));
-        self.record_event(log, Actor::Snapshotter, EventKind::SnapshotTaken, ObjectRefs::snapshot(id).with_volume(Some(volume_id)));
+        self.record_event(
+            log,
+            Actor::Snapshotter,
+            EventKind::SnapshotTaken,
+            ObjectRefs::snapshot(id).with_volume(Some(volume_id)),
+        );
     }
 
     fn remove_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &mut self.snapshots[id.index()];
         (snapshot.removed, snapshot.ready) = (true, false);
-        let policy = snapshot.content.as_ref().map(|content| content.deletion_policy);
+        let policy = snapshot
+            .content
+            .as_ref()
+            .map(|content| content.deletion_policy);
         snapshot.content_deleted = policy == Some(ReclaimPolicy::Delete);
         let kind = match policy {
             Some(ReclaimPolicy::Delete) => EventKind::SnapshotContentDeleted,
@@ -174,16 +242,23 @@ impl World {
     pub(crate) fn claim_restoring_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
         let uses_snapshot = |claim: &ClaimSpec| {
-            let is_source = matches!(&claim.data_source, Some(Source::Snapshot(name)) if *name == spec.name);
+            let is_source =
+                matches!(&claim.data_source, Some(Source::Snapshot(name)) if *name == spec.name);
             is_source && claim.namespace == spec.namespace
         };
-        let mut waiting = self.claims().filter(|(_, claim)| !claim.removed && !claim.bound);
-        waiting.find(|(_, claim)| uses_snapshot(&claim.spec)).map(|(id, _)| id)
+        let mut waiting = self
+            .claims()
+            .filter(|(_, claim)| !claim.removed && !claim.bound);
+        waiting
+            .find(|(_, claim)| uses_snapshot(&claim.spec))
+            .map(|(id, _)| id)
     }
 
     /// Returns `true` if the driver still has a snapshot of the volume.
     pub(crate) fn has_snapshots(&self, volume: VolumeId) -> bool {
         let is_of_volume = |content: &SnapshotContent| content.volume == volume;
-        self.snapshots.iter().any(|snapshot| !snapshot.content_deleted && snapshot.content.as_ref().is_some_and(is_of_volume))
+        self.snapshots.iter().any(|snapshot| {
+            !snapshot.content_deleted && snapshot.content.as_ref().is_some_and(is_of_volume)
+        })
     }
 }

@@ -10,7 +10,7 @@
 
 use super::template_claim_name;
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
 use crate::cluster::api::object::{MissedDeletion, Owner, SyncTriggers, Workload};
 use crate::cluster::api::spec::WorkloadKind;
@@ -29,33 +29,46 @@ impl World {
     ) -> impl Iterator<Item = ClaimId> + 'w {
         let namespace = &workload.spec.template.namespace;
         let templates = workload.spec.claim_templates.iter();
-        templates.filter_map(|template| self.claim_named(namespace, &template_claim_name(template, pod)))
+        templates
+            .filter_map(|template| self.claim_named(namespace, &template_claim_name(template, pod)))
     }
 
     /// Makes a scaled-down pod the owner of its PVCs if `whenScaled` is Delete.
     pub(crate) fn condemn_claims(&mut self, id: WorkloadId, pod: PodId) {
         let workload = &self.workloads[id.index()];
         if workload.spec.when_scaled == ReclaimPolicy::Delete {
-            let claims: Vec<ClaimId> = self.template_claims(workload, &self.pods[pod.index()].name).collect();
-            claims.into_iter().for_each(|claim| self.claims[claim.index()].owning_pod = Some(pod));
+            let claims: Vec<ClaimId> = self
+                .template_claims(workload, &self.pods[pod.index()].name)
+                .collect();
+            claims
+                .into_iter()
+                .for_each(|claim| self.claims[claim.index()].owning_pod = Some(pod));
         }
     }
 
     /// Returns a stale PVC that must be removed before the pod with this name is recreated.
     pub(crate) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
-        let stale =
-            self.template_claims(workload, pod).find(|claim| self.claims[claim.index()].owning_pod.is_some());
+        let stale = self
+            .template_claims(workload, pod)
+            .find(|claim| self.claims[claim.index()].owning_pod.is_some());
         stale.or(workload.missed_deletion.as_ref().map(|missed| missed.claim))
     }
 
     /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
     pub(crate) fn record_missed_deletion(&mut self, id: ClaimId) {
         let claim = &self.claims[id.index()];
-        let outlived = claim.owning_pod.filter(|_| claim.deletion_timestamp.is_some_and(|time| time < self.now));
-        let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else { return };
+        let outlived = claim
+            .owning_pod
+            .filter(|_| claim.deletion_timestamp.is_some_and(|time| time < self.now));
+        let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else {
+            return;
+        };
         let workload = &self.workloads[owner.workload.index()];
         if owner.ordinal < workload.spec.replicas {
-            let missed = MissedDeletion { claim: id, sync_triggers: self.sync_triggers(workload) };
+            let missed = MissedDeletion {
+                claim: id,
+                sync_triggers: self.sync_triggers(workload),
+            };
             self.workloads[owner.workload.index()].missed_deletion = Some(missed);
         }
     }
@@ -63,11 +76,20 @@ impl World {
     /// Returns `true` if anything has triggered a sync since the StatefulSet missed a deletion.
     pub(crate) fn has_resynced(&self, id: WorkloadId) -> bool {
         let workload = &self.workloads[id.index()];
-        workload.missed_deletion.as_ref().is_some_and(|missed| missed.sync_triggers != self.sync_triggers(workload))
+        workload
+            .missed_deletion
+            .as_ref()
+            .is_some_and(|missed| missed.sync_triggers != self.sync_triggers(workload))
     }
 
     fn sync_triggers(&self, workload: &Workload) -> SyncTriggers {
-        let status = |&id: &PodId| (id, self.pods[id.index()].ready, self.pods[id.index()].is_active());
+        let status = |&id: &PodId| {
+            (
+                id,
+                self.pods[id.index()].ready,
+                self.pods[id.index()].is_active(),
+            )
+        };
         SyncTriggers {
             controller_start: self.leader_since,
             revision: workload.revision,
@@ -87,7 +109,12 @@ impl World {
     /// Terminates the pods of a deleted workload. If `whenDeleted` is Delete, also deletes all PVCs
     /// from its templates, including those of pods that no longer exist. With `orphan`, deletes
     /// neither.
-    pub(crate) fn cascade_workload_deletion(&mut self, id: WorkloadId, find_orphan: bool, log: &mut EventLog) {
+    pub(crate) fn cascade_workload_deletion(
+        &mut self,
+        id: WorkloadId,
+        find_orphan: bool,
+        log: &mut EventLog,
+    ) {
         let workload = &mut self.workloads[id.index()];
         workload.removed = true;
         let pods = core::mem::take(&mut workload.pods);
@@ -115,37 +142,73 @@ impl World {
             let is_owned = |claim: ClaimId| {
                 let spec = &self.claims[claim.index()].spec;
                 let ordinal_of = |template: &Name| {
-                    let rest = spec.name.as_str().strip_prefix(template.as_str())?.strip_prefix('-')?;
-                    let number = rest.strip_prefix(workload.name().as_str())?.strip_prefix('-')?;
+                    let rest = spec
+                        .name
+                        .as_str()
+                        .strip_prefix(template.as_str())?
+                        .strip_prefix('-')?;
+                    let number = rest
+                        .strip_prefix(workload.name().as_str())?
+                        .strip_prefix('-')?;
                     number.parse::<u32>().ok()
                 };
-                let from_template = workload.spec.claim_templates.iter().any(|template| ordinal_of(&template.name).is_some());
+                let from_template = workload
+                    .spec
+                    .claim_templates
+                    .iter()
+                    .any(|template| ordinal_of(&template.name).is_some());
                 from_template && spec.namespace == workload.spec.template.namespace
             };
-            let claims = self.claims().filter(|(id, claim)| !claim.removed && is_owned(*id));
+            let claims = self
+                .claims()
+                .filter(|(id, claim)| !claim.removed && is_owned(*id));
             let claims: Vec<ClaimId> = claims.map(|(id, _)| id).collect();
-            claims.into_iter().for_each(|claim| self.delete_owned_claim(claim, log));
+            claims
+                .into_iter()
+                .for_each(|claim| self.delete_owned_claim(claim, log));
         }
     }
 
     /// Returns the pod with this ordinal that an earlier StatefulSet with the same name orphaned.
     pub(crate) fn find_orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
-        let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
+        let name = Name::numbered(
+            &(String::from(workload.name().as_str()) + "-"),
+            ordinal as usize,
+        );
         let pod = self.pod_named(&workload.spec.template.namespace, &name)?;
         let pod_object = &self.pods[pod.index()];
         let orphaned_by_workload = pod_object.orphaned_by.as_ref() == Some(workload.name());
-        (orphaned_by_workload && pod_object.is_active() && pod_object.owner.is_none()).then_some(pod)
+        (orphaned_by_workload && pod_object.is_active() && pod_object.owner.is_none())
+            .then_some(pod)
     }
 
     /// Adopts an orphaned pod unchanged. It counts as up to date, because the revision covers only
     /// the pod template and not the PVC templates.
-    pub(crate) fn adopt_pod(&mut self, id: WorkloadId, pod: PodId, ordinal: u32, log: &mut EventLog) {
+    pub(crate) fn adopt_pod(
+        &mut self,
+        id: WorkloadId,
+        pod: PodId,
+        ordinal: u32,
+        log: &mut EventLog,
+    ) {
         let revision = self.workloads[id.index()].revision;
         let pod_object = &mut self.pods[pod.index()];
-        pod_object.owner = Some(Owner { workload: id, revision, ordinal });
+        pod_object.owner = Some(Owner {
+            workload: id,
+            revision,
+            ordinal,
+        });
         pod_object.orphaned_by = None;
         self.add_to_workload(id, pod, ordinal);
-        self.record_event(log, Actor::WorkloadController, EventKind::Adopted, ObjectRefs { workload: Some(id), ..ObjectRefs::pod(pod) });
+        self.record_event(
+            log,
+            Actor::WorkloadController,
+            EventKind::Adopted,
+            ObjectRefs {
+                workload: Some(id),
+                ..ObjectRefs::pod(pod)
+            },
+        );
     }
 
     fn delete_owned_claim(&mut self, id: ClaimId, log: &mut EventLog) {
@@ -154,8 +217,15 @@ impl World {
         if claim.deletion_timestamp.is_none() {
             claim.deletion_timestamp = Some(now);
             let spec = &self.claims[id.index()].spec;
-            let user_count = self.pods_protecting_claim(&spec.namespace, &spec.name).count();
-            self.record_event(log, Actor::WorkloadController, EventKind::ClaimTerminating, ObjectRefs::claim(id).with_count(user_count));
+            let user_count = self
+                .pods_protecting_claim(&spec.namespace, &spec.name)
+                .count();
+            self.record_event(
+                log,
+                Actor::WorkloadController,
+                EventKind::ClaimTerminating,
+                ObjectRefs::claim(id).with_count(user_count),
+            );
             self.bump_generation();
         }
     }

@@ -1,6 +1,6 @@
 //! One iteration of the attach/detach reconciler.
 
-use super::{AttachDetachController, RECONCILER_LOOP_PERIOD, MAX_WAIT_FOR_UNMOUNT, operation_key};
+use super::{AttachDetachController, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD, operation_key};
 use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::sorted_set::{insert_sorted, remove_sorted};
@@ -53,23 +53,41 @@ impl AttachDetachController {
     /// Runs one iteration of the reconciler. `order` is the order in which nodes are visited for
     /// attaching. The real controller iterates over a map, so any order is possible, and the first
     /// of two nodes that need the same volume wins.
-    pub fn reconcile(&mut self, now: Millis, order: impl IntoIterator<Item = NodeId>) -> ReconcileResult {
+    pub fn reconcile(
+        &mut self,
+        now: Millis,
+        order: impl IntoIterator<Item = NodeId>,
+    ) -> ReconcileResult {
         let mut result = ReconcileResult::default();
         for index in 0..self.actual.len() {
             self.detach_if_undesired(now, index, &mut result);
         }
         for node in order {
-            let start = self.desired.partition_point(|to_attach| to_attach.node < node);
-            let end = self.desired.partition_point(|to_attach| to_attach.node <= node);
+            let start = self
+                .desired
+                .partition_point(|to_attach| to_attach.node < node);
+            let end = self
+                .desired
+                .partition_point(|to_attach| to_attach.node <= node);
             for index in start..end {
                 self.attach_if_needed(now, index, &mut result);
             }
         }
-        for (index, state) in self.nodes.iter_mut().enumerate().filter(|(_, state)| state.status_update_needed) {
+        for (index, state) in self
+            .nodes
+            .iter_mut()
+            .enumerate()
+            .filter(|(_, state)| state.status_update_needed)
+        {
             state.status_update_needed = false;
-            result.status_updates.push((NodeId(index as u32), state.volumes_attached.clone()));
+            result
+                .status_updates
+                .push((NodeId(index as u32), state.volumes_attached.clone()));
         }
-        let retries = self.operations.backoff_deadlines(now).map(|until| until + Millis(1));
+        let retries = self
+            .operations
+            .backoff_deadlines(now)
+            .map(|until| until + Millis(1));
         let wake = retries.chain(result.requeue_at).min();
         result.requeue_at = wake.map(next_loop_tick);
         result
@@ -81,7 +99,11 @@ impl AttachDetachController {
             (entry.volume, entry.node, entry.multi_attach_allowed)
         };
         let key = operation_key(multi_attach_allowed, node);
-        if self.desired_index(node, volume).is_ok() || !self.operations.can_start(now, volume, key, OperationKind::Detach) {
+        if self.desired_index(node, volume).is_ok()
+            || !self
+                .operations
+                .can_start(now, volume, key, OperationKind::Detach)
+        {
             return;
         }
         let since = *self.actual[index].detach_requested_at.get_or_insert(now);
@@ -99,21 +121,35 @@ impl AttachDetachController {
         }
         // First update the node's status, so that the kubelet no longer mounts the volume.
         state.status_update_needed |= remove_sorted(&mut state.volumes_attached, &volume);
-        if self.operations.start(now, volume, key, OperationKind::Detach) {
+        if self
+            .operations
+            .start(now, volume, key, OperationKind::Detach)
+        {
             let forced = match in_use {
                 true if out_of_service => Some(ForceDetachReason::OutOfService),
                 true => Some(ForceDetachReason::Timeout),
                 false => None,
             };
             let verify_safe_to_detach = !timed_out && !out_of_service;
-            result.calls.push(AttachOperation { kind: OperationKind::Detach, volume, node, verify_safe_to_detach, forced, multi_attach_allowed });
+            result.calls.push(AttachOperation {
+                kind: OperationKind::Detach,
+                volume,
+                node,
+                verify_safe_to_detach,
+                forced,
+                multi_attach_allowed,
+            });
         }
     }
 
     fn attach_if_needed(&mut self, now: Millis, index: usize, result: &mut ReconcileResult) {
         let (volume, node, multi_attach_allowed) = {
             let to_attach = &self.desired[index];
-            (to_attach.volume, to_attach.node, to_attach.multi_attach_allowed)
+            (
+                to_attach.volume,
+                to_attach.node,
+                to_attach.multi_attach_allowed,
+            )
         };
         let key = operation_key(multi_attach_allowed, node);
         if self.operations.is_pending(volume, key) {
@@ -127,7 +163,8 @@ impl AttachDetachController {
         }
         // An uncertain attachment does not block other nodes, so the storage backend has to reject
         // the attach.
-        let attached_elsewhere = !multi_attach_allowed && self.entries(volume).any(|entry| entry.confirmed);
+        let attached_elsewhere =
+            !multi_attach_allowed && self.entries(volume).any(|entry| entry.confirmed);
         if attached_elsewhere {
             if !self.desired[index].multi_attach_reported {
                 self.report_multi_attach_error(index, result);
@@ -135,8 +172,18 @@ impl AttachDetachController {
             }
             return;
         }
-        if self.operations.start(now, volume, key, OperationKind::Attach) {
-            let call = AttachOperation { kind: OperationKind::Attach, volume, node, verify_safe_to_detach: false, forced: None, multi_attach_allowed };
+        if self
+            .operations
+            .start(now, volume, key, OperationKind::Attach)
+        {
+            let call = AttachOperation {
+                kind: OperationKind::Attach,
+                volume,
+                node,
+                verify_safe_to_detach: false,
+                forced: None,
+                multi_attach_allowed,
+            };
             result.calls.push(call);
         }
     }
@@ -145,8 +192,12 @@ impl AttachDetachController {
     fn report_multi_attach_error(&self, index: usize, result: &mut ReconcileResult) {
         let waiting = &self.desired[index];
         let (volume, node) = (waiting.volume, waiting.node);
-        let holders = self.entries(volume).filter(|entry| entry.confirmed && entry.node != node);
-        let users: Vec<_> = holders.flat_map(|entry| self.scheduled_pods(entry.node, volume)).collect();
+        let holders = self
+            .entries(volume)
+            .filter(|entry| entry.confirmed && entry.node != node);
+        let users: Vec<_> = holders
+            .flat_map(|entry| self.scheduled_pods(entry.node, volume))
+            .collect();
         for scheduled_pod in &waiting.scheduled_pods {
             let (mut same_namespace, mut other_namespaces) = (Vec::new(), 0);
             for user in &users {
@@ -156,8 +207,20 @@ impl AttachDetachController {
                     other_namespaces += 1;
                 }
             }
-            let cause = if users.is_empty() { MultiAttachCause::AttachedElsewhere } else { MultiAttachCause::UsedByPods { same_namespace, other_namespaces } };
-            result.multi_attach_errors.push(MultiAttachError { volume, node, pod: scheduled_pod.pod, cause });
+            let cause = if users.is_empty() {
+                MultiAttachCause::AttachedElsewhere
+            } else {
+                MultiAttachCause::UsedByPods {
+                    same_namespace,
+                    other_namespaces,
+                }
+            };
+            result.multi_attach_errors.push(MultiAttachError {
+                volume,
+                node,
+                pod: scheduled_pod.pod,
+                cause,
+            });
         }
     }
 }

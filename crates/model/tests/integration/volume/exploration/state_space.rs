@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, VolumeBindingMode, ClaimPhase, ClaimSpec, StorageClass, Command, Node, ReclaimPolicy, Volume, VolumeId, VolumePhase,
-    World,
+    AccessMode, ClaimPhase, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, Volume,
+    VolumeBindingMode, VolumeId, VolumePhase, World,
 };
 
 /// The maximum number of volumes that exist at a time.
@@ -28,7 +28,12 @@ impl Setting {
         let mut all = Vec::new();
         for binding in VolumeBindingMode::ALL {
             for reclaim in ReclaimPolicy::ALL {
-                all.extend([false, true].map(|zones| Setting { mode, binding, reclaim, zones }));
+                all.extend([false, true].map(|zones| Setting {
+                    mode,
+                    binding,
+                    reclaim,
+                    zones,
+                }));
             }
         }
         all
@@ -36,16 +41,33 @@ impl Setting {
 
     pub(crate) fn start(self) -> World {
         let zone = |text| self.zones.then(|| Zone::new(text).unwrap());
-        let node = |text, zone| Node { name: name(text), zone };
-        let class = StorageClass { name: name("disk"), binding_mode: self.binding, reclaim_policy: self.reclaim };
-        World::new([class], [node("node-a", zone("zone-a")), node("node-b", zone("zone-b"))]).unwrap()
+        let node = |text, zone| Node {
+            name: name(text),
+            zone,
+        };
+        let class = StorageClass {
+            name: name("disk"),
+            binding_mode: self.binding,
+            reclaim_policy: self.reclaim,
+        };
+        World::new(
+            [class],
+            [
+                node("node-a", zone("zone-a")),
+                node("node-b", zone("zone-b")),
+            ],
+        )
+        .unwrap()
     }
 
     /// `data` requests a zone and `logs` does not. For `logs`, an `Immediate` StorageClass
     /// provisions a volume without a zone, which every node can attach.
     fn spec(self, text: &str) -> ClaimSpec {
         let zone = (self.zones && text == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
-        ClaimSpec { zone, ..ClaimSpec::new(name(text), name("disk"), 20, self.mode) }
+        ClaimSpec {
+            zone,
+            ..ClaimSpec::new(name(text), name("disk"), 20, self.mode)
+        }
     }
 
     /// Returns whether a volume can exist that both nodes can attach.
@@ -63,7 +85,10 @@ impl Setting {
             ("claim-exists", true),
             ("unknown-claim", retain),
             ("claim-terminating", true),
-            ("not-provisioned", self.binding == VolumeBindingMode::WaitForFirstConsumer),
+            (
+                "not-provisioned",
+                self.binding == VolumeBindingMode::WaitForFirstConsumer,
+            ),
             ("zone-mismatch", self.zones),
             ("attached-elsewhere", !many && self.reaches_both()),
             ("not-attached-here", true),
@@ -72,11 +97,17 @@ impl Setting {
             ("not-released", true),
             // States.
             ("two pods share a volume on one node", !pod),
-            ("a volume is attached to two nodes", many && self.reaches_both()),
+            (
+                "a volume is attached to two nodes",
+                many && self.reaches_both(),
+            ),
             ("a Released volume is still attached", true),
             ("an Available volume is still attached", retain),
             ("a pod's termination is unconfirmed", force),
-            ("two pods may be writing", force && !many && (pod || self.reaches_both())),
+            (
+                "two pods may be writing",
+                force && !many && (pod || self.reaches_both()),
+            ),
             // Transitions.
             ("a PVC is deleted after its last unmount", true),
             ("a PVC is deleted after a force detach", force),
@@ -86,14 +117,25 @@ impl Setting {
             ("a node confirms termination late", force),
             ("a command is a no-op", true),
         ];
-        rows.into_iter().filter(|row| row.1).map(|row| row.0).collect()
+        rows.into_iter()
+            .filter(|row| row.1)
+            .map(|row| row.0)
+            .collect()
     }
 }
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (mode, binding, reclaim) = (self.mode.as_str(), self.binding.as_str(), self.reclaim.as_str());
-        write!(f, "{mode}, {binding}, {reclaim}, zones {}", if self.zones { "on" } else { "off" })
+        let (mode, binding, reclaim) = (
+            self.mode.as_str(),
+            self.binding.as_str(),
+            self.reclaim.as_str(),
+        );
+        write!(
+            f,
+            "{mode}, {binding}, {reclaim}, zones {}",
+            if self.zones { "on" } else { "off" }
+        )
     }
 }
 
@@ -108,19 +150,34 @@ pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
     let mut moves = Vec::new();
     for text in CLAIMS {
         moves.push(Command::CreateClaim(setting.spec(text)));
-        let Ok(claim) = world.claim_named(&name(text)) else { continue };
+        let Ok(claim) = world.claim_named(&name(text)) else {
+            continue;
+        };
         moves.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
         for (node, pod) in PODS {
-            moves.push(Command::Mount { claim, node: nodes[node], pod: name(pod) });
-            moves.push(Command::Unmount { claim, node: nodes[node], pod: name(pod) });
+            moves.push(Command::Mount {
+                claim,
+                node: nodes[node],
+                pod: name(pod),
+            });
+            moves.push(Command::Unmount {
+                claim,
+                node: nodes[node],
+                pod: name(pod),
+            });
         }
-        moves.extend([Command::UnmountAll { claim }, Command::DeleteClaim { claim }]);
+        moves.extend([
+            Command::UnmountAll { claim },
+            Command::DeleteClaim { claim },
+        ]);
         moves.extend(targets().map(|node| Command::Detach { claim, node }));
         moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
     }
     for (id, volume) in existing(world) {
         moves.push(Command::ClearClaimRef { volume: id });
-        if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } = volume.phase {
+        if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } =
+            volume.phase
+        {
             moves.extend(targets().map(|node| Command::Detach { claim, node }));
             moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
         }
@@ -141,7 +198,9 @@ pub(crate) fn key(world: &World) -> u64 {
     for text in CLAIMS {
         // Take the newest PVC with this name; older ones are deleted.
         let claims = world.claim_ids().map(|id| world.claim(id).unwrap());
-        let newest = claims.filter(|claim| claim.spec.name.as_str() == text).last();
+        let newest = claims
+            .filter(|claim| claim.spec.name.as_str() == text)
+            .last();
         let value = match newest.map(|claim| claim.phase) {
             None | Some(ClaimPhase::Deleted { .. }) => 0,
             Some(ClaimPhase::Pending) => 1,
@@ -162,13 +221,23 @@ pub(crate) fn key(world: &World) -> u64 {
             3,
         );
         let zone = volume.zone.as_ref().map(Zone::as_str);
-        digit([None, Some("zone-a"), Some("zone-b")].iter().position(|candidate| *candidate == zone).unwrap() as u64, 3);
+        digit(
+            [None, Some("zone-a"), Some("zone-b")]
+                .iter()
+                .position(|candidate| *candidate == zone)
+                .unwrap() as u64,
+            3,
+        );
         for node in world.node_ids() {
             digit(u64::from(volume.attachment_on(node).is_some()), 2);
             for (_, pod) in PODS.iter().filter(|pod| pod.0 == node.index()) {
-                let mounted =
-                    volume.attachment_on(node).is_some_and(|attachment| attachment.pods.iter().any(|other| other.as_str() == *pod));
-                let unconfirmed = volume.unconfirmed.iter().any(|writer| writer.node == node && writer.pod.as_str() == *pod);
+                let mounted = volume.attachment_on(node).is_some_and(|attachment| {
+                    attachment.pods.iter().any(|other| other.as_str() == *pod)
+                });
+                let unconfirmed = volume
+                    .unconfirmed
+                    .iter()
+                    .any(|writer| writer.node == node && writer.pod.as_str() == *pod);
                 digit(u64::from(mounted) + 2 * u64::from(unconfirmed), 3);
             }
         }
