@@ -75,7 +75,7 @@ fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String);
 }
 
 /// Translates a suggested kubectl command into a model command, independently of the translation in
-/// `why` that it checks.
+/// `tsunagu-diagnose` that it checks.
 fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
@@ -204,7 +204,7 @@ fn difference(
         let when = fix_search::evaluate_fix(&forecast, goal, vec![command])
             .map_or(Eta::Never, |fix| fix.ready);
         *fixes_checked += 1;
-        (!overlaps(when, claimed)).then(|| format!("{line}: {when:?}, promised {claimed:?}"))
+        (!overlaps(when, claimed)).then(|| format!("{line}: {when:?}, predicted {claimed:?}"))
     })
 }
 

@@ -1,6 +1,6 @@
 //! Properties that must hold for any input. cargo-fuzz calls these functions with inputs from
-//! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations, on any
-//! toolchain.
+//! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations,
+//! on any toolchain.
 
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::{self, LinkError};
@@ -22,23 +22,23 @@ pub fn permalink(bytes: &[u8]) {
             text,
             "a link has only one encoding"
         );
-        chapter(body);
-        script(body);
-        quorum(body);
+        check_demo(body);
+        check_script(body);
+        check_quorum(body);
     }
     let link = permalink::encode(LESSON, text);
     match permalink::decode(&link) {
         Ok(parts) => assert_eq!(parts, (LESSON, text), "a link round-trips"),
         Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
-    chapter(text);
-    script(text);
-    quorum(text);
+    check_demo(text);
+    check_script(text);
+    check_quorum(text);
 }
 
 /// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
 /// violating an invariant and round-trip through its link.
-fn chapter(body: &str) {
+fn check_demo(body: &str) {
     let Ok((settings, actions)) = Settings::parse_permalink(body) else {
         return;
     };
@@ -61,7 +61,7 @@ fn chapter(body: &str) {
 }
 
 /// Treats `body` as a story.
-fn script(body: &str) {
+fn check_script(body: &str) {
     let Ok(script) = Script::read(body) else {
         return;
     };
@@ -74,7 +74,7 @@ fn script(body: &str) {
 }
 
 /// Replays a body that decodes as a `quorum` link.
-fn quorum(body: &str) {
+fn check_quorum(body: &str) {
     let Ok((plan, commands)) = Plan::read(body) else {
         return;
     };

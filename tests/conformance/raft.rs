@@ -169,7 +169,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
             traffic["commits_runs"].as_u64().unwrap(),
         );
         assert!(commits == 0 || led, "{id}: etcd committed under traffic");
-        // R564 of the measurements: an entry was in flight at the partition, and only some members
+        // Scenario R564: an entry was in flight at the partition, and only some members
         // have it.
         let unequal = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
         let in_flight = || {
@@ -385,12 +385,12 @@ fn real_etcd_agrees_in_every_fault() {
         assert_eq!(
             members_where(|endpoint| endpoint.linearizable),
             numbers(&row["linearizable_get_ok"]),
-            "{label}: reads"
+            "{label}: linearizable reads"
         );
         assert_eq!(
             members_where(|endpoint| endpoint.serializable),
             numbers(&row["serializable_get_ok"]),
-            "{label}: local"
+            "{label}: serializable reads"
         );
         assert_eq!(
             members_where(|endpoint| endpoint.stale && endpoint.up),

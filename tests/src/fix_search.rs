@@ -12,11 +12,11 @@ use tsunagu_model::cluster::{
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 
-/// In a cluster with more pods than this, only pods involved in the wait are considered for
+/// In a cluster with more pods than this, only pods that a blocker refers to are considered for
 /// deletion.
 const MAX_PODS_FOR_FULL_SEARCH: usize = 30;
 
-/// A sequence of commands that ends a wait, and its cost.
+/// A sequence of commands that unblocks a goal, and its cost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CandidateFix {
     /// The commands, in order. [`Command::PowerOn`] followed by [`Command::Connect`] stands for

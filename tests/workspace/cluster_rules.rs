@@ -38,7 +38,7 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
     found
 }
 
-/// Advances the world by `length`, calling `observe` every 100 ms.
+/// Advances the clock by `length`, calling `observe` every 100 ms.
 fn advance_and_observe(
     world: &mut World,
     length: Millis,
@@ -50,7 +50,7 @@ fn advance_and_observe(
     }
 }
 
-/// Worlds in which replicas are held back by something that stories cannot express.
+/// Returns clusters whose replicas are blocked by constraints that stories cannot express.
 fn constrained_worlds() -> Vec<World> {
     let (pods, topology_key) = (PodSelector::default(), Arc::<str>::from("rack"));
     let affinity = PodAffinityTerm {

@@ -14,9 +14,9 @@ const DATA: &str = "
 
 /// Runs a story and returns the forecast from its final state.
 fn forecast_after(given: &str, steps: &str) -> Forecast {
-    let text = format!("title: asked\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
+    let text = format!("title: forecast\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
     let story =
-        Story::read("asked", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        Story::read("forecast", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
     assert!(
         timeline
@@ -45,7 +45,7 @@ fn fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
         let seconds = |time: Millis| time.0.div_ceil(1000);
         let ready = match fix.ready {
             Eta::Within(from, to) => format!("{}..{} s", seconds(from), seconds(to)),
-            Eta::Uncertain(..) => "perhaps".to_owned(),
+            Eta::Uncertain(..) => "uncertain".to_owned(),
             Eta::Never => "never".to_owned(),
         };
         let damage = fix
@@ -112,8 +112,8 @@ fn rollout_deadlock() {
         &[
             "web Recreate: 5..100 s",
             "rollout undo web: 0..0 s",
-            "delete pod web-2: perhaps",
-            "delete pod web-1: perhaps",
+            "delete pod web-2: uncertain",
+            "delete pod web-1: uncertain",
         ],
     );
 }
@@ -131,8 +131,8 @@ fn volume_held_by_another_deployment() {
         "report-1",
         &[
             "scale db --replicas=0: 5..100 s, stops db-1",
-            "delete pod report-1: perhaps",
-            "delete pod db-1: perhaps",
+            "delete pod report-1: uncertain",
+            "delete pod db-1: uncertain",
         ],
     );
 }

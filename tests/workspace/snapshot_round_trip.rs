@@ -178,8 +178,13 @@ fn resumed_state_behaves_like_the_original() {
                     continue;
                 }
             };
-            let mut differs = differences("fate", &final_state(&world), &final_state(&resumed));
-            differs.extend(differences("why", &blockers(&world), &blockers(&resumed)));
+            let mut differs =
+                differences("final state", &final_state(&world), &final_state(&resumed));
+            differs.extend(differences(
+                "blockers",
+                &blockers(&world),
+                &blockers(&resumed),
+            ));
             let (a, b) = (
                 format!("{:?}", world.observe()),
                 format!("{:?}", resumed.observe()),

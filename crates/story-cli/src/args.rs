@@ -18,7 +18,7 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Run stories and report the expectations that fail
     ///
-    /// Exit codes: 0 if all expectations pass, 1 if any fails, 2 if a file is unreadable or invalid.
+    /// Exit codes: 0 if all expectations pass, 1 if any fails, 2 on unreadable or invalid input.
     #[command(after_help = RUN_EXAMPLES)]
     Run {
         /// Story files, directories to search for .yaml, .yml and .json files, or - for standard

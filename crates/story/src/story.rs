@@ -35,8 +35,8 @@ impl Story {
     /// Runs the story and checks its expectations. A failed expectation is not an error.
     ///
     /// # Errors
-    /// Fails if the simulator rejects `given`, if a step names an object that does not exist at that
-    /// point, or if the run exceeds [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
+    /// Fails if the simulator rejects `given`, if a step names an object that does not exist at
+    /// that point, or if the run exceeds [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
     pub fn run(&self, lang: Lang) -> Result<Report, Error> {
         self.scenario
             .report(&self.file, lang)

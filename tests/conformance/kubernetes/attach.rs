@@ -216,9 +216,8 @@ impl<'t> Harness<'t> {
         }
         events
             .sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
-        let of = |list: &mut Vec<Value>| list.sort_by_key(Value::to_string);
-        of(&mut detach);
-        of(&mut attach);
+        detach.sort_by_key(Value::to_string);
+        attach.sort_by_key(Value::to_string);
         let entries = self.controller.actual().iter();
         let pairs = |confirmed| {
             let of = self

@@ -108,7 +108,7 @@ fn multi_attach() {
     check_vectors("multi_attach", |row| {
         let expected = row["multi_attach_allowed"].as_bool().unwrap();
         check_eq(
-            "many nodes",
+            "multi_attach_allowed",
             expected,
             modes(&row["pv_modes"]).is_multi_attach_allowed(),
         )

@@ -81,7 +81,7 @@ fn claim(claim: &Value) -> ClaimSpec {
         name: name(&claim["name"]),
         class: optional_name("class"),
         size: Quantity::from_gib(1),
-        access_modes: access_modes,
+        access_modes,
         block: false,
         data_source: None,
         explicitly_no_class: false,

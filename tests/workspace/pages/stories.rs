@@ -1,4 +1,4 @@
-//! Every story of `volume` in the page, opened by the link that `cargo xtask story link` makes.
+//! Renders every `volume` story from the permalink that `cargo xtask story link` creates.
 
 use super::html::{count, lesson};
 use std::path::Path;

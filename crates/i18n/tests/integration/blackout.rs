@@ -19,7 +19,7 @@
 //! - db: never recovers without an operator or the node (3 b). wiki: never recovers, because of
 //!   Multi-Attach while the old pod is still in the desired state (3 a) if its zone has another
 //!   node, and otherwise because of volume-affinity (4). The same applies to shop.
-//! - `for a minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
+//! - `for 1 minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
 //!   nodes.
 //! - Without a quorum, no pod is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites).
 //!   None is evicted after the quorum returns either, because each node gets its full grace period
@@ -29,8 +29,8 @@
 //!   service does not. With hv-a, the service survives but the quorum does not.
 //! - vpn: the pods in B keep running unobserved. A pod evicted there gets a second copy in A (web)
 //!   or none (shop, whose disk is in B).
-//! - `do taint`: only for a node that is powered off, and only if the model shows that it unblocks
-//!   a pod (3 c).
+//! - `runbook taint`: only for a node that is powered off, and only if the model shows that it
+//!   unblocks a pod (3 c).
 //! - sessions: nothing resumes without writes, an unreachable node is fenced first, and a power
 //!   loss also loses the mounts.
 
@@ -47,9 +47,9 @@ use tsunagu_model::time::Millis;
 
 /// One minute exceeds the grace period; 15 minutes exceeds the grace period plus the toleration.
 const DURATIONS: [(&str, Option<Millis>); 3] = [
-    ("for a minute", Some(Millis::minutes(1))),
-    ("for a quarter of an hour", Some(Millis::minutes(15))),
-    ("for good", None),
+    ("for 1 minute", Some(Millis::minutes(1))),
+    ("for 15 minutes", Some(Millis::minutes(15))),
+    ("permanently", None),
 ];
 
 fn time(time: Millis) -> String {
@@ -62,8 +62,8 @@ fn time(time: Millis) -> String {
 
 fn back(back: Recovery) -> String {
     match back {
-        Recovery::Unaffected => "kept".into(),
-        Recovery::Between(Millis::ZERO, to) => format!("kept..{}", time(to)),
+        Recovery::Unaffected => "unaffected".into(),
+        Recovery::Between(Millis::ZERO, to) => format!("unaffected..{}", time(to)),
         Recovery::Between(from, to) => format!("{}..{}", time(from), time(to)),
         Recovery::Uncertain(from) => format!("{}..never", time(from)),
         Recovery::Never => "never".into(),
@@ -120,8 +120,12 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
         line(
             "api",
             format!(
-                "not at {dark}; in the end {}",
-                if end.is_empty() { "at all" } else { "the same" }
+                "unavailable on {dark}; finally {}",
+                if end.is_empty() {
+                    "available"
+                } else {
+                    "still unavailable"
+                }
             ),
         );
     }
@@ -150,11 +154,16 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             .unwrap();
         let mut summary = format!("{} of {}", min_working, workload.replicas);
         if min_working == 0 {
-            write!(summary, ", one again {}", back(app.first_pod_recovery)).unwrap();
+            write!(
+                summary,
+                ", first pod recovers {}",
+                back(app.first_pod_recovery)
+            )
+            .unwrap();
         }
         write!(
             summary,
-            ", all again {}, then on {}",
+            ", all pods recover {}, finally on {}",
             back(app.all_pods_recovery),
             nodes(&app.nodes.end)
         )
@@ -167,7 +176,7 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
                 .map(|blocker| blocker.rule.as_str())
                 .collect::<Vec<_>>();
             if !rules.is_empty() {
-                write!(summary, "; waits for {}", rules.join(" > ")).unwrap();
+                write!(summary, "; blocked by {}", rules.join(" > ")).unwrap();
             }
         }
         line(workload.name.as_str(), summary);
@@ -175,12 +184,12 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
     for volume in &answer.volumes {
         if volume.risk.during_outage != Risk::None || volume.risk.end != Risk::None {
             let name = world.volume(volume.volume).unwrap().spec.name.as_str();
-            let summary = |risk: Risk, at: &[NodeId]| format!("{} at {}", risk.as_str(), nodes(at));
+            let summary = |risk: Risk, at: &[NodeId]| format!("{} on {}", risk.as_str(), nodes(at));
             let (dark, end) = (
                 summary(volume.risk.during_outage, &volume.attached.during_outage),
                 summary(volume.risk.end, &volume.attached.end),
             );
-            line(name, format!("{dark}; in the end {end}"));
+            line(name, format!("{dark}; finally {end}"));
         }
     }
     for (at, session) in answer.sessions.iter().enumerate() {
@@ -195,13 +204,13 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
         if dark != "works" || end != "works" {
             line(
                 &format!("session-{}", at + 1),
-                format!("{dark}; in the end {end}"),
+                format!("{dark}; finally {end}"),
             );
         }
     }
     for step in &answer.steps {
         let summary = match step {
-            RunbookStep::WaitForQuorum => "wait for the quorum".into(),
+            RunbookStep::WaitForQuorum => "wait for quorum".into(),
             RunbookStep::RestoreQuorum {
                 from,
                 has_all_writes: whole,
@@ -209,10 +218,14 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
                 let from = &layout.etcd_placement().member(*from).unwrap().name;
                 format!(
                     "restore from {from}, {}",
-                    if *whole { "whole" } else { "perhaps behind" }
+                    if *whole {
+                        "has all writes"
+                    } else {
+                        "may lack writes"
+                    }
                 )
             }
-            RunbookStep::BypassLoadBalancers => "another door".into(),
+            RunbookStep::BypassLoadBalancers => "bypass the load balancers".into(),
             RunbookStep::Taint {
                 node: id,
                 recovered_workloads: frees,
@@ -228,16 +241,19 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
                     workloads.chain(sessions).collect::<Vec<_>>().join(" ")
                 )
             }
-            RunbookStep::DoNotTaint(id) => format!("leave {} alone", node(id)),
-            RunbookStep::RepairStorage { machine: at } => format!("mend {}", machine(*at)),
+            RunbookStep::DoNotTaint(id) => format!("do not taint {}", node(id)),
+            RunbookStep::RepairStorage { machine: at } => format!("repair {}", machine(*at)),
             RunbookStep::CheckFilesystem(id) => {
-                format!("check {}", world.volume(*id).unwrap().spec.name)
+                format!(
+                    "check the file system of {}",
+                    world.volume(*id).unwrap().spec.name
+                )
             }
         };
-        line("do", summary);
+        line("runbook", summary);
     }
     if text.is_empty() {
-        "  nothing changes\n".into()
+        "  no impact\n".into()
     } else {
         text
     }

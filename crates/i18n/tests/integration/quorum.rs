@@ -147,8 +147,8 @@ fn events_and_rejections_have_distinct_messages() {
             println!("{sentence}");
             sentences.insert(sentence);
         }
-        // `Free` and `Disturbed` have the same text with different times; `Kept` and `Returned` are
-        // identical.
+        // `Election` and `Disrupted` have the same text with different times; `LeaderKept` and
+        // `QuorumRestored` are identical.
         assert_eq!(sentences.len(), events().len() - 1, "messages are distinct");
         for rejection in rejections() {
             let sentence = messages::rejection(&world, &rejection, lang);

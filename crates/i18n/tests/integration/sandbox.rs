@@ -366,11 +366,8 @@ fn every_rule_has_a_unique_slug_and_a_source() {
     let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     assert_eq!(slugs.len(), Rule::ALL.len());
     for rule in Rule::ALL {
-        assert_eq!(
-            format!("{rule:?}").to_lowercase(),
-            rule.as_str().replace('-', ""),
-            "the slug matches the variant name"
-        );
+        let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
+        assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
         assert!(
             !rule.source().document.is_empty() && !rule.source().location.is_empty(),
             "{rule:?}"

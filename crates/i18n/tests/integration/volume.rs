@@ -94,22 +94,22 @@ fn assert_well_formed(text: &str, lang: Lang) {
 fn event_name(event: &Event) -> &'static str {
     match event {
         Event::ClaimCreated { .. } => "ClaimCreated",
-        Event::WaitForFirstConsumer { .. } => "WaitsForFirstConsumer",
+        Event::WaitForFirstConsumer { .. } => "WaitForFirstConsumer",
         Event::Provisioned { .. } => "Provisioned",
         Event::Bound { .. } => "Bound",
         Event::Attached { .. } => "Attached",
         Event::AlreadyAttached { .. } => "AlreadyAttached",
         Event::Mounted { .. } => "Mounted",
         Event::AlreadyMounted { .. } => "AlreadyMounted",
-        Event::ConcurrentWritersPossible { .. } => "TwoMayWrite",
-        Event::PodConfirmed { .. } => "Answered",
+        Event::ConcurrentWritersPossible { .. } => "ConcurrentWritersPossible",
+        Event::PodConfirmed { .. } => "PodConfirmed",
         Event::Unmounted { .. } => "Unmounted",
         Event::NothingMounted { .. } => "NothingMounted",
         Event::Detached { .. } => "Detached",
         Event::ForceDetached { .. } => "ForceDetached",
-        Event::PodUnconfirmed { .. } => "LeftUnconfirmed",
+        Event::PodUnconfirmed { .. } => "PodUnconfirmed",
         Event::NothingAttached { .. } => "NothingAttached",
-        Event::ClaimTerminating { .. } => "Terminating",
+        Event::ClaimTerminating { .. } => "ClaimTerminating",
         Event::ClaimDeleted { .. } => "ClaimDeleted",
         Event::Released { .. } => "Released",
         Event::VolumeDeleted { .. } => "VolumeDeleted",
@@ -145,7 +145,7 @@ fn page_events_render_in_both_languages() {
     // The page always creates a new pod and never unmounts a single one, so these two events occur
     // only in the model. They are tested below.
     assert_eq!(covered.len(), 21 - 2, "covered: {covered:?}");
-    assert!(!covered.contains("AlreadyMounted") && !covered.contains("Answered"));
+    assert!(!covered.contains("AlreadyMounted") && !covered.contains("PodConfirmed"));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn model_only_events_render() {
     fixture.ok("force-detach data");
     let answered = fixture.ok("unmount data node-a web-1");
     let names: Vec<&str> = repeated.iter().chain(&answered).map(event_name).collect();
-    assert_eq!(names, ["AlreadyMounted", "Answered", "Unmounted"]);
+    assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
     for event in repeated.iter().chain(&answered) {
         for lang in Lang::ALL {
             let sentence = volume::event(&fixture.world, event, lang);
@@ -334,8 +334,7 @@ fn language_is_selected_by_tag() {
     }
 }
 
-/// The small build of the lesson has no messages for these rejections; see `FOREIGN` in
-/// `crates/i18n/src/texts.rs`.
+/// These rejections need input that the chapter's controls cannot produce.
 #[test]
 fn chapter_never_triggers_story_only_rejections() {
     walk(|timeline| {

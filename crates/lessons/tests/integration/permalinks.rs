@@ -37,7 +37,7 @@ fn presses() -> impl Strategy<Value = Vec<UserAction>> {
 }
 
 /// Replaces `count` bytes of a link's payload at `at` and returns the new body. This simulates a
-/// hand-made link, which has a valid checksum.
+/// hand-crafted link, which has a valid checksum.
 fn tamper(link: &str, at: Index, count: usize, replacement: Vec<u8>) -> String {
     let body = link.split('.').nth(2).expect("a body");
     let mut bytes = URL_SAFE_NO_PAD.decode(body).expect("base64");
@@ -177,7 +177,9 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     for at in 0..3 {
         let name = Name::new(&format!("data-{at}")).expect("a valid name");
         let spec = ClaimSpec::new(name, class("disk").name, 1, AccessMode::ReadWriteOnce);
-        world.apply(&Command::CreateClaim(spec)).expect("accepted");
+        world
+            .apply(&Command::CreateClaim(spec))
+            .expect("the PVC is created");
     }
     let claim = select(world.claim_ids().collect::<Vec<_>>());
     let volume = select(world.volume_ids().collect::<Vec<_>>());
@@ -321,7 +323,7 @@ fn example_story() -> Script {
     let claim = Timeline::from_start(given.clone())
         .now()
         .claim_named(&name("data"))
-        .expect("given");
+        .expect("the PVC exists");
     let steps = vec![
         Command::Attach {
             claim,

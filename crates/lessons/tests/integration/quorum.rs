@@ -288,7 +288,7 @@ fn learner_does_not_affect_quorum_until_promoted() {
     assert!(endpoint.writes && !endpoint.stale);
 }
 
-/// R70: two of three machines are either destroyed at once or removed one at a time.
+/// Report R70: two of three machines are either destroyed at once or removed one at a time.
 #[test]
 fn members_must_be_removed_one_at_a_time() {
     let mut fixture = Fixture::new(3, &[]);

@@ -85,7 +85,7 @@ impl Plan {
             members,
             links.collect(),
         )
-        .expect("sound")
+        .expect("a valid placement")
     }
 
     fn default_placement(&self) -> Placement {
@@ -320,7 +320,8 @@ fn sites(counts: &[usize]) -> Placement {
             members.push(Member::voter(&format!("m{site}-{index}"), needs));
         }
     }
-    Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new()).expect("sound")
+    Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new())
+        .expect("a valid placement")
 }
 
 /// Returns every distribution of `voters` members over `sites` sites.

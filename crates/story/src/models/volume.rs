@@ -222,8 +222,8 @@ fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<V
     })
 }
 
-/// Builds a world with more PVCs and PVs than the story can create, so that its last IDs are unknown
-/// to the story's world. This simulator has no other way to construct such IDs.
+/// Builds a world with more PVCs and PVs than the story can create, so that its last IDs are
+/// unknown to the story's world. This simulator has no other way to construct such IDs.
 fn larger_world(context: &Context<'_>) -> Option<World> {
     let name = |index: usize| Name::new(&format!("n{index}")).ok();
     let class = StorageClass {

@@ -165,8 +165,8 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         })
     }
 
-    /// Like [`Context::resolve`], but falls back to the last of `objects` that had the name, so that
-    /// a step can refer to a deleted object.
+    /// Like [`Context::resolve`], but falls back to the last of `objects` that had the name, so
+    /// that a step can refer to a deleted object.
     pub(crate) fn resolve_latest<Id: Copy>(
         &self,
         kind: &str,

@@ -129,7 +129,7 @@ fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
             });
             compare(
                 comparisons,
-                "link",
+                "symlink",
                 "ok",
                 harness.tamper(TamperAction::Symlink),
             );

@@ -422,7 +422,7 @@ pub(crate) fn others(id: &str, result: &Value, comparisons: &mut Comparisons) {
         "SYMLINK-target" => {
             compare(
                 comparisons,
-                "link",
+                "symlink",
                 "ok",
                 harness.tamper(TamperAction::Symlink),
             );

@@ -1,5 +1,5 @@
 //! Checks the cluster model against the CSI specification: access modes, state transitions and
-//! error codes. `explore_cluster.rs` checks that the transitions hold in every interleaving.
+//! error codes. `explorer.rs` checks that the transitions hold in every interleaving.
 
 use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
 use tsunagu_model::cluster::{AccessModes, Rule};

@@ -1,4 +1,4 @@
-//! Explores every interleaving of the controllers in a small cluster (`explore/cluster.rs`), with
+//! Explores every interleaving of the controllers in a small cluster (see `explorer.rs`), with
 //! faults and user actions at every point. The cluster has one single-node volume, two nodes and
 //! one Deployment, so at most two pods exist at a time.
 

@@ -1,5 +1,5 @@
 //! Explores statically provisioned PVs and their PVCs in every order of creation, deletion, release
-//! and use, with user actions at every point. See `explore/cluster.rs` for the bounds of the
+//! and use, with user actions at every point. See `explorer.rs` for the bounds of the
 //! search.
 
 use super::explorer::{Search, assert_counts, explore};

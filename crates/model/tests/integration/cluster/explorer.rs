@@ -170,7 +170,7 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
         let used = before
             .node(node)
             .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
-        // In that case the controller reads the Node again and aborts the call.
+        // If the volume is in use, the controller reads the Node again and aborts the call.
         let mut flights = after
             .in_flight_calls()
             .iter()

@@ -372,7 +372,7 @@ fn explore_for(
             if let Some(harm) = after.harms().into_iter().find(is_target) {
                 return Exploration {
                     states,
-                    covered: covered,
+                    covered,
                     harm: Some((harm, history(&parents, current))),
                 };
             }
@@ -381,13 +381,13 @@ fn explore_for(
     }
     Exploration {
         states,
-        covered: covered,
+        covered,
         harm: None,
     }
 }
 
 /// Checks the invariants that concern a transition rather than a single state. The other invariants
-/// are either harms or hold even without guards (`World::broken`).
+/// are either harms or hold even without guards (`World::violated_invariant`).
 fn violated_transition_invariant(
     before: &World,
     command: &Command,
@@ -440,16 +440,16 @@ fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let finished = world.claims().iter().filter(|claim| claim.removed).count();
     let mounted = world.pods().iter().any(|pod| !pod.mounts.is_empty());
     let facts = [
-        (working == 1, "an agent works on the volume"),
+        (working == 1, "an agent is using the volume"),
         (
             finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed),
-            "a session is over",
+            "a session has ended",
         ),
         (
             finished == 1 && working == 1,
-            "the next session works on the same volume",
+            "the next session reuses the volume",
         ),
-        (finished == 2, "two sessions are over"),
+        (finished == 2, "two sessions have ended"),
         (world.pods().len() == 3, "a pod was recreated"),
         (
             world.volumes()[volume.index()].phase == VolumePhase::Deleted,
@@ -461,7 +461,7 @@ fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
                     .nodes()
                     .iter()
                     .any(|node| node.health == NodeHealth::Partitioned),
-            "a bound node is cut off",
+            "a node is partitioned while a volume is mounted",
         ),
     ];
     covered.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
@@ -511,9 +511,9 @@ fn no_harm_with_all_guards_enabled() {
     assert!(one.harm.is_none(), "{:?}", one.harm);
     assert_eq!(one.states, 18_932);
     let common = [
-        "a bound node is cut off",
-        "a session is over",
-        "an agent works on the volume",
+        "a node is partitioned while a volume is mounted",
+        "a session has ended",
+        "an agent is using the volume",
         "the volume was deleted on purpose",
     ];
     let only_one = ["a pod was recreated"];
@@ -525,8 +525,8 @@ fn no_harm_with_all_guards_enabled() {
         assert!(two.harm.is_none(), "{:?}", two.harm);
         assert_eq!(two.states, 771_688);
         let only_two = [
-            "the next session works on the same volume",
-            "two sessions are over",
+            "the next session reuses the volume",
+            "two sessions have ended",
         ];
         assert_eq!(two.covered, common.into_iter().chain(only_two).collect());
     }
@@ -604,17 +604,17 @@ const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
     "ForeignVolume",
     "FilesWiped",
     "StaleReady",
-    "Astray",
-    "BesideVolume",
-    "Stacked",
-    "TwoWriters",
-    "BesideVolume",
+    "MountOutsidePod",
+    "WorkingOutsideVolume",
+    "StackedMounts",
+    "ConcurrentWriters",
+    "WorkingOutsideVolume",
     "StaleReady",
-    "TwoWriters",
+    "ConcurrentWriters",
     "FilesWiped",
     "FilesWiped",
     "FilesWiped",
-    "Destroyed",
+    "DeletedWhileMounted",
 ];
 
 /// Returns the first harm that occurs without `guard`, and the history that leads to it.
@@ -680,10 +680,10 @@ fn each_part_of_the_template_is_needed() {
                 ..late
             },
             true,
-            "WaitsForEver",
+            "ReadyNotVisible",
             wait,
         ),
-        (late, false, "BesideVolume", beside),
+        (late, false, "WorkingOutsideVolume", beside),
     ] {
         let mut setup = presets::setup();
         setup.template = template;

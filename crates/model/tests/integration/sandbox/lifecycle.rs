@@ -1,4 +1,5 @@
-//! Late binding on the text's board: the normal lifecycle, the warm pool and both kinds of pause.
+//! Late binding with the default setup: the normal lifecycle, the warm pool and both kinds of
+//! pause.
 
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;

@@ -118,7 +118,7 @@ fn claim_binds_the_smallest_matching_volume() {
     assert_eq!(
         bound_to(&mut world, spec("c", "kept", 20, None)),
         Some(volumes[0]),
-        "50"
+        "the 50 GiB volume"
     );
     assert_eq!(
         bound_to(&mut world, spec("d", "kept", 20, None)),
@@ -205,7 +205,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
     assert_eq!(bound_volume(41, a), None);
 }
 
-/// The PVC is gone, the PV was retained, and the node confirms the pod afterwards.
+/// The PVC is gone, the PV was retained, and the node later confirms that the pod stopped.
 #[test]
 fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
     let mut world = world();
