@@ -37,7 +37,7 @@ fn main() {
     }
     times.sort_by(f64::total_cmp);
     let verdict = if times[2] <= BUDGET_SECS {
-        "kept"
+        "met"
     } else {
         "MISSED"
     };

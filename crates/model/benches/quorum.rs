@@ -51,7 +51,7 @@ fn large_placement() -> Placement {
         link(0, 2, redundant(27)),
         link(1, 2, Dependencies(vec![single(29)])),
     ];
-    Placement::new(domains, (0..7).map(voter).collect(), links).expect("sound")
+    Placement::new(domains, (0..7).map(voter).collect(), links).expect("the placement is valid")
 }
 
 fn main() {

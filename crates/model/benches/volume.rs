@@ -48,7 +48,7 @@ const COMMAND_KINDS: [&str; 10] = [
     "unmount all",
     "detach",
     "delete claim",
-    "request",
+    "create claim",
 ];
 
 /// Nanoseconds for each kind of command.
@@ -87,7 +87,7 @@ fn main() {
     patterns.iter().for_each(|(name, costs)| row(name, *costs));
     let [_, (_, [small, large]), _] = patterns;
     let within_budget = large <= MAX_RATIO * small && large <= MAX_NANOS;
-    let verdict = if within_budget { "kept" } else { "MISSED" };
+    let verdict = if within_budget { "met" } else { "MISSED" };
     println!("\nbudget, in turn: at most {MAX_RATIO} times and {MAX_NANOS} ns: {verdict}");
 }
 

@@ -2,27 +2,28 @@
 //!
 //! In the `volume` model, the user performs every step. Here the user creates PVCs, pods and
 //! workloads, machines lose power, and the controllers do the rest. Each controller has its own
-//! file. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
+//! module. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
 //! next. Where real clusters vary, such as in the age of the last lease when power is lost, the
 //! [`Pace`](crate::time::Pace) selects early, typical or late timing.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::cluster::{Command, PodSpec, Rule, small};
+//! use tsunagu_model::cluster::{Command, Rule, examples};
 //! use tsunagu_model::time::Millis;
 //!
 //! // The node of a single-replica Deployment with a ReadWriteOnce volume loses power.
 //! let mut world = examples::world(examples::Workload::Deployment, Default::default());
-//! let node = world.pods().next().and_then(|(_, pod)| pod.on()).expect("the pod is scheduled");
+//! let node = world.pods().find_map(|(_, pod)| pod.node_id()).expect("the pod is scheduled");
 //! world.apply(&Command::PowerOff(node)).expect("the node exists");
 //! world.apply(&Command::Advance(Millis::hours(24))).expect("time can always advance");
 //!
 //! // A day later the replacement is still waiting. The old pod's termination is unconfirmed, so
 //! // the volume is still desired on the old node and the six-minute timer has not started.
-//! let (waiting, _) = world.pods().last().expect("there are two pods");
-//! let why = world.why(waiting);
-//! assert_eq!(why.last().map(|link| link.rule), Some(Rule::UnconfirmedEnd));
-//! assert!(why.last().is_some_and(|link| link.ends.never()));
+//! let (replacement, _) = world.pods().last().expect("there are two pods");
+//! let blockers = world.pod_blockers(replacement);
+//! let root_cause = blockers.last().expect("the pod is blocked");
+//! assert_eq!(root_cause.rule, Rule::TerminationUnconfirmed);
+//! assert!(root_cause.resolution.is_never());
 //! ```
 //!
 //! The model follows Kubernetes v1.36. Each controller's module documentation lists what it does

@@ -1,4 +1,4 @@
-//! Typed indices into the object lists of a simulated world.
+//! Typed indices into the object lists of a simulation.
 
 /// Declares an index type for each name.
 macro_rules! ids {

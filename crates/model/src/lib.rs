@@ -1,41 +1,48 @@
-//! How storage reaches a program in a cluster: the rules, and nothing else.
+//! Deterministic simulators of Kubernetes storage, etcd quorum and agent sandboxes.
 //!
 //! ```
 //! use tsunagu_model::Timeline;
 //! use tsunagu_model::place::{Name, NodeId};
-//! use tsunagu_model::volume::{AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Node, Reclaim, Rule, World};
+//! use tsunagu_model::volume::{
+//!     AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rule, StorageClass,
+//!     VolumeBindingMode, World,
+//! };
 //!
-//! let name = |text| Name::new(text).expect("a valid name");
-//! let class = Class { name: name("disk"), binding: Binding::Immediate, reclaim: Reclaim::Delete };
+//! let name = |text| Name::new(text).expect("the name is valid");
+//! let class = StorageClass {
+//!     name: name("disk"),
+//!     binding_mode: VolumeBindingMode::Immediate,
+//!     reclaim_policy: ReclaimPolicy::Delete,
+//! };
 //! let nodes = ["node-a", "node-b"].map(|text| Node { name: name(text), zone: None });
-//! let mut timeline = Timeline::new(World::new([class], nodes).expect("unique names"));
+//! let mut timeline = Timeline::new(World::new([class], nodes).expect("the names are unique"));
 //!
 //! let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
-//! timeline.apply(Command::Request(spec));
-//! let claim = ClaimId::nth(0);
-//! let [node_a, node_b] = [0, 1].map(NodeId::nth);
+//! timeline.apply(Command::CreateClaim(spec));
+//! let claim = ClaimId::from_index(0);
+//! let [node_a, node_b] = [0, 1].map(NodeId::from_index);
 //!
-//! // ReadWriteOnce counts nodes: two pods of one node may share ...
+//! // ReadWriteOnce limits nodes, not pods, so two pods on one node can share the volume.
 //! timeline.apply(Command::Attach { claim, node: node_a });
 //! timeline.apply(timeline.now().next_mount(claim, node_a));
 //! timeline.apply(timeline.now().next_mount(claim, node_a));
 //! assert!(timeline.last().is_some_and(|step| step.outcome.is_ok()));
 //!
-//! // ... and a second node may not.
+//! // Attaching it to a second node is rejected.
 //! let step = timeline.apply(Command::Attach { claim, node: node_b });
-//! assert_eq!(step.refusal().map(|refusal| refusal.rule()), Some(Rule::AttachedElsewhere));
+//! assert_eq!(step.rejection().map(|rejection| rejection.rule()), Some(Rule::AttachedElsewhere));
 //! ```
 //!
-//! - [`place`]: names, zones and nodes, the vocabulary that the models share.
-//! - [`quorum`]: voters, failure domains, links and leaders.
-//! - [`volume`]: claim, provision, attach, mount, by hand.
-//! - [`cluster`]: the same in motion: controllers, time, and nodes that die.
-//! - [`sandbox`]: late binding: warm sandboxes, and a volume that arrives after the start.
-//! - [`time`]: moments, and the ranges that real systems keep to.
-//! - [`timeline`]: steps, undo, seek, replay: one mechanism for page, stories and permalinks.
+//! - [`volume`]: the volume lifecycle (provision, attach, mount), driven one step at a time.
+//! - [`cluster`]: the same lifecycle with controllers, time and node failures.
+//! - [`quorum`]: etcd members, failure domains, network links and leader election.
+//! - [`sandbox`]: late binding, which mounts a volume into a sandbox that is already running.
+//! - [`place`]: names, zones and node IDs, shared by all models.
+//! - [`time`]: simulated time, and ranges of durations.
+//! - [`timeline`]: a command history with undo, seek and replay.
 //!
-//! There is no clock, no chance, no sentence and no I/O here. `#![no_std]` holds without
-//! exception, so that a use of the operating system has to be asked for in writing.
+//! This crate has no real clock, randomness, user-facing messages or I/O. It is always
+//! `#![no_std]`, which keeps it from using the operating system by accident.
 #![no_std]
 
 extern crate alloc;

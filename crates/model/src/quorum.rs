@@ -1,33 +1,41 @@
-//! Voters, failure domains, links and leaders: how many chances three machines are.
+//! Simulates an etcd cluster: voting members, failure domains, network links and leader election.
 //!
-//! A vote is a member's; whether two votes are two chances is decided by what both need. A
-//! [`Placement`] says what each voter and each way between two needs to live; the answers are
-//! computed from it: who can lead, what is served where, which losses are fatal.
+//! Members fail independently only if they share no dependencies. A [`Placement`] lists the failure
+//! domains that each member and each link between members depends on. From it, the model computes
+//! which members can become leader, which requests each endpoint serves, and which failures lose
+//! quorum.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::quorum::{Command, Domain, DomainId, Domains, Kind, Member, Needs, Numbered};
-//! use tsunagu_model::quorum::{Placement, Settings, World};
+//! use tsunagu_model::quorum::{
+//!     Command, Dependencies, Domain, DomainId, DomainKind, Domains, Member, Numbered, Placement,
+//!     Settings, World,
+//! };
 //!
-//! // Two voters in site A and one in site B.
-//! let sites = ["site-a", "site-b"].map(|name| Domain { name: name.into(), kind: Kind::Site });
+//! // Two voting members in site A, and one in site B.
+//! let site = |name: &str| Domain { name: name.into(), kind: DomainKind::Site };
+//! let sites = vec![site("site-a"), site("site-b")];
 //! let [a, b] = [0, 1].map(DomainId::numbered);
-//! let voters = [("m1", a), ("m2", a), ("m3", b)].map(|(name, site)| Member::voter(name, Needs::all([site])));
-//! let placement = Placement::new(sites.into(), voters.into(), Vec::new()).expect("a valid placement");
+//! let voters = [("m1", a), ("m2", a), ("m3", b)]
+//!     .map(|(name, domain)| Member::voter(name, Dependencies::all([domain])));
+//! let placement = Placement::new(sites, voters.into(), Vec::new()).expect("the input is valid");
 //!
 //! // Site A is a single point of failure.
-//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), [Domains::one(a)]);
+//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), [Domains::singleton(a)]);
 //!
 //! // The cluster keeps its leader when site B fails.
-//! let mut world = World::new(placement, Settings::default(), None).expect("no leader is requested");
-//! world.apply(&Command::Fail(Domains::one(b))).expect("the site exists");
+//! let mut world = World::new(placement, Settings::default(), None).expect("any member may lead");
+//! world.apply(&Command::Fail(Domains::singleton(b))).expect("the site exists");
 //! assert!(world.leader().is_some());
 //! ```
 //!
-//! Left out: ways that carry one direction only; a client's way to a member;
-//! disks that lie or are slow; authentication; downgrades; learners' lag (one that is reached has
-//! the log). Member changes are asked of the leader and counted at once. Of several members that
-//! can be elected the first is, since whose timeout ends first is chance: `MoveLeader` shows another.
+//! Not modeled: one-way link failures; the network between a client and a member; disks that are
+//! slow or do not honor `fsync`; authentication; downgrades; learner lag, so a reachable learner is
+//! always up to date.
+//!
+//! Membership changes go to the leader and take effect immediately. If several members are
+//! electable, the first one wins. In etcd this depends on randomized timeouts, so use
+//! [`Command::MoveLeader`] to explore the other outcomes.
 
 mod advice;
 #[cfg(feature = "testing")]

@@ -119,7 +119,7 @@ impl Timing {
     /// use tsunagu_model::time::{Millis, Pace, Timing};
     ///
     /// let report = Timing::secs(0, 5, 10);
-    /// assert_eq!(report.at(Pace::Usual), Millis::secs(5));
+    /// assert_eq!(report.at(Pace::Typical), Millis::secs(5));
     /// assert_eq!(Pace::ALL.map(|pace| report.at(pace).0), [0, 5_000, 10_000]);
     /// ```
     #[must_use]

@@ -1,4 +1,4 @@
-//! Steps, undo, seek and replay: one mechanism for the page, stories and permalinks.
+//! A command history with undo, seek and replay, shared by lesson pages, stories and permalinks.
 
 use crate::model::Model;
 use alloc::vec::Vec;

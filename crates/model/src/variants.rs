@@ -6,7 +6,7 @@ use strum::VariantArray;
 /// can be iterated and mapped by value.
 ///
 /// # Panics
-/// If `T` does not have exactly `N` variants. In a constant, this is a compile error.
+/// Panics if `T` does not have exactly `N` variants. In a constant, this is a compile error.
 #[must_use]
 pub const fn variants<T: VariantArray + Copy, const N: usize>() -> [T; N] {
     *T::VARIANTS

@@ -8,15 +8,21 @@
 //! ```
 //! use tsunagu_model::Model;
 //! use tsunagu_model::place::{Name, Zone};
-//! use tsunagu_model::volume::{AccessMode, Binding, ClaimSpec, Class, Command, Node, Reclaim, World};
+//! use tsunagu_model::volume::{
+//!     AccessMode, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, VolumeBindingMode, World,
+//! };
 //!
 //! let name = |text| Name::new(text).expect("the name is valid");
-//! let class = Class { name: name("late"), binding: Binding::WaitForFirstConsumer, reclaim: Reclaim::Delete };
+//! let class = StorageClass {
+//!     name: name("late"),
+//!     binding_mode: VolumeBindingMode::WaitForFirstConsumer,
+//!     reclaim_policy: ReclaimPolicy::Delete,
+//! };
 //! let node = Node { name: name("node-a"), zone: Zone::new("zone-a").ok() };
 //! let mut world = World::new([class], [node]).expect("the names are unique");
 //!
 //! let spec = ClaimSpec::new(name("data"), name("late"), 20, AccessMode::ReadWriteOnce);
-//! world.apply(&Command::Request(spec)).expect("the StorageClass exists");
+//! world.apply(&Command::CreateClaim(spec)).expect("the StorageClass exists");
 //! let claim = world.claim_named(&name("data")).expect("the PVC exists");
 //! assert!(world.volume_of(claim).is_err(), "nothing is provisioned before a node is known");
 //!

@@ -1,4 +1,4 @@
-//! Read-only questions about a cluster: what blocks an object, for how long, and what an action
+//! Read-only queries about a cluster: what blocks an object, for how long, and what an action
 //! would do to its pods and data.
 
 pub(crate) mod blockers;

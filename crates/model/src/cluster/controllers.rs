@@ -1,7 +1,7 @@
 //! The Kubernetes components that act on the cluster state, named as upstream names them.
 //!
-//! For each of its steps, a controller has a `when_*` method that returns when the step is due and a
-//! method that performs it. Its `plan_*` method adds the steps to the work queue.
+//! For each of its actions, a controller has a `*_at` method that returns when the action is due,
+//! and a method that performs it. Its `enqueue_*` method adds the actions to the work queue.
 
 pub(crate) mod attach_detach;
 pub mod csi;

@@ -147,10 +147,11 @@ pub const HORIZON: Millis = Millis::hours(24);
 /// A node failure and the user's response.
 ///
 /// ```
-/// use tsunagu_model::cluster::examples::{Failure, Outage, Remedy, Workload};
+/// use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 ///
-/// let wait = Outage::new(Workload::StatefulSet, Failure::Power, Remedy::Wait);
-/// assert_eq!(wait.outcome().back, None, "a StatefulSet pod does not recover without action");
+/// // A StatefulSet pod does not recover without action.
+/// let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait);
+/// assert_eq!(outage.outcome().recovery, None);
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Outage {

@@ -1,4 +1,4 @@
-//! The commands worth offering in the current state. Some of them may be rejected.
+//! The commands that tests explore from the current state. Some of them may be rejected.
 
 use super::command::Command;
 use super::placement::{Domains, Members, ProcessState};

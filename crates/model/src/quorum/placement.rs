@@ -36,7 +36,7 @@ macro_rules! numbered {
             }
         }
 
-        /// Rejects numbers that a [`Set`] cannot hold.
+        /// Rejects numbers that a [`BitSet`] cannot hold.
         impl<'de> Deserialize<'de> for $id {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<$id, D::Error> {
                 let number = u8::deserialize(deserializer)?;
@@ -147,7 +147,7 @@ impl Dependencies {
     }
 
     /// Returns the domains of all groups that have failed entirely. It is empty if the dependencies
-    /// are [satisfied](Needs::met).
+    /// are [satisfied](Dependencies::is_satisfied).
     #[must_use]
     pub fn missing(&self, failed: Domains) -> Domains {
         let failed_groups = self.0.iter().filter(|group| group.is_subset(failed));

@@ -4,10 +4,10 @@ use super::placement::{Domains, MemberId, Members, Placement, ProcessState, Role
 use super::tally::quorum;
 use super::world::World;
 
-/// A placement at one moment: who lives and who reaches whom, directly and both ways. Nobody
-/// relays, as in Raft.
+/// Which members are up at one instant, and which of them have a direct two-way connection. As in
+/// Raft, members do not relay messages for each other.
 ///
-/// Left out: ways that carry only one direction.
+/// Not modeled: one-way link failures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reachability {
     /// The members that are up.

@@ -5,8 +5,8 @@ use crate::rules;
 use alloc::sync::Arc;
 
 rules! {
-    /// A rule that can refuse. The order is the precedence: where several forbid a move, the first
-    /// is told.
+    /// A rule that can reject a command. The variants are in order of precedence: if several apply,
+    /// the first is reported.
     ///
     /// Source paths refer to etcd v3.5.
     pub enum Rule;

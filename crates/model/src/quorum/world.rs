@@ -251,7 +251,7 @@ impl World {
     /// Returns the failure domain with the given name.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
+    /// Returns [`Rejection::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
         let missing = || Rejection::UnknownDomain {
             name: Some(name.into()),
@@ -262,7 +262,7 @@ impl World {
     /// Returns the member with this name.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownMember`] if there is no such member.
+    /// Returns [`Rejection::UnknownMember`] if there is no such member.
     pub fn member_named(&self, name: &str) -> Result<MemberId, Rejection> {
         let missing = || Rejection::UnknownMember {
             name: Some(name.into()),

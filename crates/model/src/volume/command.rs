@@ -98,16 +98,16 @@ impl Command {
         }
     }
 
-    /// Who makes this move in a real cluster.
+    /// Returns who performs this command in a real cluster.
     ///
     /// ```
     /// use tsunagu_model::place::NodeId;
     /// use tsunagu_model::volume::{Actor, ClaimId, Command};
     ///
-    /// let claim = ClaimId::nth(0);
-    /// assert_eq!(Command::Attach { claim, node: NodeId::nth(0) }.actor(), Actor::AttachDetach);
+    /// let (claim, node) = (ClaimId::from_index(0), NodeId::from_index(0));
+    /// assert_eq!(Command::Attach { claim, node }.actor(), Actor::AttachDetachController);
     /// assert_eq!(Command::UnmountAll { claim }.actor(), Actor::Kubelet);
-    /// assert_eq!(Command::DeleteClaim { claim }.actor(), Actor::Person);
+    /// assert_eq!(Command::DeleteClaim { claim }.actor(), Actor::User);
     /// ```
     #[must_use]
     pub const fn actor(&self) -> Actor {

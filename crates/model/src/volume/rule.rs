@@ -6,8 +6,8 @@ use crate::place::{Name, NodeId, Zone};
 use crate::rules;
 
 rules! {
-    /// A rule that can refuse. The order is the precedence: where several forbid a move, the first
-    /// is told.
+    /// A rule that can reject a command. The variants are in order of precedence: if several apply,
+    /// the first is reported.
     ///
     /// Source paths refer to Kubernetes v1.36.
     pub enum Rule;

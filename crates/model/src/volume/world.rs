@@ -61,7 +61,7 @@ impl World {
     /// Returns the existing PVC with this name.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownClaim`] if there is none, or if it has been removed.
+    /// Returns [`Rejection::UnknownClaim`] if there is none, or if it has been removed.
     pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Rejection> {
         let missing = || Rejection::UnknownClaim {
             claim: Some(name.clone()),
@@ -72,7 +72,7 @@ impl World {
     /// Returns the node with this name.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownNode`] if there is none.
+    /// Returns [`Rejection::UnknownNode`] if there is none.
     pub fn node_named(&self, name: &Name) -> Result<NodeId, Rejection> {
         let missing = || Rejection::UnknownNode {
             node: Some(name.clone()),
@@ -85,8 +85,8 @@ impl World {
     /// Returns the PV to which an existing PVC is bound.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownClaim`] if the PVC does not exist, and [`Refusal::NotProvisioned`]
-    /// if it is unbound.
+    /// Returns [`Rejection::UnknownClaim`] if the PVC does not exist, and
+    /// [`Rejection::NotProvisioned`] if it is unbound.
     pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Rejection> {
         self.bound_volume(claim).map(|id| self.volume_at(id))
     }

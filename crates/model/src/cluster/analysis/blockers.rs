@@ -15,8 +15,8 @@ use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 
 impl World {
-    /// Returns why a pod is not running or not terminating. The chain is empty if nothing blocks
-    /// it.
+    /// Returns why a pod is not running, or is stuck Terminating. The chain is empty if nothing
+    /// blocks it.
     #[must_use]
     pub fn pod_blockers(&self, pod: PodId) -> Vec<Blocker> {
         let mut chain = BlockerChain::default();

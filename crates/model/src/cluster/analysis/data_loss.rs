@@ -8,7 +8,7 @@ use crate::cluster::state::world::World;
 use crate::volume::ReclaimPolicy;
 use alloc::vec::Vec;
 
-/// Harm to the data on one PersistentVolume.
+/// A loss of, or threat to, the data on one PersistentVolume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DataLoss {
     /// The PV. It exists in the earlier of the two states.
@@ -20,18 +20,20 @@ pub struct DataLoss {
 /// What happens to the data on a PersistentVolume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LossKind {
-    /// Its PVC is gone and its reclaim policy is `Delete`: it has been deleted, or will be once detached.
+    /// Its PVC is gone and its reclaim policy is `Delete`: it has been deleted, or will be once
+    /// detached.
     Deleted,
-    /// It will be deleted as soon as no pod holds its PVC. See [`World::is_doomed`].
+    /// It will be deleted as soon as no pod holds its PVC. See [`World::is_pending_deletion`].
     Doomed,
     /// Its PVC was recreated and bound to another volume, so pods start without their data.
     Replaced,
-    /// Two processes write to it at once, although its access mode or their StatefulSet allows only one.
+    /// Two processes write to it at once, although its access mode or their StatefulSet allows only
+    /// one.
     ConcurrentWriters,
 }
 
 impl LossKind {
-    /// Whether the PV and its backing storage are deleted, now or later.
+    /// Returns `true` if the PV and its backing storage are deleted, now or later.
     #[must_use]
     pub const fn deletes(self) -> bool {
         matches!(self, LossKind::Deleted | LossKind::Doomed)
@@ -42,9 +44,9 @@ impl World {
     /// Returns the data lost since `before`, an earlier state of the same simulation, sorted by
     /// volume and kind.
     ///
-    /// A volume can appear with several kinds. One that was already doomed appears only once it is
-    /// deleted. Concurrent writers require a state in which an unreachable node is still powered
-    /// on.
+    /// A volume can appear with several kinds. One that was already pending deletion appears only
+    /// once it is deleted. Concurrent writers require a state in which an unreachable node is still
+    /// powered on.
     #[must_use]
     pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
         let kinds = [
@@ -61,8 +63,9 @@ impl World {
             .collect()
     }
 
-    /// Whether a PV has the reclaim policy `Delete` and its PVC is Terminating, or is owned by a pod that is.
-    /// Such a deletion cannot be cancelled; only changing the policy saves the data.
+    /// Returns `true` if a PV has the reclaim policy `Delete` and its PVC is Terminating, or is
+    /// owned by a pod that is. Such a deletion cannot be canceled; only changing the policy saves
+    /// the data.
     #[must_use]
     pub fn is_doomed(&self, id: VolumeId) -> bool {
         let garbage = |claim: &Claim| {
@@ -97,7 +100,7 @@ impl World {
         }
     }
 
-    /// The other volume that now backs the PVC name to which `id` was bound.
+    /// Returns the other volume that now backs the PVC name to which `id` was bound.
     fn replacement(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
         let old = before
             .claim(before.volume(id)?.claim?)
@@ -106,7 +109,8 @@ impl World {
         new.volume.filter(|volume| *volume != id)
     }
 
-    /// Whether two instances of one StatefulSet pod wrote at once, which ReadWriteMany does not make safe.
+    /// Returns `true` if two instances of one StatefulSet pod wrote at once, which ReadWriteMany
+    /// does not make safe.
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &WriteSession| {
             let owner = self.pods[session.pod.index()].owner?;

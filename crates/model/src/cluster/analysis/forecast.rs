@@ -64,7 +64,7 @@ impl Forecast {
     /// Creates a forecast from an observed cluster.
     ///
     /// # Errors
-    /// Fails in the same cases as [`World::resume`].
+    /// Fails in the same cases as [`World::from_snapshot`].
     pub fn from_snapshot(snapshot: &ClusterSnapshot) -> Result<Forecast, InvalidSnapshot> {
         let mut forecast = Forecast::from(&World::from_snapshot(snapshot.clone())?);
         let power_unknown =

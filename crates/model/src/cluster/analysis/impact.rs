@@ -36,13 +36,15 @@ pub struct Impact {
     pub pods: Vec<PodImpact>,
     /// Evictions and pod deletions that do not complete in at least one run.
     pub blocked: BTreeMap<PodId, DrainBlocker>,
-    /// A scaled workload that misses its replica count in some run: that run's final state, and the reason.
+    /// A scaled workload that misses its replica count in some run: that run's final state, and the
+    /// reason.
     pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
     /// Data that is lost in at least one run.
     pub data_loss: BTreeSet<DataLoss>,
     /// PVs that lose their PVC in at least one run, but are kept by the reclaim policy `Retain`.
     pub released: BTreeSet<VolumeId>,
-    /// The highest priority of a new pod that, at some point, found no node and was allowed to preempt.
+    /// The highest priority of a new pod that, at some point, found no node and was allowed to
+    /// preempt.
     pub preemptor_priority: Option<i32>,
     /// Simulated pods that are preempted in at least one run.
     pub preempted: BTreeSet<PodId>,
@@ -219,7 +221,8 @@ impl World {
         Ok((world, log))
     }
 
-    /// Pairs each pod that has stopped since `before` with its replacement, and lists the other new pods.
+    /// Pairs each pod that has stopped since `before` with its replacement, and lists the other new
+    /// pods.
     fn successors(
         &self,
         before: &World,
@@ -251,7 +254,8 @@ impl World {
                 .iter()
                 .position(|(_, pod)| self.replaces(pod, previous))
                 .map(|index| new.remove(index).0);
-            // A pod on a node that was already down is not a result of this action, unless it is the target.
+            // A pod on a node that was already down is not a result of this action, unless it is
+            // the target.
             if (reachable(before, previous) || targeted(id))
                 && (successor.is_some() || !self.is_surplus(current, previous))
             {

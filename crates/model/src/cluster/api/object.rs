@@ -251,7 +251,7 @@ pub enum DriverCall {
 pub struct Volume {
     /// The PV's spec.
     pub spec: VolumeSpec,
-    /// The uid in its `claimRef`.
+    /// The UID in its `claimRef`.
     pub claim: Option<ClaimId>,
     /// `deletionTimestamp`
     pub deletion_timestamp: Option<Millis>,
@@ -327,13 +327,14 @@ pub struct Workload {
     pub revision: u32,
     /// The ReplicaSets of a Deployment, sorted by revision.
     pub replica_sets: Vec<ReplicaSet>,
-    /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
+    /// The templates of other revisions, oldest first. A revision that is not listed uses the
+    /// current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// The number of pods created so far, used to generate pod names.
     pub pods_created: u32,
     /// Set while a StatefulSet still waits for a PVC that is already gone.
     pub(crate) missed_deletion: Option<MissedDeletion>,
-    /// The pods that have not been removed, sorted by ID.
+    /// The pods that have not been removed, sorted by ordinal.
     pub pods: Vec<PodId>,
     /// Whether the workload has been deleted.
     pub removed: bool,
@@ -388,8 +389,8 @@ impl Pod {
     }
 }
 
-/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch PVCs, so
-/// it creates the pod only after something else has triggered a sync.
+/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch
+/// PVCs, so it creates the pod only after something else has triggered a sync.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MissedDeletion {
     pub(crate) claim: ClaimId,

@@ -1,41 +1,52 @@
-//! A cluster as somebody sees it: what `kubectl get -o yaml` would say of each thing, with names
-//! instead of ids. [`World::resume`](crate::cluster::World::resume) begins a world in it, and
-//! [`World::seen`](crate::cluster::World::observed) says a world in these words.
+//! The observable state of a cluster: what `kubectl get -o yaml` shows for each object, with names
+//! instead of IDs.
+//!
+//! [`World::from_snapshot`](crate::cluster::World::from_snapshot) starts a simulation from a
+//! [`ClusterSnapshot`], and [`World::to_snapshot`](crate::cluster::World::to_snapshot) exports one.
 //!
 //! ```
-//! use tsunagu_model::cluster::observed::{Attachment, Claim, Node, Pod, Seen, Volume};
-//! use tsunagu_model::cluster::{Driver, PodSpec, Rule, World};
+//! use tsunagu_model::cluster::observed::{Attachment, Claim, ClusterSnapshot, Node, Pod, Volume};
+//! use tsunagu_model::cluster::{CsiDriver, PodSpec, Rule, World};
 //! use tsunagu_model::place::Name;
 //! use tsunagu_model::time::Millis;
 //!
-//! let name = |text| Name::new(text).expect("a name");
-//! let (now, dead) = (Millis::hours(1), Millis::minutes(40));
-//! // `old` was deleted 14 minutes ago and its node is NotReady; `new` waits for the disk.
-//! let mut old = Pod::running(PodSpec::new(name("old"), vec![name("data")]), name("node-a"), Millis::ZERO);
-//! old.deleted = Some(Millis::minutes(46));
-//! let seen = Seen {
-//!     drivers: vec![Driver::disk(name("disk.example"))],
-//!     nodes: vec![Node::lost(name("node-a"), dead), Node::ready(name("node-b"))],
-//!     volumes: vec![Volume::bound(name("pv-1"), name("disk.example"), name("default"), name("data"))],
+//! let name = |text: &str| Name::new(text).expect("the name is valid");
+//! let spec = |pod: &str| PodSpec::new(name(pod), vec![name("data")]);
+//! let (now, not_ready_since) = (Millis::hours(1), Millis::minutes(40));
+//!
+//! // `old` was deleted 14 minutes ago and its node is NotReady. `new` is waiting for the volume.
+//! let mut old = Pod::running(spec("old"), name("node-a"), Millis::ZERO);
+//! old.deletion_requested_at = Some(Millis::minutes(46));
+//! let new = Pod::scheduled(spec("new"), name("node-b"), now);
+//! let volume = Volume::bound(name("pv-1"), name("disk.example"), name("default"), name("data"));
+//! let snapshot = ClusterSnapshot {
+//!     drivers: vec![CsiDriver::disk(name("disk.example"))],
+//!     nodes: vec![
+//!         Node::unreachable(name("node-a"), not_ready_since),
+//!         Node::ready(name("node-b")),
+//!     ],
+//!     volumes: vec![volume],
 //!     claims: vec![Claim::bound(name("default"), name("data"), name("pv-1"))],
-//!     pods: vec![old, Pod::placed(PodSpec::new(name("new"), vec![name("data")]), name("node-b"), now)],
+//!     pods: vec![old, new],
 //!     attachments: vec![Attachment::attached(name("pv-1"), name("node-a"))],
-//!     ..Seen::at(now)
+//!     ..ClusterSnapshot::empty_at(now)
 //! };
-//! let world = World::resume(seen).expect("nothing contradicts");
-//! let waits = world.pod_named(&name("default"), &name("new")).expect("it is there");
-//! let why = world.why(waits);
-//! assert_eq!(why.last().map(|link| link.rule), Some(Rule::UnconfirmedEnd));
-//! assert!(why.last().is_some_and(|link| link.ends.never()));
+//!
+//! let world = World::from_snapshot(snapshot).expect("the snapshot is consistent");
+//! let pod = world.pod_named(&name("default"), &name("new")).expect("the pod exists");
+//! let blockers = world.pod_blockers(pod);
+//! let root_cause = blockers.last().expect("the pod is blocked");
+//! assert_eq!(root_cause.rule, Rule::TerminationUnconfirmed);
+//! assert!(root_cause.resolution.is_never());
 //! ```
 //!
-//! All moments are on one clock, whichever the caller likes: seconds since 1970, or since the oldest
-//! thing was made.
+//! All times must use the same epoch, which the caller chooses: for example, the Unix epoch or the
+//! creation of the oldest object.
 //!
-//! **What is left out is taken for healthy or absent**, so whoever has seen only a part fills in
-//! what the rest depends on. Above all: if every node that is given is NotReady, the cluster
-//! evicts nobody ([`Rule::EvictionStopped`]); add a Ready node unless
-//! all of them were seen.
+//! **Anything that is omitted is assumed to be healthy or absent**, so a caller with a partial view
+//! must fill in the objects that the rest depends on. In particular, if all nodes in the snapshot
+//! are NotReady, no pods are evicted ([`Rule::EvictionStopped`]). Add a Ready node unless the
+//! snapshot contains every node of the cluster.
 
 use super::access_modes::AccessModes;
 use super::object::{DriverCall, PodPhase, ReplicaSet, TaintEffect, VolumePhase};
@@ -70,8 +81,9 @@ pub struct ClusterSnapshot {
     pub volumes: Vec<Volume>,
     /// The PVCs. Must include every PVC that a Bound PV refers to.
     pub claims: Vec<Claim>,
-    /// Its Deployments and StatefulSets. A pod of a DaemonSet or a Job is given without one; that
-    /// of a DaemonSet has [`Tolerates::Forever`](crate::cluster::Tolerates::Forever).
+    /// The Deployments and StatefulSets. Pods of a DaemonSet or Job are listed without an owner,
+    /// and DaemonSet pods have
+    /// [`NoExecuteToleration::Forever`](crate::cluster::NoExecuteToleration::Forever).
     pub workloads: Vec<Workload>,
     /// The pods.
     pub pods: Vec<Pod>,
@@ -79,7 +91,8 @@ pub struct ClusterSnapshot {
     pub quotas: Vec<ResourceQuota>,
     /// The VolumeAttachments.
     pub attachments: Vec<Attachment>,
-    /// Its VolumeSnapshots. A [`Taken`](crate::cluster::Taken) names its volume by the place in `volumes`.
+    /// The VolumeSnapshots. A [`SnapshotContent`](crate::cluster::SnapshotContent) refers to its
+    /// source volume by index in `volumes`.
     pub snapshots: Vec<Snapshot>,
     /// Whether the simulation uses early, typical or late timing.
     pub pace: Pace,
@@ -235,10 +248,10 @@ pub enum ClaimPhase {
     Lost,
 }
 
-/// A PersistentVolumeClaim.
+/// An observed PersistentVolumeClaim.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
-    /// The PVC's spec. `volume` is the current `spec.volumeName`.
+    /// The PVC's spec. `volume_name` is the current `spec.volumeName`.
     pub spec: ClaimSpec,
     /// `status.phase`
     pub phase: ClaimPhase,
@@ -307,7 +320,7 @@ impl Claim {
     }
 }
 
-/// A Deployment or a StatefulSet.
+/// An observed Deployment or StatefulSet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
     /// The workload's spec.
@@ -317,7 +330,8 @@ pub struct Workload {
     /// The ReplicaSets of a Deployment that have or should have pods, sorted by revision. If
     /// `None`, they were not observed, and each one's desired count is its current pod count.
     pub replica_sets: Option<Vec<ReplicaSet>>,
-    /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
+    /// The templates of other revisions, oldest first. A revision that is not listed uses the
+    /// current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// The number of pods created so far. New pod names continue from it.
     pub pods_created: u32,
@@ -360,7 +374,7 @@ pub struct Pod {
     /// When the last Multi-Attach event was reported.
     pub last_multi_attach_at: Option<Millis>,
     /// Since when the pod has been schedulable but not scheduled, because the scheduler missed the
-    /// event ([`Rule::EventMissed`]).
+    /// event ([`Rule::SchedulerEventMissed`]).
     pub missed_event_at: Option<Millis>,
     /// When the pod's volumes were mounted, if known. Otherwise it is inferred from the phase.
     pub mounted_at: Option<Millis>,
@@ -494,7 +508,7 @@ impl Attachment {
 pub struct InvalidSnapshot {
     /// The kind of the invalid object, as `kubectl` abbreviates it: `pod`, `node`, `pvc` and so on.
     pub kind: &'static str,
-    /// The pod's name.
+    /// The name of the invalid object.
     pub name: Name,
     /// What is wrong with the object.
     pub problem: SnapshotProblem,

@@ -26,9 +26,11 @@ pub struct ResourceQuota {
 pub struct QuotaUsage {
     /// Amounts by quota resource name, such as `pods` and `limits.memory`.
     pub amounts: ResourceList,
-    /// CPU and memory requests and limits that some container omits. A quota on one of them rejects the pod.
+    /// CPU and memory requests and limits that some container omits. A quota on one of them rejects
+    /// the pod.
     pub unspecified: Vec<&'static str>,
-    /// The scopes that the pod is in, such as `BestEffort`. `PriorityClass` has the class as its value.
+    /// The scopes that the pod is in, such as `BestEffort`. `PriorityClass` has the class as its
+    /// value.
     pub scopes: Vec<Label>,
 }
 

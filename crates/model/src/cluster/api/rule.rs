@@ -13,9 +13,9 @@ pub struct Rejection {
 }
 
 rules! {
-    /// Why something is not done, or not yet. By precedence: first what the API server
-    /// refuses, then what keeps a pod from its node, a volume from being made, attached,
-    /// detached, mounted and deleted, and a workload from having its pod.
+    /// A reason why an action is rejected or has to wait. The variants are in order of precedence:
+    /// first API server rejections, then what blocks scheduling, provisioning, attaching,
+    /// detaching, mounting and deletion, and finally what keeps a workload from replacing a pod.
     ///
     /// Source paths refer to Kubernetes v1.36.
     pub enum Rule;

@@ -22,7 +22,8 @@ pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 /// The label that holds the ordinal of a StatefulSet's pod.
 pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 
-/// The scheduling constraints of a pod, other than its volumes and `nodeSelector`. The default has none.
+/// The scheduling constraints of a pod, other than its volumes and `nodeSelector`. The default has
+/// none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Scheduling {
     /// `metadata.labels`

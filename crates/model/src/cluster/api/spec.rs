@@ -381,7 +381,8 @@ pub struct PodSpec {
     pub priority: i32,
     /// How long the pod tolerates the NoExecute taints of a NotReady or unreachable node.
     pub unreachable_toleration: NoExecuteToleration,
-    /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the cluster's timing.
+    /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the
+    /// cluster's timing.
     pub termination_grace: Millis,
     /// The pod's labels, requests and other scheduling constraints.
     pub scheduling: Arc<Scheduling>,
@@ -446,7 +447,8 @@ pub struct WorkloadSpec {
     pub stateful_set_policy: StatefulSetPolicy,
 }
 
-/// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with `RollingUpdate`.
+/// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with
+/// `RollingUpdate`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StatefulSetPolicy {
     /// `Parallel`: pods are created and scaled down without waiting for each other.
@@ -478,6 +480,6 @@ pub enum WorkloadKind {
 pub enum Source {
     /// A VolumeSnapshot.
     Snapshot(Name),
-    /// The spec of a PersistentVolumeClaim.
+    /// A PVC to clone.
     Claim(Name),
 }

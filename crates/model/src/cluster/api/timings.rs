@@ -69,8 +69,8 @@ pub struct Timings {
     /// resync. Observed on v1.33 and v1.34. Source:
     /// `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and `syncVolume`.
     pub bind_conflict: Timing,
-    /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every 30
-    /// s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
+    /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every
+    /// 30 s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
     pub scheduler_flush: Timing,
 }
 

@@ -289,8 +289,8 @@ impl World {
         self.bump_generation();
     }
 
-    /// Postpones a call that would now succeed until the external-attacher retries it. Returns `false` if
-    /// the attacher is not backing off.
+    /// Postpones a call that would now succeed until the external-attacher retries it. Returns
+    /// `false` if the attacher is not backing off.
     fn await_attacher_retry(&mut self, call: &AttachOperation) -> bool {
         use Rule::{AttachLimitReached, InstanceNotFound, NodeDeleted, PublishedToAnotherNode};
         let Ok(index) = self.attachment_index(call.volume, call.node) else {
@@ -306,7 +306,8 @@ impl World {
         if !backs_off {
             return false;
         }
-        // A VolumeAttachment does not record how often it has failed, so assume the longest interval.
+        // A VolumeAttachment does not record how often it has failed, so assume the longest
+        // interval.
         let started_at = self.next_retry(MAX_INTERVAL);
         let ends_at = started_at + self.duration_of(|timings| call.kind.duration(timings));
         self.attachments[index].last_error = None;

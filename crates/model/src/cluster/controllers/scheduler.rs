@@ -1,14 +1,15 @@
-//! The scheduler: filters, VolumeBinding, and preemption.
+//! The scheduler: filtering, volume binding and preemption.
 //!
-//! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins`. Each node is excluded by the
-//! first filter that says no, in the order of the default plugins.
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins`. Each node is excluded by the first
+//! filter that rejects it, in the order of the default plugins.
 //!
-//! A pod that waits can miss the event that would let it be placed, by a race between its own try and
-//! the event: seen on a real control plane. Here that is chance ([`Command::MissEvent`](crate::cluster::Command::MissEvent)).
+//! A pending pod can miss the event that would make it schedulable, if the event races with its
+//! scheduling attempt. This was observed on a real control plane. Here it happens only when
+//! injected with [`Command::DropSchedulerEvent`](crate::cluster::Command::DropSchedulerEvent).
 //!
-//! Left out: exact scores (see `rank`); the queue's back-off (a pod is tried again
-//! as soon as something changed); CSIStorageCapacity; the 600 s after which a pod whose volumes
-//! are not made goes back to the queue.
+//! Not modeled: exact scores (see `World::rank`); the backoff queue, so a pod is retried as soon as
+//! anything changes; CSIStorageCapacity; the 600 s timeout after which a pod whose volumes are not
+//! provisioned is requeued.
 
 pub(crate) mod node_fit;
 pub(crate) mod node_volume_limits;
@@ -369,8 +370,8 @@ impl World {
         self.bump_generation();
     }
 
-    /// Finds a node on which lower-priority pods are in the way, and terminates them. Among the
-    /// pods that could be spared, those with the highest priority are.
+    /// Finds a node on which the pod would fit without some lower-priority pods, and terminates
+    /// them. As many as possible are spared, starting with the highest priority.
     fn preempt(&mut self, id: PodId, log: &mut EventLog) {
         let Some((node, select_victims)) = self.select_victims(id) else {
             return;

@@ -1,10 +1,11 @@
 //! The exponential backoff of the CSI sidecars: 1 s, 2 s, 4 s, up to 5 minutes.
 //!
-//! Source: `--retry-interval-start` and `--retry-interval-max` of external-provisioner, external-attacher
-//! and external-resizer.
+//! Source: `--retry-interval-start` and `--retry-interval-max` of external-provisioner,
+//! external-attacher and external-resizer.
 //!
-//! Nothing in a cluster shows how much of the current interval has passed. So once the cause of a failure
-//! is removed, the next retry comes at any time within one interval, depending on the pace.
+//! Nothing in a cluster shows how much of the current interval has passed. So once the cause of a
+//! failure is removed, the next retry comes at any time within one interval, depending on the
+//! timing.
 
 use crate::cluster::api::object::DriverCall;
 use crate::cluster::state::world::World;

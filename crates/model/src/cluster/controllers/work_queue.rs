@@ -1,4 +1,4 @@
-//! Collects the steps that controllers have scheduled.
+//! Collects the actions that controllers have scheduled.
 
 use crate::cluster::api::command::ControllerAction;
 use crate::cluster::state::world::World;

@@ -286,8 +286,9 @@ impl World {
         Some((id, &self.pods[id.index()]))
     }
 
-    /// Creates missing pods, then removes surplus ones, then updates outdated ones. With `OrderedReady`,
-    /// each step waits until all lower ordinals are Ready. A Terminating pod holds its name until it is gone.
+    /// Creates missing pods, then removes surplus ones, then updates outdated ones. With
+    /// `OrderedReady`, each step waits until all lower ordinals are Ready. A Terminating pod holds
+    /// its name until it is gone.
     fn stateful_set_step(&self, workload: &Workload) -> Option<SyncStep> {
         let (policy, replicas) = (workload.spec.stateful_set_policy, workload.spec.replicas);
         let healthy = |pod: &Pod| pod.ready && pod.is_active();
@@ -416,7 +417,7 @@ impl World {
             let claim_names: Vec<Name> = claim_names.collect();
             Arc::make_mut(&mut spec).claims.extend(claim_names);
         }
-        // Lessons and stories have no labels, and keep sharing the template.
+        // Pods without labels, as in lessons and stories, keep sharing the template.
         if stateful_set_step && !spec.scheduling.labels.is_empty() {
             let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
             labels.retain(|label| ![POD_NAME_LABEL, POD_INDEX_LABEL].contains(&&*label.key));

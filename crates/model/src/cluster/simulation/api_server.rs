@@ -1,5 +1,5 @@
-//! What people, machines and chance do. Checks stand before changes, in the order of
-//! [`Rule::ALL`](crate::cluster::Rule::ALL).
+//! Handles the commands of users and the environment. Each command is validated, in the order of
+//! [`Rule::ALL`](crate::cluster::Rule::ALL), before it changes anything.
 
 use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::{Actor, Command};

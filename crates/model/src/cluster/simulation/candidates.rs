@@ -1,5 +1,4 @@
-//! The user and environment commands worth offering in the current state. Some of them may be
-//! rejected.
+//! The commands that tests explore from the current state. Some of them may be rejected.
 
 use crate::cluster::api::command::Command;
 use crate::cluster::api::object::{TaintEffect, VolumePhase};

@@ -9,7 +9,7 @@ use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// Adds the upcoming actions of one controller to an agenda.
+/// Adds the upcoming actions of one controller to a work queue.
 type Planner = fn(&World, &mut Agenda);
 
 /// The controllers, in the order in which [`World::due_actions`] lists their actions.

@@ -21,7 +21,8 @@ pub struct DisruptionBudget {
     pub name: Name,
     /// The pods that it covers.
     pub pods: PodSelector,
-    /// `status.desiredHealthy`. `None` if the controller cannot compute it, which allows no disruption.
+    /// `status.desiredHealthy`. `None` if the controller cannot compute it, which allows no
+    /// disruption.
     pub desired_healthy: Option<u32>,
     /// The number of Ready pods that it covers outside the simulation.
     pub background_healthy: u32,
@@ -48,7 +49,8 @@ impl DisruptionBudget {
 }
 
 impl World {
-    /// Evicts `pods` as the budgets allow, until all are evicted, nothing changes any more, or `deadline`.
+    /// Evicts `pods` as the budgets allow, until all are evicted, nothing changes any more, or
+    /// `deadline`.
     pub(crate) fn evict_all(
         &mut self,
         pods: &[PodId],

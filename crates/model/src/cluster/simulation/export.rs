@@ -1,5 +1,7 @@
-//! What somebody would see of a world: see [`observed`](crate::cluster::observed). What is gone is not seen, except a
-//! pod whose process was never seen to end, and a node that something still names.
+//! Exports the state of the simulation as a [`ClusterSnapshot`].
+//!
+//! Deleted objects are omitted, except for pods whose process is not known to have stopped, and
+//! nodes that other objects still refer to.
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, VolumeId};
@@ -15,7 +17,8 @@ use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
 impl World {
-    /// Returns the observable state of the cluster, from which [`World::resume`] can continue.
+    /// Returns the observable state of the cluster, from which [`World::from_snapshot`] can
+    /// continue.
     #[must_use]
     pub fn observe(&self) -> ClusterSnapshot {
         let mut volume_ids = Vec::new();

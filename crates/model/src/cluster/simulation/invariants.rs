@@ -9,8 +9,8 @@ impl World {
     /// Returns the first violated invariant.
     ///
     /// These are deliberately not checked, because they do not hold: a volume has one writer at a
-    /// time; every attachment is desired; a deleted pod has stopped. `tests/explore_cluster.rs`
-    /// finds counterexamples.
+    /// time; every attachment is desired; a deleted pod has stopped. The state space exploration
+    /// tests find counterexamples.
     pub(crate) fn check_invariants(&self) -> Option<&'static str> {
         let mut desired = Vec::new();
         for (id, pod) in self.pods() {

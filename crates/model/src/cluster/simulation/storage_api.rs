@@ -1,6 +1,6 @@
 //! Handles the API requests that create StorageClasses and create, change or delete PVs.
 //!
-//! Not modelled: changing or deleting a StorageClass, and an unknown driver, which real clusters
+//! Not modeled: changing or deleting a StorageClass, and an unknown driver, which real clusters
 //! accept.
 
 use crate::cluster::api::command::Actor;

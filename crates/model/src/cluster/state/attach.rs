@@ -3,9 +3,9 @@
 //!
 //! The desired state consists of [`ScheduledPod`]s. The actual state comes only from the results of
 //! the controller's own calls. The caller supplies each node's readiness, out-of-service taint and
-//! volumes in use. [`pass`](AttachDetach::pass) compares the two states, starts detaches and then
-//! attaches, and returns the calls that it started. The caller performs each call and reports the
-//! result with [`complete_operation`](AttachDetachController::complete_operation).
+//! volumes in use. [`reconcile`](AttachDetachController::reconcile) compares the two states, starts
+//! detaches and then attaches, and returns the calls that it started. The caller performs each call
+//! and reports the result with [`complete_operation`](AttachDetachController::complete_operation).
 //!
 //! Source: Kubernetes v1.36 `pkg/controller/volume/attachdetach`, mainly
 //! `reconciler/reconciler.go`, and `pkg/volume/util/nestedpendingoperations`.

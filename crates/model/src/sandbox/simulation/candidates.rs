@@ -1,4 +1,4 @@
-//! The commands worth offering in the current state. Some of them may be rejected.
+//! The commands that tests explore from the current state. Some of them may be rejected.
 
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::object::{

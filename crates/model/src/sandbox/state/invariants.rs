@@ -1,5 +1,5 @@
-//! What holds in every world that can be reached, with guards or past them. What can go wrong past
-//! a guard is a [`Harm`](crate::sandbox::Harm) and stands in `harm.rs`.
+//! Invariants that hold in every reachable state, even if guards are bypassed. What can go wrong
+//! after a bypass is a [`Harm`](crate::sandbox::Harm) instead.
 
 use super::world::World;
 use crate::sandbox::api::object::{

@@ -199,7 +199,7 @@ impl World {
     /// Returns the pod with this ID.
     ///
     /// # Panics
-    /// If the ID does not belong to this world.
+    /// Panics if the ID is not from this simulation.
     #[must_use]
     pub fn pod(&self, id: PodId) -> &Pod {
         &self.pods[id.index()]
@@ -208,7 +208,7 @@ impl World {
     /// Returns the sandbox with this ID.
     ///
     /// # Panics
-    /// If the ID does not belong to this world.
+    /// Panics if the ID is not from this simulation.
     #[must_use]
     pub fn sandbox(&self, id: SandboxId) -> &Sandbox {
         &self.sandboxes[id.index()]
@@ -217,7 +217,7 @@ impl World {
     /// Returns the volume with this ID.
     ///
     /// # Panics
-    /// If the ID does not belong to this world.
+    /// Panics if the ID is not from this simulation.
     #[must_use]
     pub fn volume(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.index()]

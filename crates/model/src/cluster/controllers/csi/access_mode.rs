@@ -55,8 +55,8 @@ impl AccessModes {
     /// driver's SINGLE_NODE_MULTI_WRITER capability.
     ///
     /// # Errors
-    /// Returns [`Rule::ModesConflict`] if CSI has no equivalent: ReadOnlyMany with ReadWriteOnce,
-    /// ReadWriteOncePod with any other mode, or no mode at all.
+    /// Returns [`Rule::AccessModesConflict`] if CSI has no equivalent: ReadOnlyMany with
+    /// ReadWriteOnce, ReadWriteOncePod with any other mode, or no mode at all.
     pub fn to_csi(self, multi_writer: bool) -> Result<CsiAccessMode, Rule> {
         let is_only = |mode| self == AccessModes::from(mode);
         if self.contains(AccessMode::ReadWriteMany) && !self.contains(AccessMode::ReadWriteOncePod)

@@ -110,8 +110,8 @@ impl World {
             .sum()
     }
 
-    /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in order:
-    /// preferred node affinity, fewest pods of the same workload, and least allocated.
+    /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in
+    /// order: preferred node affinity, fewest pods of the same workload, and least allocated.
     pub(crate) fn rank(&self, id: PodId, node_id: NodeId) -> [u64; 4] {
         if let Some(hash) = self.placement_hash(id, node_id.0) {
             return [hash.into(), 0, 0, 0];

@@ -105,7 +105,8 @@ impl World {
                 && (!constraint.honor_node_affinity || pod.selects(node))
                 && (!constraint.honor_taints || pod.tolerates_taints(node))
         };
-        // Unlike everywhere else, an empty selector matches nothing here (`countPodsMatchSelector`).
+        // Unlike everywhere else, an empty selector matches nothing here
+        // (`countPodsMatchSelector`).
         let selective = constraint
             .pods
             .labels
