@@ -277,7 +277,9 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     assert_eq!(known_mismatches, UNOBSERVABLE.iter().collect());
     assert!(
-        counts["Never"] + counts["Itself"] > 420 && counts["Unknown"] < 135 && fixes_checked > 100,
+        counts["Never"] + counts["Automatic"] > 420
+            && counts["Unknown"] < 135
+            && fixes_checked > 100,
         "{counts:?}"
     );
 }

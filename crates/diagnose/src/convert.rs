@@ -193,8 +193,8 @@ impl<'s> Index<'s> {
 /// The driver name for volumes without a CSI driver.
 const NO_CSI: &str = "in-tree";
 
-/// Returns since when no pod has needed a volume on a node, judging by a pod that is being deleted
-/// there or whose deletion was observed.
+/// Returns the time since which no pod has needed a volume on a node, based on a pod that is being
+/// deleted there or whose deletion was observed.
 fn unwanted(
     world: &ClusterSnapshot,
     attachment: &Attachment,

@@ -70,13 +70,13 @@ pub(crate) struct Fix {
     pub(crate) after: Option<[u64; 2]>,
     /// The side effects of the fix, and when it must not be applied.
     pub(crate) risk: Option<Text>,
-    /// See [`LocalizedRemedy::deletes`].
+    /// See [`LocalizedFix::deletes`].
     pub(crate) deletes: Vec<String>,
     /// Whether it loses data, or stops a running pod without recovering the workload.
     pub(crate) harmful: bool,
-    /// See [`LocalizedRemedy::manual`].
+    /// See [`LocalizedFix::manual`].
     pub(crate) manual: bool,
-    /// See [`LocalizedRemedy::manual_steps`].
+    /// See [`LocalizedFix::manual_steps`].
     pub(crate) manual_steps: Vec<ManualStep>,
     /// The steps from which the commands and the simulation are derived.
     pub(crate) actions: Vec<Action>,
@@ -124,7 +124,7 @@ pub(crate) struct Diagnostic {
     pub(crate) outlook: Text,
     /// The causal chain, from the object to the root cause.
     pub(crate) because: Vec<Reason>,
-    /// See [`LocalizedAnswer::deletes`].
+    /// See [`LocalizedDiagnostic::deletes`].
     pub(crate) deletes: Vec<String>,
     /// The suggested fixes, least harmful first.
     pub(crate) fixes: Vec<Fix>,
@@ -137,10 +137,13 @@ pub(crate) struct Diagnostic {
 pub struct Diagnostics {
     /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
     /// blocked.
+    #[serde(rename = "answers")]
     pub answers: Vec<LocalizedDiagnostic>,
     /// The commands that would supply the missing information.
+    #[serde(rename = "ask")]
     pub ask: Vec<LocalizedNextStep>,
     /// The input lines that could not be parsed.
+    #[serde(rename = "unread")]
     pub unread: Vec<Lines>,
 }
 
@@ -150,6 +153,7 @@ pub struct Diagnostics {
 pub struct LocalizedDiagnostic {
     pub object: String,
     pub namespace: String,
+    #[serde(rename = "ends")]
     pub ends: Resolution,
     pub within: Option<[u64; 2]>,
     pub cause: Cause,
@@ -158,6 +162,7 @@ pub struct LocalizedDiagnostic {
     pub because: Vec<LocalizedReason>,
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
+    #[serde(rename = "ways")]
     pub ways: Vec<LocalizedFix>,
 }
 
@@ -175,13 +180,16 @@ pub struct LocalizedReason {
 pub struct LocalizedFix {
     /// What to do.
     pub sentence: String,
-    /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry, joined with `&&`.
+    /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry,
+    /// joined with `&&`.
     pub commands: Vec<String>,
-    /// Earliest and latest recovery, in seconds. `None` if it depends on human work or cannot be predicted.
+    /// Earliest and latest recovery, in seconds. `None` if it depends on human work or cannot be
+    /// predicted.
     pub after: Option<[u64; 2]>,
     /// Data loss, preconditions and side effects. Must be shown above the commands.
     pub risk: Option<String>,
-    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not name one).
+    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
+    /// name one).
     pub deletes: Vec<String>,
     /// Whether recovery needs human work beyond the commands.
     pub manual: bool,
@@ -219,6 +227,7 @@ impl ManualStep {
 #[allow(missing_docs)]
 pub struct LocalizedNextStep {
     pub command: String,
+    #[serde(rename = "settles")]
     pub settles: String,
 }
 

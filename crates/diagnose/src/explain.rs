@@ -214,7 +214,7 @@ fn name(subject: Subject<'_>) -> &str {
     }
 }
 
-/// A field of any type as text, with its line.
+/// Formats a field of any type as text, keeping its line number.
 fn displayed(field: &Option<Fact<impl Display>>) -> TextFact {
     field
         .as_ref()

@@ -110,8 +110,8 @@ pub(crate) fn announce_data_loss(
     }
 }
 
-/// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the data of an
-/// earlier PVC of the same name.
+/// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the
+/// data of an earlier PVC of the same name.
 pub(crate) fn note_released_volume(
     index: &Index<'_>,
     outcome: &Outcome,
@@ -348,7 +348,7 @@ impl Context<'_> {
             }
         }
         candidates.sort_by_key(Candidate::harm);
-        // If no harmless fix is complete, the mildest first step is still worth showing.
+        // If no harmless fix is complete, the least harmful first step is still worth showing.
         let keeps_data = |item: &Candidate| item.proposed.intent == Intent::KeepData;
         let needs_first_step = self.outcome.resolution == Resolution::Never
             && !candidates
@@ -373,8 +373,8 @@ impl Context<'_> {
             .collect()
     }
 
-    /// Simulates a plan. If only a ResourceQuota makes it fail, raising that comes first: a pod must not be
-    /// deleted while its replacement would be rejected.
+    /// Simulates a plan. If only a ResourceQuota makes it fail, raising that comes first: a pod
+    /// must not be deleted while its replacement would be rejected.
     fn simulate(&self, proposed: Plan) -> Option<Candidate> {
         let plain = self.simulate_as_is(proposed.clone());
         if plain.as_ref().is_some_and(Candidate::recovers) {
@@ -465,8 +465,9 @@ impl Context<'_> {
                     .chain([&start.proposed])
                     .any(|known| known.includes(plan))
         });
-        // The first step may only have revealed a cause whose fix is enough. A repair is never skipped: the
-        // simulator ties a failure to one pod, whereas it would hit the replacement too.
+        // The first step may only have revealed a cause whose fix is enough. A repair is never
+        // skipped: the simulator ties a failure to one pod, whereas it would hit the replacement
+        // too.
         let skippable = sufficient.is_empty()
             && self
                 .outcome
@@ -573,7 +574,7 @@ impl Context<'_> {
         if script.waits_for_node {
             plan.warn(localized!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
-                "Start the commands first, and restart the node while they wait for it."
+                "Run the commands first, and restart the node while they wait for it."
             ));
         }
         if !script.deferred.is_empty() {

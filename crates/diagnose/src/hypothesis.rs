@@ -36,7 +36,8 @@ const MAX_NEIGHBORS: usize = 8;
 pub(crate) const PERSISTENT_ERROR_SECS: u64 = 600;
 /// How long a CSI driver may take to start and register on a new node, in seconds.
 const DRIVER_REGISTRATION_SECS: u64 = 120;
-/// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI sidecars.
+/// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI
+/// sidecars.
 const FIRST_ATTEMPT_SECS: u64 = 15;
 /// How long a call to a slow driver may take before it is suspect, in seconds. This is the
 /// kubelet's own timeout.

@@ -1,4 +1,5 @@
-//! Renders diagnoses: localized answers, diagrams, a cluster overview, and minimized input for sharing.
+//! Renders the results: localized diagnostics, diagrams, a cluster overview, and minimized input
+//! for sharing.
 
 mod localized;
 mod next_step;

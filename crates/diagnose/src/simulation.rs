@@ -29,6 +29,7 @@ pub enum Resolution {
     /// It will not recover without action.
     Never,
     /// It resolves on its own.
+    #[serde(rename = "itself")]
     Itself,
     /// Nothing is blocked.
     Healthy,

@@ -2,7 +2,7 @@
 
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::placeholder::{
-    self, CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
+    CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
     OTHER_POD, POD, SPARE_NODE, VOLUME,
 };
 
@@ -76,11 +76,15 @@ pub(crate) fn format_list(names: &[&str]) -> String {
 /// The Japanese and English description of each placeholder. A placeholder that follows its kind is
 /// dropped.
 const DESCRIPTIONS: [(&str, &str, &str); 18] = [
-    ("claim \u{1}claim", "", "claim"),
-    ("class \u{1}class", "", "class"),
+    ("CSI driver \u{1}driver", "", "CSI driver"),
+    ("CSI ドライバー \u{1}driver", "CSI ドライバー", ""),
     ("volume \u{1}volume", "", "volume"),
     ("PVC \u{1}claim", "この PVC", "the PVC"),
-    ("ストレージクラス \u{1}class", "その StorageClass", ""),
+    (
+        "StorageClass \u{1}class",
+        "その StorageClass",
+        "the StorageClass",
+    ),
     (POD, "この Pod", "the pod"),
     (OTHER_POD, "別の Pod", "another pod"),
     (NEXT_POD, "代わりの Pod", "the replacement pod"),
@@ -102,7 +106,8 @@ fn substitute(mut ja: String, mut en: String) -> (String, String) {
         return (ja, en);
     }
     // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
-    let capitalize = placeholder::is(&en) && en.ends_with('.');
+    let capitalize =
+        en.ends_with('.') && DESCRIPTIONS.iter().any(|(name, ..)| en.starts_with(name));
     (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
     for (name, japanese, english) in DESCRIPTIONS {
         // Japanese text has spaces only around Latin characters.

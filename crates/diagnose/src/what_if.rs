@@ -115,7 +115,8 @@ pub struct PodOutcome {
     pub claims: Vec<String>,
     /// Whether it, or its replacement, runs afterwards.
     pub runs: Runs,
-    /// The earliest and latest time at which it does, in seconds after the action, if that is known.
+    /// The earliest and latest time at which it does, in seconds after the action, if that is
+    /// known.
     pub within: Option<[u64; 2]>,
     /// Why it would not, or might not, run.
     pub because: Vec<String>,

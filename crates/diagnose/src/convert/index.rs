@@ -142,7 +142,8 @@ impl<'s> Index<'s> {
         self.pods_on.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether a pod's requests fit next to the other pods on a node. True if the capacity is unknown.
+    /// Whether a pod's requests fit next to the other pods on a node. True if the capacity is
+    /// unknown.
     pub(crate) fn has_room(&self, node: &Node, pod: &Pod) -> bool {
         let Some(mut free) = node.allocatable.clone() else {
             return true;

@@ -1,4 +1,5 @@
-//! Converts nodes, pod specs and quotas, with the share that pods outside the slice take of each.
+//! Converts nodes, pod specs and quotas, accounting for the resources that pods outside the slice
+//! use.
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
@@ -81,7 +82,7 @@ impl<'s> Index<'s> {
         background
     }
 
-    /// Converts the nodes of a slice whose pods and workloads are already in `world`.
+    /// Converts the nodes of a slice whose pods and workloads are already in `snapshot`.
     pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<observed::Node> {
         let templates = world
             .workloads
@@ -133,7 +134,7 @@ impl<'s> Index<'s> {
         slice.nodes.iter().filter_map(convert).collect()
     }
 
-    /// Converts the quotas for a `world` that already has its pods and PVCs.
+    /// Converts the quotas for a `snapshot` that already has its pods and PVCs.
     pub(super) fn quotas(&self, world: &ClusterSnapshot) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {

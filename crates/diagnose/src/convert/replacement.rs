@@ -93,8 +93,8 @@ impl Index<'_> {
         );
     }
 
-    /// Applies the current LimitRange defaults. Whatever else `twin` has beyond its template is taken to come
-    /// from an admission webhook, which will add it again.
+    /// Applies the current LimitRange defaults. Whatever else `twin` has beyond its template is
+    /// taken to come from an admission webhook, which will add it again.
     fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
         let resources = &mut new.constraints.resources;
         let template = resources.containers.clone();

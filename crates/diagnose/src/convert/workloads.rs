@@ -1,4 +1,5 @@
-//! Converts the controllers of a slice's pods, from their manifests or else from what the pods reveal.
+//! Converts the controllers of a slice's pods, from their manifests or else from what the pods
+//! reveal.
 
 use super::objects::{self, name};
 use super::{Index, Slice};
@@ -39,8 +40,9 @@ impl<'s> Index<'s> {
         key.0 == Kind::Deployment && self.revisions(key).len() > 1
     }
 
-    /// Whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an operator, or a
-    /// ReplicaSet that no Deployment is resizing. It is simulated as a workload with one replica.
+    /// Whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an
+    /// operator, or a ReplicaSet that no Deployment is resizing. It is simulated as a workload with
+    /// one replica.
     fn is_independent(&self, pod: &'s Pod) -> bool {
         let Some(key) = key(pod) else {
             return pod.controller().is_some();
@@ -77,7 +79,8 @@ impl<'s> Index<'s> {
         Some(new(kind, 1, template, Vec::new()))
     }
 
-    /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is known.
+    /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is
+    /// known.
     fn revision(&self, pod: &'s Pod) -> &'s str {
         let latest = self
             .observed
@@ -266,7 +269,8 @@ impl<'s> Index<'s> {
     }
 }
 
-/// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its pods.
+/// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its
+/// pods.
 pub(super) fn add<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,

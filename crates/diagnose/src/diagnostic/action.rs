@@ -67,7 +67,8 @@ pub(crate) struct VolumeRef {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PodEdit {
     Reschedule,
-    /// Removes these keys from the `nodeSelector`, and requires a `kubernetes.io/hostname` if one is given.
+    /// Removes these keys from the `nodeSelector`, and requires a `kubernetes.io/hostname` if one
+    /// is given.
     Selector {
         remove: Vec<String>,
         host: Option<String>,
@@ -123,7 +124,8 @@ pub(crate) enum Action {
     Save(Manifest),
     /// Waits until the original is gone, then creates a saved manifest.
     Create(Manifest),
-    /// Deletes a PVC without waiting: kubectl can mistake the successor from a StatefulSet for it, and hang.
+    /// Deletes a PVC without waiting: kubectl can mistake the successor from a StatefulSet for it,
+    /// and hang.
     DeleteClaim(ObjectRef),
     /// Lets a StatefulSet recreate one of its PVCs, which needs no command.
     AwaitClaim(ObjectRef),
@@ -144,13 +146,14 @@ pub(crate) enum Action {
     RetainClaims(WorkloadRef),
     UseRecreateStrategy(WorkloadRef),
     EditTemplate(WorkloadRef, PodEdit),
-    /// Rolls a workload back to the template of [`WorkloadRef::pod`], which the ReplicaSet or ControllerRevision
-    /// named `history` holds.
+    /// Rolls a workload back to the template of [`WorkloadRef::pod`], which the ReplicaSet or
+    /// ControllerRevision named `history` holds.
     RollBack {
         workload: WorkloadRef,
         history: String,
     },
-    /// Changes an immutable `volumeClaimTemplates` entry by orphan-deleting and recreating the StatefulSet.
+    /// Changes an immutable `volumeClaimTemplates` entry by orphan-deleting and recreating the
+    /// StatefulSet.
     SetTemplateClass {
         workload: WorkloadRef,
         index: usize,
@@ -255,10 +258,12 @@ impl Action {
     /// Returns how many seconds a real control plane can lag behind the simulation of this step.
     pub(crate) fn extra_delay(&self) -> u64 {
         match self {
-            // The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is
-            // gone only in its next sweep (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
+            // The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices
+            // that the pod is gone only in its next sweep
+            // (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
             Action::ReserveVolume(_) => 60,
-            // The scheduler can miss the change and retry only after `podMaxInUnschedulablePodsDuration`.
+            // The scheduler can miss the change and retry only after
+            // `podMaxInUnschedulablePodsDuration`.
             Action::SetDefaultClass(_) => 330,
             _ => 0,
         }

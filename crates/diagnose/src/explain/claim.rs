@@ -245,8 +245,8 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "ストレージクラス {class_name} は動的プロビジョニングを行いません。",
-                        "The storage class {class_name} does not provision volumes dynamically."
+                        "StorageClass {class_name} は動的プロビジョニングを行いません。",
+                        "StorageClass {class_name} does not provision volumes dynamically."
                     ),
                     &named,
                     source_lines,
@@ -455,8 +455,8 @@ impl DiagnosticBuilder<'_> {
         self.set_cause(Cause::WaitsForFirstConsumer, sentence);
         self.add_reason(
             localized!(
-                "ストレージクラス {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
-                "The storage class {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
+                "StorageClass {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
+                "StorageClass {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
             ),
             &[(Kind::StorageClass, class), (Kind::Pod, pod)],
             source_lines,
@@ -464,7 +464,7 @@ impl DiagnosticBuilder<'_> {
         if consumer.is_none() {
             self.set_stuck_outlook(localized!(
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
-                "It will be Bound within seconds once such a pod is created."
+                "It will be Bound within seconds after such a pod is created."
             ));
             // No pod is blocked by it.
             if self.diagnostic.resolution == Resolution::Never
@@ -551,7 +551,7 @@ impl DiagnosticBuilder<'_> {
     }
 }
 
-/// Returns the PVC in the `claimRef` of a PV.
+/// Returns the name of the PVC in the `claimRef` of a PV.
 fn owner(volume: &Volume) -> &str {
     non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
         claim.trim_start_matches('/')

@@ -48,7 +48,8 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
-    /// A full, read-only or unwritable volume crashes a container too, so only some statuses rule out storage.
+    /// Explains a failing container. A full, read-only or unwritable volume can also crash a
+    /// container, so only some statuses rule out storage.
     fn container_failure(&mut self, pod: &Pod) {
         let (name, namespace_flag) = (pod.name(), &self.namespace_flag);
         let status = pod

@@ -87,8 +87,8 @@ impl Question {
                 "whether unmounting a volume of {pod} is failing"
             ),
             Self::ClassProvisions(class) => localized!(
-                "ストレージクラス {class} が動的プロビジョニングを行うか",
-                "whether the storage class {class} provisions volumes dynamically"
+                "StorageClass {class} が動的プロビジョニングを行うか",
+                "whether StorageClass {class} provisions volumes dynamically"
             ),
             Self::VolumeReleased(volume) => {
                 localized!("{volume} が Released か", "whether {volume} is Released")
@@ -141,7 +141,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
         .iter()
         .map(|question| (question.kubectl_query().1, question.kubectl_query().2))
         .collect();
-    // Only the pods and VolumeAttachments show which node that is.
+    // If the node is unnamed, only the pods and VolumeAttachments can identify it.
     if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
         objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
     } else if objects.contains(&(Kind::Node, placeholder::NODE)) {
@@ -157,7 +157,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     if single_object {
         command = format!("{command} {name}");
     }
-    // That question is about a PV, which has no namespace.
+    // `ClaimExists` is asked for a PV, whose PVC may be in any namespace.
     if matches!(questions[0], Question::ClaimExists(_)) {
         command += " -A";
     } else if has(Kind::Pod) || has(Kind::Pvc) {

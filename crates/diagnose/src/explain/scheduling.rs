@@ -413,8 +413,8 @@ impl<'a> DiagnosticBuilder<'a> {
             );
             return self.add_reason(
                 localized!(
-                    "ストレージクラス {class_name} は動的プロビジョニングを行いません。",
-                    "The storage class {class_name} does not provision volumes dynamically."
+                    "StorageClass {class_name} は動的プロビジョニングを行いません。",
+                    "StorageClass {class_name} does not provision volumes dynamically."
                 ),
                 &named,
                 &[lines(&class.provisioner), lines(&claim.class)],
@@ -423,8 +423,8 @@ impl<'a> DiagnosticBuilder<'a> {
         self.set_cause(
             Cause::ZoneConflict,
             localized!(
-                "ストレージクラス {class_name} は、{name} を実行できるどのノードのトポロジーにもボリュームをプロビジョニングできません。",
-                "The storage class {class_name} cannot provision a volume in the topology of any node where {name} can run."
+                "StorageClass {class_name} は、{name} を実行できるどのノードのトポロジーにもボリュームをプロビジョニングできません。",
+                "StorageClass {class_name} cannot provision a volume in the topology of any node where {name} can run."
             ),
         );
         match self

@@ -455,7 +455,7 @@ impl<'a> Context<'a> {
         );
         plan.warn(localized!(
             "PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
-            "The deletion of the PV cannot be cancelled. Once the pod stops, the volume cannot be attached again."
+            "The deletion of the PV cannot be canceled. Once the pod stops, the volume cannot be attached again."
         ));
         Some(plan)
     }

@@ -82,7 +82,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// The owner as the input shows it, without guesses; `Some(None)` for a pod that is known to have none.
+    /// The owner as the input shows it, without guesses; `Some(None)` for a pod that is known to
+    /// have none.
     pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
         self.input
             .pods
@@ -100,7 +101,8 @@ impl<'a> Context<'a> {
             .is_some_and(|claim| text(&claim.volume) == Some(""))
     }
 
-    /// Describes a loss, unless it concerns a volume that a hypothesis has assumed for an unbound PVC.
+    /// Describes a loss, unless it concerns a volume that a hypothesis has assumed for an unbound
+    /// PVC.
     pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
         let before = self.outcome.forecast.world();
         let claim = before

@@ -1,4 +1,4 @@
-//! Withdraws time estimates that depend on scheduling or admission behavior that is not simulated.
+//! Removes time estimates that depend on scheduling or admission behavior that is not simulated.
 
 use super::join;
 use super::simulation::{Simulation, related};
@@ -9,7 +9,7 @@ use crate::simulation::coverage::{Coverage, Gap};
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 
-/// Removes the duration of a fix that depends on something unmodelled, and says why.
+/// Removes the duration of a fix that depends on something unmodeled, and says why.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     let Some(gap) = fix
         .after
@@ -19,13 +19,13 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     };
     let caveat = localized!(
         "Pod が起動するかどうかは確認できていません。",
-        "It could not be verified that the pod then starts."
+        "The simulation cannot confirm that the pod then starts."
     );
     fix.after = None;
     fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));
 }
 
-/// Turns "resolves on its own" into "unknown" if a manifest has something unmodelled that could
+/// Turns "resolves on its own" into "unknown" if a manifest has something unmodeled that could
 /// prevent recovery. What the input omits is already covered by the hypotheses.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
     if diagnostic.resolution != Resolution::Itself {

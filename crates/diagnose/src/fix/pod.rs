@@ -135,7 +135,8 @@ impl Context<'_> {
         ))
     }
 
-    /// Completes a template change: a StatefulSet does not replace a pod that has never become Ready.
+    /// Completes a template change: a StatefulSet does not replace a pod that has never become
+    /// Ready.
     fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
         let world = &self.outcome.world;
         let stateful = change
@@ -192,7 +193,8 @@ impl Context<'_> {
         ))
     }
 
-    /// Returns a workload to the revision that still has a Ready pod, which need not be the previous one.
+    /// Rolls a workload back to the revision that still has a Ready pod, which need not be the
+    /// previous one.
     fn roll_back(&self) -> Option<Plan> {
         let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
         let current = world
@@ -237,7 +239,7 @@ impl Context<'_> {
         [restart(node), taint]
     }
 
-    /// Raises the ResourceQuotas of the affected namespace, which is for their owner to decide.
+    /// Raises the ResourceQuotas of the affected namespace, which is a manual step.
     pub(super) fn raise_quotas(&self) -> Option<Plan> {
         let cluster = self.cluster();
         let first = cluster
@@ -291,7 +293,7 @@ impl Context<'_> {
         {
             sentence = sentence.and(&localized!(
                 "ボリュームは 6 分後に強制デタッチされます。",
-                "Its volume is force detached 6 minutes later."
+                "Its volume is force-detached 6 minutes later."
             ));
         }
         plans
@@ -505,7 +507,8 @@ impl Context<'_> {
                 ))
             });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
-        // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even that node.
+        // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even
+        // that node.
         let shareable = self.outcome.volumes(blocker).iter().all(|volume| {
             !volume
                 .spec
@@ -560,7 +563,8 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's decision.
+    /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's
+    /// decision.
     fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
         self.outcome
             .world
@@ -616,7 +620,8 @@ impl Context<'_> {
                 labels.push(Label::new(key, placeholder::SPARE_NODE));
             }
         }
-        // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
+        // Otherwise it resembles an existing node, so that it has the topology keys of spread and
+        // affinity.
         let peers = self
             .outcome
             .accessible_nodes(blocker)
@@ -638,7 +643,8 @@ impl Context<'_> {
         })))
     }
 
-    /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns whether there is one.
+    /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns
+    /// whether there is one.
     fn restore_nodes(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
         let count = plans.len();
         plans.extend(
@@ -791,8 +797,9 @@ fn remove_taint(node: &str, key: &str) -> Plan {
     plan
 }
 
-/// Whether a taint was probably set by a person. Controllers use a domain prefix or CamelCase, and their taints
-/// protect control planes, special hardware, and nodes that are starting or being removed.
+/// Whether a taint was probably set by a person. Controllers use a domain prefix or CamelCase, and
+/// their taints protect control planes, special hardware, and nodes that are starting or being
+/// removed.
 fn is_ad_hoc(key: &str) -> bool {
     !key.contains(|c: char| c == '/' || c.is_ascii_uppercase())
 }

@@ -39,7 +39,7 @@ impl Context<'_> {
         self.check_finalizers(&mut plan);
         plan.warnings.extend(self.unverified_claims(&plan, &end));
         plan.warnings.extend(self.still_terminating(&end));
-        // Nothing is started that a quota would keep from finishing.
+        // Raise quotas first, so that they cannot block a later step.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
         // The scheduler would reject a pod whose PVC is still missing.
         if plan
@@ -225,8 +225,9 @@ impl Context<'_> {
         ))
     }
 
-    /// Retains the PVs that the simulation cannot show to be lost when the plan stops a pod: those of Terminating
-    /// PVCs outside it, and those that a failing Job owns, since each is simulated with only one of the Job's pods.
+    /// Retains the PVs that the simulation cannot show to be lost when the plan stops a pod: those
+    /// of Terminating PVCs outside it, and those that a failing Job owns, since each is simulated
+    /// with only one of the Job's pods.
     fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
         let stopped = |pod: &&Pod| {
@@ -234,7 +235,7 @@ impl Context<'_> {
                 .iter()
                 .any(|action| action.may_stop(input, pod))
         };
-        // Few inputs have a PVC for which this is needed.
+        // Computed lazily, because few inputs have a PVC that needs it.
         let stopped = LazyCell::new(|| Vec::from_iter(input.pods.iter().filter(stopped)));
         let at_risk = |claim: &Claim| {
             let may_mount = |pod: &&Pod| {
@@ -285,7 +286,8 @@ impl Context<'_> {
         (!retain.actions.is_empty()).then_some(retain)
     }
 
-    /// A paused Deployment rolls nothing out, and resuming it releases changes that only its owner can judge.
+    /// Omits rollout commands for a paused Deployment. Resuming it would also roll out pending
+    /// changes that only its owner can review.
     fn check_paused(&self, plan: &mut Plan) {
         for action in &mut plan.actions {
             let Some(ObjectRef {
@@ -311,7 +313,8 @@ impl Context<'_> {
         }
     }
 
-    /// An operator would revert a change to a workload that it owns, so the change belongs in its resource.
+    /// Omits commands that change a workload owned by an operator, which would revert them. The
+    /// change belongs in the custom resource.
     fn check_operators(&self, plan: &mut Plan) {
         let owned = plan
             .actions
@@ -340,7 +343,8 @@ impl Context<'_> {
         }
     }
 
-    /// A PVC with another controller's finalizer may never go away, so no pod is stopped to wait for that.
+    /// Omits commands that depend on the deletion of a PVC with another controller's finalizer,
+    /// because that deletion may never finish.
     fn check_finalizers(&self, plan: &mut Plan) {
         let held = plan
             .actions
@@ -366,8 +370,8 @@ impl Context<'_> {
         }
     }
 
-    /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the input does not
-    /// show. Returns whether that was necessary.
+    /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the
+    /// input does not show. Returns whether that was necessary.
     fn retain_claims(&self, plan: &mut Plan) -> bool {
         let length = plan.actions.len();
         for action in plan.actions.clone() {
@@ -407,7 +411,8 @@ impl Context<'_> {
             let disappears = old.bound
                 && !before.is_claim_lost(id)
                 && end.claim(id).is_some_and(|claim| claim.removed);
-            // A pod that has exited but is still Terminating is replaced, unless it belongs to a Job.
+            // A pod that has exited but is still Terminating is replaced, unless it belongs to a
+            // Job.
             let replaced = |pod: &Pod| {
                 pod.meta.deleted.is_some()
                     && self
@@ -513,7 +518,8 @@ impl Context<'_> {
         }
     }
 
-    /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has `deleted` it.
+    /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has
+    /// `deleted` it.
     fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
         self.input
             .volumes

@@ -19,7 +19,8 @@ const RESERVE: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
 /// The commands of a fix.
 pub(super) struct Script {
-    /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a whole.
+    /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a
+    /// whole.
     pub(super) text: Option<String>,
     /// The manual steps that the fix needs beyond the commands.
     pub(super) manual_steps: Vec<ManualStep>,
@@ -42,7 +43,7 @@ impl Script {
             .iter()
             .take_while(|action| kubectl.commands(action).is_some())
             .count();
-        // Nothing is deleted or stopped for a fix that the user still has to work out.
+        // Omit destructive commands if a later manual step still needs a decision from the user.
         let open_ended = actions[printable..]
             .iter()
             .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
@@ -313,7 +314,8 @@ impl Kubectl<'_> {
         ))
     }
 
-    /// Names the PVC in the `claimRef`: without one, any other Pending PVC could take the PV and its data.
+    /// Points the `claimRef` at the PVC. If it were only cleared, any other Pending PVC could take
+    /// the PV and its data.
     fn assign_released(
         &self,
         VolumeRef {
@@ -381,7 +383,8 @@ impl Kubectl<'_> {
                 r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
                 file(object)
             ),
-            // kubectl fails in both cases, which must not decide the result under `pipefail`.
+            // kubectl also fails with `AlreadyExists`, so its exit status must not count under
+            // `pipefail`.
             format!(
                 "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
             ),
@@ -491,8 +494,8 @@ fn pod_fields(edit: &PodEdit) -> Option<String> {
 /// Returns the patch that prepares a saved manifest for creation. The API server itself resets the
 /// UID, the timestamps and the status.
 fn manifest_patch(manifest: &Manifest) -> Option<String> {
-    // `kubectl create` would store the whole live object there, and the next `kubectl apply` would then try
-    // to remove immutable fields.
+    // `kubectl create` would store the whole live object in this annotation, and the next
+    // `kubectl apply` would then try to remove immutable fields.
     const LAST_APPLIED: &str = r#""kubectl.kubernetes.io/last-applied-configuration":null"#;
     const UNBOUND: &str =
         r#""pv.kubernetes.io/bind-completed":null,"volume.kubernetes.io/selected-node":null"#;

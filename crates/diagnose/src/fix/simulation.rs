@@ -17,7 +17,8 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
-/// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes 12 minutes.
+/// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes
+/// 12 minutes.
 const SETTLE: Millis = Millis::minutes(30);
 
 /// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
@@ -102,7 +103,8 @@ pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss
     doomed.chain(after.data_loss_since(before)).collect()
 }
 
-/// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as it can get.
+/// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as
+/// it can get.
 fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
     let Goal::Claim(id) = goal else { return false };
     let unused = |world: &World| {

@@ -109,7 +109,8 @@ impl Hypothesis {
         }
 
         let users = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
-        // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being deleted.
+        // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being
+        // deleted.
         let unreachable = |pod: &&Pod| {
             nodes
                 .iter()

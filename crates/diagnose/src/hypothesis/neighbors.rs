@@ -53,7 +53,8 @@ impl HypothesisBuilder<'_> {
             .for_each(|range| _ = cluster.limit_ranges.insert(range.clone()));
     }
 
-    /// Pods outside the hypothesis still take resources, and count for affinity and topology spread.
+    /// Adds the pods outside the hypothesis as background load. They still use resources and count
+    /// for affinity and topology spread.
     fn add_background_pods(&mut self) {
         let (cluster, index) = (&mut self.hypothesis.cluster, &self.evidence.index);
         let templates = cluster
@@ -107,7 +108,7 @@ impl HypothesisBuilder<'_> {
         let key = workload_key(&pod);
         let manifest =
             key.and_then(|(kind, _, name)| self.observed.workloads(kind).get(self.namespace, name));
-        // Whether a deleted pod is to be replaced is unknown, unless a replacement already exists.
+        // Whether a deleted pod will be replaced is unknown, unless a replacement already exists.
         let mut pods = self.hypothesis.cluster.pods.iter();
         let wanted = pod.meta.deleted.is_none()
             || id.index() == 0
@@ -297,7 +298,7 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Volumes outside the hypothesis still count towards the attach limit of a node.
+    /// Reduces the attach limit of each node by its volumes outside the hypothesis.
     fn reserve_attachments(&mut self) {
         let (cluster, index) = (&mut self.hypothesis.cluster, &self.evidence.index);
         for node in cluster.nodes.iter_mut() {

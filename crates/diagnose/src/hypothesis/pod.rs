@@ -443,8 +443,9 @@ impl HypothesisBuilder<'_> {
     }
 }
 
-/// Returns since when a deleted pod with a PVC has had no running container. From then on, the
-/// kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in pkg/kubelet/kubelet.go).
+/// Returns the time since which a deleted pod with a PVC has had no running container. From then
+/// on, the kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in
+/// pkg/kubelet/kubelet.go).
 pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
     pod.claim_names().next()?;
     [pod.ended?, pod.meta.deleted.as_ref()?.value]

@@ -405,7 +405,8 @@ impl HypothesisBuilder<'_> {
             _ if started.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)
             }
-            // Every dynamically provisioned PVC gets this event, so it proves nothing without an age.
+            // Every dynamically provisioned PVC gets this event, so it proves nothing without an
+            // age.
             None => None,
             // The provisioner's own event may have been cut off.
             Some(_) if !all_events && !repeated => None,

@@ -1,4 +1,4 @@
-//! The entry points that diagnose the observed state and return the answers in one language.
+//! The entry points that diagnose the observed state and return the diagnostics in one language.
 
 use super::next_step::next_steps;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};

@@ -90,7 +90,8 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
         })
 }
 
-/// Whether the input shows the wanted objects in the wanted detail. `None` if it has no trace of the kind.
+/// Whether the input shows the wanted objects in the wanted detail. `None` if it has no trace of
+/// the kind.
 fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> Option<bool> {
     match kind {
         _ if wanted.verb == "logs" || wanted.all_namespaces => Some(false),

@@ -30,6 +30,7 @@ pub struct NodePicture {
     /// The state of the node, as far as it is known.
     pub state: NodeState,
     /// The attached volume: the name of its PVC, or of the PV if the PVC is unknown.
+    #[serde(rename = "disk")]
     pub disk: Option<String>,
     /// The pods on the node.
     pub pods: Vec<PodPicture>,
@@ -39,10 +40,13 @@ pub struct NodePicture {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NodeState {
     /// There is no evidence that the node is unhealthy.
+    #[serde(rename = "Well")]
     Well,
     /// The node is unreachable.
+    #[serde(rename = "Silent")]
     Silent,
     /// The node is no longer in the cluster.
+    #[serde(rename = "Gone")]
     Gone,
     /// Not a node, but a placeholder for an unscheduled pod.
     Unscheduled,
@@ -64,8 +68,10 @@ pub struct PodPicture {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PodState {
     /// The pod is using the volume.
+    #[serde(rename = "Uses")]
     Uses,
     /// The pod is waiting for the volume.
+    #[serde(rename = "Waits")]
     Waits,
     /// The pod's node is unreachable, so whether it still uses the volume is unknown.
     Unconfirmed,
@@ -77,8 +83,10 @@ pub struct Pictures {
     /// The current state.
     pub now: Picture,
     /// What happens if no action is taken. Empty if it will not recover or the outcome is unknown.
+    #[serde(rename = "itself")]
     pub itself: Vec<Frame>,
     /// What happens after each of the diagnostic's fixes.
+    #[serde(rename = "ways")]
     pub ways: Vec<Vec<Frame>>,
 }
 

@@ -1,7 +1,7 @@
-//! What the simulator cannot vouch for when a pod is replaced or created.
+//! Finds what the simulation does not cover when a pod is replaced or created.
 //!
-//! `allowlist` finds unknown fields in one manifest. This module follows a pod to the
-//! objects that it depends on, and adds the gaps that only show in combination.
+//! The allowlist in `tsunagu_kubectl` finds unknown fields in one manifest. This module follows a
+//! pod to the objects that it depends on, and adds the gaps that only show in combination.
 
 use crate::convert::{Index, is_accessible, workload_key};
 use crate::text::{Text, localized};
@@ -63,7 +63,8 @@ pub(crate) enum Gap {
         node: String,
     },
     ProportionalScaling(String),
-    /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action frees.
+    /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action
+    /// frees.
     QuotaContender(String),
     QuotaResync {
         pod: String,
@@ -439,7 +440,7 @@ impl<'a, 's> Coverage<'a, 's> {
                 ));
             }
         }
-        // Anti-affinity is symmetric, so the unmodelled terms of other pods apply too.
+        // Anti-affinity is symmetric, so the unmodeled terms of other pods apply too.
         for other in index
             .observed
             .pods

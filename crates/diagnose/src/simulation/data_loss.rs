@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{DataLoss, LossKind, World};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Loss {
     pub(crate) kind: LossKind,
-    /// The name of the PV, or a placeholder from [`unnamed`].
+    /// The name of the PV, or a [`placeholder`].
     pub(crate) volume: String,
     /// The name of its PVC, or a placeholder.
     pub(crate) claim: String,
@@ -126,7 +126,8 @@ fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
     pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
 }
 
-/// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention policy.
+/// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention
+/// policy.
 fn retention_unknown(input: &ObservedState, claim: &Claim) -> bool {
     let namespace = &claim.meta.namespace;
     let users = input

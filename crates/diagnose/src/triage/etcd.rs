@@ -213,7 +213,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 )
             };
             return vec![diagnostic.advice(
-                    localized!("停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。", "Start the members that are down now. To replace a member whose data is lost, run member remove first, then member add."),
+                    localized!("停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。", "Start the members that are down as soon as possible. To replace a member whose data is lost, run member remove first, then member add."),
                     &["etcdctl member list".into()],
                     None,
                 )];
@@ -379,7 +379,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     }
     let sentence = localized!(
         "etcd のメンバー数は {total} で、クォーラムは {needed} です。",
-        "etcd has {total} members, and quorum is {needed}."
+        "The etcd cluster size is {total}, and quorum is {needed}."
     );
     vec![
         Diagnostic::new(object(), Resolution::Unknown, Cause::Unknown, sentence)

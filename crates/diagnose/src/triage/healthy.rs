@@ -96,7 +96,10 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             }
             .outlook(Text::default())
             .because(
-                localized!("入力には名前しかありません。", "Only its name appears."),
+                localized!(
+                    "入力には名前しかありません。",
+                    "Only its name appears in the input."
+                ),
                 &[],
                 &[(line, line)],
             )

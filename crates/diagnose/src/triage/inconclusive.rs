@@ -187,7 +187,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 ),
                 localized!(
                     "{owner} の Pod が終了するのは、削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",
-                    "A pod of {owner} completes only when it is deleted or evicted. A finalizer or a failed unmount can then keep it."
+                    "A pod of {owner} completes only when it is deleted or evicted. A finalizer or a failed unmount can then block its removal."
                 ),
                 pod.lines(),
             )?;
@@ -319,7 +319,10 @@ fn no_status(kind: Kind, meta: &Meta) -> Diagnostic {
             "{object} のステータスは入力に含まれていません。",
             "The input does not show the status of {object}."
         ),
-        localized!("入力には名前しかありません。", "Only its name appears."),
+        localized!(
+            "入力には名前しかありません。",
+            "Only its name appears in the input."
+        ),
         (meta.line, meta.line),
     )
 }

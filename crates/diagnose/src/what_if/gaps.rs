@@ -207,7 +207,8 @@ pub(super) fn pod_gaps<'s>(
     let failing = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
-        // A replacement is likely to fail as other pods from its template do, unless the old pod disproves it.
+        // A replacement is likely to fail as other pods from its template do, unless the old pod
+        // disproves it.
         let latest = index
             .observed
             .controller_of(pod)

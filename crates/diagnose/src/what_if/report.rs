@@ -176,7 +176,8 @@ impl Report<'_, '_> {
         Some(kept.and(&fix::rebinding()))
     }
 
-    /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to `all_gaps`.
+    /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to
+    /// `all_gaps`.
     fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
         let (pod, existing) = (likely.end.pod(likely.pod)?, self.simulation.pod(likely.pod));
         let other = self
@@ -338,7 +339,7 @@ impl Report<'_, '_> {
                     .filter(|topology| !topology.is_empty())?;
                 localized!(
                     "ボリュームは {topology} にあり、そこにスケジュールできるノードがありません。",
-                    "Its volume is in {topology}, where no node can run it."
+                    "Its volume is in {topology}, where no node can run the pod."
                 )
             }
             _ => return None,

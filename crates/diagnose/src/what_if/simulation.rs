@@ -14,7 +14,8 @@ use tsunagu_model::cluster::{
 
 /// The maximum number of pods that are added to a simulation as possible preemption victims.
 const MAX_VICTIMS: usize = 200;
-/// Runs with arbitrary placement are limited to this many, and to about `PLACEMENT_BUDGET` pods in total.
+/// Runs with arbitrary placement are limited to this many, and to about `PLACEMENT_BUDGET` pods in
+/// total.
 const MAX_PLACEMENTS: usize = 48;
 const PLACEMENT_BUDGET: usize = 2000;
 
@@ -27,14 +28,15 @@ pub(super) struct Simulation<'s> {
     pub(super) likely: Impact,
     /// The result when it may pick any feasible node.
     pub(super) arbitrary: Impact,
-    /// Pods that are not Ready for a reason outside the simulation. They are assumed to stay that way.
+    /// Pods that are not Ready for a reason outside the simulation. They are assumed to stay that
+    /// way.
     pub(super) unhealthy: Vec<PodId>,
     /// How many generic ephemeral volumes the new pods need. Those are not simulated.
     pub(super) new_ephemeral_volumes: usize,
 }
 
 impl<'s> Simulation<'s> {
-    /// Returns the gaps that make a simulation impossible, if there are any.
+    /// Simulates the action, or returns the gaps that make that impossible.
     pub(super) fn run(
         index: &Index<'s>,
         action: &Action,
@@ -149,7 +151,8 @@ fn initial_state<'s>(
             });
         }
     }
-    // A Job that the action makes fail takes its PVCs with it, whichever of its pods is stopped.
+    // If the action makes a Job fail, its PVCs are garbage-collected, whichever of its pods is
+    // stopped.
     for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
         let stopped = |pod: &&Pod| target.pods.iter().any(|other| ptr::eq(*other, *pod));
         if let Some(pod) = index

@@ -26,9 +26,9 @@ fn char_at(text: &str, mut index: usize) -> usize {
     index
 }
 
-/// Here the object itself is well, and only another one shows what is wrong: a part without that
-/// one is, letter for letter, a part of a healthy cluster (two cases in `reported` want "healthy" for just so
-/// much). The answer then has to name what was not seen.
+/// Cases in which the object looks healthy and only another object shows the problem. An excerpt
+/// without that other object is identical to an excerpt from a healthy cluster (two cases in
+/// `reported` expect "healthy" for such input), so the diagnostic only has to suggest a next step.
 const SHOWN_ELSEWHERE: [&str; 4] = [
     "node-dead-notready",
     "pv-deleted-while-bound",

@@ -1,5 +1,6 @@
-//! Fixes never lose data unannounced, and their commands are complete. The dumps in `tests/fixtures/dumps` come from
-//! real control planes on which earlier advice failed or deleted volumes.
+//! Tests that fixes never lose data without a warning, and that their commands are complete. The
+//! dumps in `tests/fixtures/dumps` come from real control planes on which earlier advice failed or
+//! deleted volumes.
 
 use crate::support::{all_cases, fixture_files, recorded_dump};
 use tsunagu_diagnose::{

@@ -18,8 +18,8 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
         }
     }
     assert!(wrong.is_empty(), "wrong: {wrong:?}");
-    // A failing unmount or a missing driver was recorded within a minute, when it still looks like a slow
-    // operation. The other outputs lack a name, a taint or the nodes.
+    // A failing unmount or a missing driver was recorded within a minute, when it still looks like
+    // a slow operation. The other outputs lack a name, a taint or the nodes.
     assert_eq!(
         inconclusive,
         [

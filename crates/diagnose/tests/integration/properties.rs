@@ -11,7 +11,8 @@ use tsunagu_kubectl::read;
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 
-/// Every input in a full run, and otherwise every fifth. Five is coprime to the number of forms of a case.
+/// Every input in a full run, and otherwise every fifth. Five is coprime to the number of formats
+/// of a case.
 fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     inputs
         .into_iter()
@@ -170,7 +171,7 @@ fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
             continue;
         };
         let other = neighbour(&verdict.namespaces[0], "node-b");
-        // The neighbour can supply a kind that an undecided dump lacks.
+        // The neighbor can supply a kind that an inconclusive dump lacks.
         if verdict.verdict != Verdict::Unknown && drain(&[&text, &other]).as_ref() != Some(&verdict)
         {
             violations.push(format!("{}: the verdict changed", path.display()));

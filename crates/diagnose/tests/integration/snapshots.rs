@@ -1,7 +1,8 @@
-//! One snapshot of the English answers for each fixture, in `tests/snapshots`.
+//! One snapshot of the English diagnostics for each fixture, in `tests/snapshots`.
 //!
-//! Snapshots show what a change does to the output. Whether an answer is correct is checked in
-//! `fixtures.rs`. To accept changes, run `INSTA_UPDATE=always cargo test -p tsunagu-diagnose snapshots`.
+//! Snapshots show what a change does to the output. Whether a diagnostic is correct is checked in
+//! `fixtures.rs`. To accept changes, run
+//! `INSTA_UPDATE=always cargo test -p tsunagu-diagnose snapshots`.
 
 use crate::support::Case;
 use std::fmt::{self, Display};
@@ -50,7 +51,7 @@ fn assert_snapshots(folder: &str, render_file: fn(&Path) -> String) {
     });
 }
 
-/// The answers for each form of a case, under a heading.
+/// Renders the diagnostics for each format of a case, under a heading.
 fn render_case(file: &Path) -> String {
     let forms = Case::load(file).forms().into_iter();
     forms
@@ -63,7 +64,7 @@ fn render(input: &str) -> String {
     Report(diagnose_all(&read(input), Lang::En)).to_string()
 }
 
-/// Plain text for [`Answers`]. Unlike the CLI, it also shows the outcome and cause codes.
+/// Plain text for [`Diagnostics`]. Unlike the CLI, it also shows the resolution and cause codes.
 struct Report(Diagnostics);
 
 impl Display for Report {

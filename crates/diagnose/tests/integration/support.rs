@@ -1,5 +1,6 @@
-//! What people had in the terminal, recorded on a real control plane or taken from public reports
-//! with other names, and what is right. `tests/fixtures/README.md` says how a file is made up.
+//! Loads the fixtures and grades diagnostics against them. A fixture has terminal output, recorded
+//! on a real control plane or adapted from a public report, and the expected diagnosis.
+//! `tests/fixtures/README.md` describes the file format.
 
 use serde_json::Value;
 use std::fs;

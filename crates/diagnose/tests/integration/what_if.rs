@@ -143,7 +143,7 @@ fn assert_allowed(found: WhatIf, allowed: bool, reason: &str) {
     assert_verdict(found, verdict, reason);
 }
 
-/// Returns a running pod in `shop` without volumes, labelled `app: db` and owned by a ReplicaSet of
+/// Returns a running pod in `shop` without volumes, labeled `app: db` and owned by a ReplicaSet of
 /// its own.
 fn stateless(name: &str, node: &str) -> Value {
     let [mut pod, ..] = db("shop", node);

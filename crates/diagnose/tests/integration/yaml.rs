@@ -1,4 +1,5 @@
-//! The files in `fixtures/yaml` are valid spellings of the same manifests: a PVC that names a PV which is too small.
+//! The files in `fixtures/yaml` express the same manifests in different YAML styles: a PVC that
+//! names a PV that is too small.
 
 use crate::support::fixture_files;
 use std::fs;
