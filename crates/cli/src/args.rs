@@ -19,22 +19,25 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Explain why a pod is stuck, whether it will recover, and how to fix it
     ///
-    /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs), either verbatim
-    /// or copied from a chat, from files or a pipe: kubectl describe pod | tsunagu why. Given an
-    /// object name, it queries the cluster instead and changes nothing. Exit codes: 0 diagnosed, 1
-    /// nothing in the input could be diagnosed, 2 the input could not be read.
+    /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs) from files or
+    /// standard input. Text copied from a chat works too. Given an object name, it queries the
+    /// cluster instead, read-only.
+    ///
+    /// Exit codes: 0 diagnosed, 1 nothing in the input could be diagnosed, 2 usage or input error.
     #[command(after_help = WHY)]
     Why(Why),
     /// Show a live view of a cluster's volumes and stuck workloads in the browser
     ///
-    /// The cluster is only read. Changes are recorded, so you can go back in time and simulate each
-    /// fix. Press Ctrl-C to stop.
+    /// The cluster is never modified. Changes are recorded, so you can inspect earlier states and
+    /// simulate each fix. Press Ctrl-C to stop.
     #[command(after_help = WATCH)]
     Watch(Watch),
     /// Predict whether a drain, deletion, scaling or node failure is safe
     ///
-    /// The action is simulated; the cluster is only read. Exit codes: 0 safe, 1 unsafe (it fails, loses
-    /// data or leaves a pod stuck), 2 usage or input error, 3 cannot tell.
+    /// The action is simulated; the cluster is never modified.
+    ///
+    /// Exit codes: 0 safe, 1 unsafe (it fails, loses data or leaves a pod stuck), 2 usage or input
+    /// error, 3 inconclusive.
     #[command(after_help = WHAT_IF)]
     WhatIf(WhatIf),
     /// Print a shell completion script
@@ -47,14 +50,15 @@ pub(crate) enum Command {
 
 #[derive(Args, Debug)]
 pub(crate) struct Why {
-    /// Files with kubectl output (several are combined; - for standard input), or objects in the
-    /// cluster: pod/NAME, pvc/NAME, pv/NAME. Defaults to standard input or, if nothing is piped, to
-    /// everything that is stuck in the namespace
+    /// Files of kubectl output (- for standard input), or objects to diagnose (pod/NAME, pvc/NAME,
+    /// pv/NAME). Multiple files are combined. Defaults to standard input or, if nothing is piped,
+    /// to everything that is stuck in the namespace
+    #[arg(value_name = "TARGET", conflicts_with = "all_namespaces")]
     pub(crate) about: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
     /// Diagnose everything that is stuck in any namespace
-    #[arg(short = 'A', long, conflicts_with_all = ["namespace", "about"])]
+    #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
     /// Print the diagnosis as JSON
     #[arg(long)]
@@ -73,11 +77,11 @@ pub(crate) struct Watch {
     /// Watch all namespaces
     #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
-    /// Instead of serving a page, print a line when an object gets stuck (+), its outlook changes
-    /// (~) or it is no longer stuck (-)
+    /// Instead of serving a web page, print a line when an object gets stuck (+), its diagnosis
+    /// changes (~) or it is no longer stuck (-)
     #[arg(long, conflicts_with = "port")]
     pub(crate) plain: bool,
-    /// Save the recording to this new file every minute and on exit
+    /// Save the recording every minute and on exit; the file must not already exist
     #[arg(long, value_name = "FILE")]
     pub(crate) save: Option<PathBuf>,
     /// The port to listen on at 127.0.0.1; 0 picks a free port
@@ -111,7 +115,7 @@ pub(crate) struct WhatIf {
 pub(crate) enum Verb {
     /// Cordon a node and evict its pods
     Drain {
-        /// One node: NAME, node/NAME or node NAME
+        /// The node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
         /// As in kubectl: also delete pods that have no controller
@@ -129,29 +133,29 @@ pub(crate) enum Verb {
     },
     /// Mark a node as unschedulable
     Cordon {
-        /// One node: NAME, node/NAME or node NAME
+        /// The node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
     },
     /// Delete a pod
     Delete {
-        /// pod/NAME
+        /// The pod: NAME, pod/NAME or pod NAME
         #[arg(required = true, num_args = 1..=2)]
         pod: Vec<String>,
     },
     /// Change the replica count of a Deployment or StatefulSet
     Scale {
-        /// deployment/NAME or statefulset/NAME
+        /// The workload: deployment/NAME or statefulset/NAME
         #[arg(required = true, num_args = 1..=2)]
         workload: Vec<String>,
         /// The new number of replicas
         #[arg(long, value_parser = clap::value_parser!(u32).range(..=500))]
         replicas: u32,
     },
-    /// Permanently power off a node or a whole zone
+    /// Simulate the permanent failure of a node or a whole zone
     Lose {
-        /// NODE, or zone ZONE
-        #[arg(required = true, num_args = 1..=2)]
+        /// The node or zone: NAME, node/NAME or zone NAME
+        #[arg(value_name = "TARGET", required = true, num_args = 1..=2)]
         what: Vec<String>,
     },
 }

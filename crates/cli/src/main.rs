@@ -1,6 +1,6 @@
 //! `tsunagu`: diagnoses stuck volumes, watches a cluster and predicts the effect of an action.
 //!
-//! Each command answers with its [`Output`]; only [`Output::print`] writes.
+//! Each command returns an [`Output`], which `main` prints. Only `watch` also writes while it runs.
 
 mod args;
 mod files;

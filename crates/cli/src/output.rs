@@ -18,9 +18,9 @@ pub(crate) struct Output {
     pub(crate) code: u8,
 }
 
-/// The exit code when an expectation fails.
+/// The exit code when `why` has nothing to diagnose, or `what-if` finds the action unsafe.
 pub(crate) const FAILED: u8 = 1;
-/// The exit code when a file cannot be read. clap uses the same code for usage errors.
+/// The exit code when the input cannot be read. clap uses the same code for usage errors.
 pub(crate) const INPUT_ERROR: u8 = 2;
 /// The exit code when `what-if` cannot tell whether an action is safe.
 pub(crate) const CANNOT_TELL: u8 = 3;

@@ -1,4 +1,4 @@
-//! What stands out. `{BOLD}…{BOLD:#}` begins and ends a style.
+//! Terminal styles. In a format string, `{BOLD}` starts a style and `{BOLD:#}` resets it.
 
 use anstyle::{AnsiColor, Color, Effects, Style};
 
@@ -6,7 +6,7 @@ pub(crate) const BOLD: Style = Style::new().effects(Effects::BOLD);
 pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
 /// A success or a healthy state.
 pub(crate) const GOOD: Style = colored(AnsiColor::Green);
-/// A rejection or an unexpected result.
+/// An error, a risk or a stuck object.
 pub(crate) const BAD: Style = colored(AnsiColor::Red);
 
 const fn colored(color: AnsiColor) -> Style {

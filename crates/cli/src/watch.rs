@@ -102,7 +102,8 @@ fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
 /// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).
 fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let partial = file.with_added_extension("partial");
-    // A leftover would keep its mode, or could be a symlink. If it cannot be removed, `create_new` fails.
+    // A leftover file would keep its mode, or could be a symlink. If it cannot be removed,
+    // `create_new` fails.
     let _ = fs::remove_file(&partial);
     let mut options = fs::File::options();
     #[cfg(unix)]

@@ -78,7 +78,7 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     };
     let out = if args.json {
         serde_json::to_string_pretty(&diagnoses)
-            .map_err(|error| InputError::new("<answer>", error))?
+            .map_err(|error| InputError::new("JSON output", error))?
             + "\n"
     } else {
         render(&diagnoses, &inputs, lang)

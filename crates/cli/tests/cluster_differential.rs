@@ -1,5 +1,5 @@
-//! A few seeds of the differential test (`docs/lab.md`). Their results do not depend on which nodes the
-//! scheduler picks; choose them again after changing the generator.
+//! A few seeds of the differential test (`docs/lab.md`). Their results do not depend on which nodes
+//! the scheduler picks; choose them again after changing the generator.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

@@ -78,7 +78,7 @@ fn color_needs_a_terminal_and_honors_no_color() {
     assert!(!is_colored(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
 }
 
-/// The input is written only after the reader is gone, so that the program finds it gone.
+/// Standard output is closed before the input is sent, so the first write always fails.
 #[test]
 fn broken_pipe_is_not_an_error() {
     for (command, input, exit_code) in [("why", MISSING_PVC, 0), ("why", "good morning\n", 1)] {

@@ -1,4 +1,5 @@
-//! The observed state of an etcd cluster: its members, the health of its endpoints, and the errors in its logs.
+//! The observed state of an etcd cluster: its members, the health of its endpoints, and the errors
+//! in its logs.
 
 pub mod output;
 
@@ -78,7 +79,8 @@ pub enum Symptom {
     Unavailable,
 }
 
-/// Lowercase messages of etcd 3.3 to 3.6 (server/etcdserver, rafthttp, membership) and of the API server.
+/// Lowercase messages of etcd 3.3 to 3.6 (server/etcdserver, rafthttp, membership) and of the API
+/// server.
 const SYMPTOMS: &[(Symptom, &str)] = &[
     (Symptom::ClusterIdMismatch, "cluster id mismatch"),
     (Symptom::ClusterIdMismatch, "cluster-id mismatch"),
@@ -186,7 +188,8 @@ impl Etcd {
             .count();
     }
 
-    /// Reads the [`Output`] at the start of `lines`. Returns its number of lines, or 0 if there is none.
+    /// Reads the [`Output`] at the start of `lines`. Returns its number of lines, or 0 if there is
+    /// none.
     pub(crate) fn read_output(&mut self, lines: &[Line<'_>]) -> usize {
         let Some(first) = lines
             .first()

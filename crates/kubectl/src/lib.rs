@@ -1,10 +1,15 @@
-//! Parses the output of `kubectl` and `etcdctl`, and prints a simulated cluster the way `kubectl` does.
+//! Parses the output of `kubectl` and `etcdctl`, and prints a simulated cluster the way `kubectl`
+//! does.
 //!
-//! [`read`] accepts any mix of tables, `describe` output, YAML, JSON and logs, even if truncated. It returns a
-//! [`Situation`], in which every value keeps the input line that it came from.
+//! [`read`] accepts any mix of tables, `describe` output, YAML, JSON and logs, even if truncated.
+//! It returns an [`ObservedState`], in which every value keeps the input line that it came from.
 //!
 //! ```
-//! let observed = tsunagu_kubectl::read("NAME    READY   STATUS    RESTARTS   AGE\nweb-0   0/1     Pending   0          5m\n");
+//! let table = "\
+//! NAME    READY   STATUS    RESTARTS   AGE
+//! web-0   0/1     Pending   0          5m
+//! ";
+//! let observed = tsunagu_kubectl::read(table);
 //! assert!(observed.pods.get("", "web-0").is_some());
 //! ```
 

@@ -166,7 +166,7 @@ impl Message {
     }
 
     /// The text that replaces free text in a reformatted message.
-    pub const OMITTED: &str = "(details left out)";
+    pub const OMITTED: &str = "(details omitted)";
 
     /// Rebuilds the message from its pattern. `fill` receives the name and value of each
     /// placeholder. Of an error, only the text that identifies its [`Fault`] is kept.

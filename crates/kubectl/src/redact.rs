@@ -1,9 +1,11 @@
-//! Removes credentials from free text, such as the mount command that a CSI driver echoes in its error.
+//! Removes credentials from free text, such as the mount command that a CSI driver echoes in its
+//! error.
 
 use std::ops::Range;
 
 const REDACTED: &str = "[REDACTED]";
-/// How far the scan looks before and after a word, in bytes. Keeps the scan linear on hostile input.
+/// How far the scan looks before and after a word, in bytes. Keeps the scan linear on hostile
+/// input.
 const MAX_VALUE: usize = 8192;
 /// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
 const CREDENTIAL_SUFFIXES: &str = "password passwordin passwd passphrase pwd token signature credential \
@@ -14,9 +16,10 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 
 /// Replaces passwords, keys and tokens with `[REDACTED]`.
 ///
-/// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in URLs and
-/// DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of Secrets, keys within
-/// Secrets, and taints are kept, except after an unquoted `secret=`. A credential that none of these patterns marks cannot be recognized.
+/// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in
+/// URLs and DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of
+/// Secrets, keys within Secrets, and taints are kept, except after an unquoted `secret=`. A
+/// credential that none of these patterns marks cannot be recognized.
 #[must_use]
 pub fn redact(text: &str) -> String {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
@@ -268,7 +271,8 @@ fn is_prose(word: &str) -> bool {
             .all(|c| c.is_ascii_lowercase())
 }
 
-/// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment variable.
+/// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment
+/// variable.
 fn looks_random(value: &str) -> bool {
     let has = |class: fn(&u8) -> bool| value.as_bytes().iter().any(class);
     let mixed = has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase) && !value.contains('.');

@@ -155,7 +155,8 @@ impl Api {
         self.api_for(key).delete(&key.name, params).await.map(drop)
     }
 
-    /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace period.
+    /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace
+    /// period.
     pub(crate) async fn delete_all(&self, kind: Kind, namespace: &str) -> kube::Result<()> {
         let params = DeleteParams::background().grace_period(0);
         self.api_for(&kind.namespaced(namespace, ""))

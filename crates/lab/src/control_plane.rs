@@ -54,7 +54,8 @@ impl Speed {
         }
     }
 
-    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU time.
+    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU
+    /// time.
     fn environment(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Speed::RealTime => &[],

@@ -1,8 +1,8 @@
 //! A seeded differential test of a `tsunagu` binary against a real control plane (`docs/lab.md`).
 //!
-//! Each seed generates a cluster, injects faults, asks `why` or `what-if` about a dump, runs the fix or
-//! the action with kubectl, and compares the result with the answer. The simulator takes no part in
-//! deciding what happened.
+//! Each seed generates a cluster, injects faults, runs `why` or `what-if` on a dump, applies the
+//! fix or the action with kubectl, and compares the result with the prediction. The simulator is
+//! not used to determine the actual result.
 
 mod cluster;
 mod dump;
@@ -32,16 +32,16 @@ pub struct Options {
     /// Seeds to run: numbers, or half-open ranges such as 0..200
     #[arg(default_value = "0..200", value_parser = parse_seeds)]
     pub seeds: Vec<Range<u32>>,
-    /// The binary to test; by default `tsunagu` in the directory of this one
+    /// The binary to test; defaults to the `tsunagu` next to this executable
     #[arg(long)]
     pub binary: Option<PathBuf>,
-    /// How many control planes run in parallel; each needs about 600 MB
+    /// The number of control planes to run in parallel; each needs about 600 MB
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u8).range(1..))]
     pub jobs: u8,
-    /// Where the files of each mismatch are saved, in a directory per seed
+    /// The directory for the artifacts of mismatches, with one subdirectory per seed
     #[arg(long, default_value = "target/differential")]
     pub artifacts: PathBuf,
-    /// Save the files of every seed
+    /// Keep the artifacts of every seed, not only of mismatches
     #[arg(long)]
     pub keep: bool,
 }
@@ -86,8 +86,8 @@ pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
     Ok(report.into_inner()?)
 }
 
-/// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's messages
-/// are cluster-wide, so seeds that shared one would affect each other.
+/// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's
+/// messages are cluster-wide, so seeds that shared one would affect each other.
 struct Worker<'a> {
     binaries: &'a Binaries,
     options: &'a Options,

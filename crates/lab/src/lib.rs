@@ -5,21 +5,21 @@
 //! interactive use.
 //!
 //! ```no_run
-//! use tsunagu_lab::{Call, Lab, Power, Programs};
+//! use tsunagu_lab::{Binaries, Call, Lab, Power};
 //!
 //! # fn main() -> anyhow::Result<()> {
-//! let lab = Lab::start(&Programs::find()?)?;
+//! let lab = Lab::start(&Binaries::find()?)?;
 //! lab.kubectl("create namespace shop")?;
 //! lab.fail(Call::Attach, "namespace/shop", "Unavailable: the array is restarting")?;
 //! lab.apply(&std::fs::read_to_string("shop.yaml")?)?;
 //! lab.wait_for("get events -n shop", "the array is restarting")?;
-//! lab.switch("node-a", Power::Off)?;
+//! lab.set_power("node-a", Power::Off)?;
 //! # Ok(())
 //! # }
 //! ```
 //!
-//! Tests that need the lab are marked `#[ignore]` and live in `tests/cluster*.rs` of any package.
-//! `cargo xtask test cluster` runs them or reports why they are skipped.
+//! Tests that need the lab are marked `#[ignore]` and live in a test target named `cluster*`, in
+//! any package. `cargo xtask test cluster` runs them or reports why they are skipped.
 
 mod api;
 mod binaries;

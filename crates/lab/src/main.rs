@@ -28,7 +28,7 @@ fn main() -> Result<()> {
             Ok(())
         }
         _ => bail!(
-            "`cluster {}` is not a command; see `cargo xtask help`",
+            "unknown command `cluster {}`; see `cargo xtask help`",
             args.join(" ")
         ),
     }
@@ -39,7 +39,7 @@ fn diff(options: &differential::Options) -> Result<()> {
     println!("\n{report}");
     if !report.passes() {
         eprintln!(
-            "A threshold was missed; see {}",
+            "A threshold was not met; see {}",
             options.artifacts.display()
         );
         std::process::exit(1);

@@ -31,9 +31,10 @@ pub const DEFAULT_MAX_DURATION: Duration = Duration::from_secs(30 * 60);
 /// The maximum number of concurrent control planes. Each uses about 0.5 GB of memory and a few
 /// percent of a core when idle.
 const MAX_CONTROL_PLANES: usize = 10;
-/// The maximum number of stories per control plane, followed by the delay between their starts.
+/// The maximum number of stories per control plane.
 /// More at once would run into the controllers' rate limits.
 const MAX_BATCH_SIZE: usize = 16;
+/// The delay between the starts of two stories.
 const START_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Runs all scripts concurrently and in real time, starting and stopping control planes as needed.

@@ -1,5 +1,5 @@
-//! Compares the model with the real control planes recorded by `cargo xtask cluster record`.
-//! Needs no cluster. `TSUNAGU_BLESS=1` regenerates `docs/on-cluster.md` and `docs/discrepancies.md`.
+//! Compares the model with the real control planes recorded by `cargo xtask cluster record`. Needs
+//! no cluster. `UPDATE_EXPECT=1` regenerates `docs/on-cluster.md` and `docs/discrepancies.md`.
 
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -145,7 +145,7 @@ fn every_discrepancy_has_a_documented_reason() {
         if !rows.is_empty() {
             text += &format!(
                 "\n## {title}\n\n{why}\n{}{rows}",
-                table_header(&["story", "step", "what", "model", "cluster", "in"])
+                table_header(&["story", "step", "path", "model", "cluster", "versions"])
             );
         }
     }
@@ -171,7 +171,7 @@ fn comparison_table_is_up_to_date() {
         "stories",
         "without discrepancies",
         "facts compared",
-        "departures",
+        "discrepancies",
         "times compared",
         "out of range",
     ]);
@@ -207,7 +207,7 @@ fn comparison_table_is_up_to_date() {
             .map(|(file, versions)| story_row(file, versions)),
     );
     text += "\n## Stories not run\n";
-    text += &table_header(&["why", "stories"]);
+    text += &table_header(&["reason", "stories"]);
     text.extend(
         unrecorded()
             .into_iter()

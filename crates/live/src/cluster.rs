@@ -16,8 +16,9 @@ use tokio::time::{sleep, timeout};
 
 /// The number of objects per list page, the same as kubectl's default.
 const PAGE_SIZE: u32 = 500;
-/// The timeouts for a version request and for one list page.
+/// The timeout for a version request.
 const PING_TIMEOUT: Duration = Duration::from_secs(10);
+/// The timeout for one list page.
 const LIST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A connection to a cluster whose API server has responded.

@@ -175,9 +175,9 @@ impl Object {
     }
 }
 
-/// What `tsunagu_diagnose` reads, and nothing else: a recording is passed around, and a pod's
-/// environment or a driver's parameters may be secrets. Heartbeats are left out too, so that they
-/// are no change.
+/// The fields to retain: only those that `tsunagu_diagnose` reads. Recordings get shared, and a
+/// pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
+/// that they do not count as changes.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
     for (path, names) in include_str!("fields.txt")
@@ -191,7 +191,7 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
             .split_whitespace()
             .for_each(|name| parent[name] = true.into());
     }
-    // These fields contain nested objects.
+    // Templates embed whole objects, so the same fields apply inside them.
     let object = fields.clone();
     fields["spec"]["template"] = object.clone();
     fields["spec"]["volumeClaimTemplates"] = object;

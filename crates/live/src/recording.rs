@@ -249,7 +249,7 @@ impl Recording {
         text
     }
 
-    /// Returns whether `text` starts like the output of [`Recording::save`].
+    /// Returns whether `text` starts like the output of [`Recording::to_jsonl`].
     #[must_use]
     pub fn is_recording(text: &str) -> bool {
         text.lines()
@@ -257,7 +257,7 @@ impl Recording {
             .is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
-    /// Parses the output of [`Recording::save`].
+    /// Parses the output of [`Recording::to_jsonl`].
     ///
     /// # Errors
     /// If a line is invalid. The error includes the line number.

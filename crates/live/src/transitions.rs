@@ -15,8 +15,10 @@ pub struct Transition {
     /// When the transition occurred.
     pub at: Time,
     /// When it had been stable long enough to be reported.
+    #[serde(rename = "told")]
     pub told: Time,
     /// The kind of transition.
+    #[serde(rename = "step")]
     pub step: TransitionKind,
     /// The namespace of the object; empty for a PV.
     pub namespace: String,
@@ -32,7 +34,7 @@ pub struct Transition {
 pub enum TransitionKind {
     /// The object got stuck.
     Began,
-    /// The cause or the outlook changed.
+    /// The cause or the expected resolution changed.
     Changed,
     /// The object recovered or was deleted.
     Ceased,

@@ -7,7 +7,7 @@ mod formats;
 use crate::syntax::lines::{Line, clean};
 use std::collections::HashSet;
 
-/// The size of the largest output that is parsed.
+/// The maximum size of an output, in bytes.
 pub const MAX_BYTES: usize = 4 << 20;
 
 /// The output of one command.
@@ -62,7 +62,8 @@ pub struct StatusRow {
     pub version: String,
     /// Whether the member is the leader.
     pub is_leader: bool,
-    /// Whether the member is a learner. A learner keeps reporting the old leader after quorum is lost.
+    /// Whether the member is a learner. A learner keeps reporting the old leader after quorum is
+    /// lost.
     pub is_learner: bool,
     /// The Raft term. It does not advance during failed pre-votes.
     pub term: u64,
@@ -83,14 +84,15 @@ pub struct HealthRow {
     pub line: u32,
 }
 
-/// Why a text is not an [`Output`].
+/// An error from parsing an [`Output`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseError {
     /// There is no output.
     Empty,
     /// The text is larger than [`MAX_BYTES`].
     TooLong,
-    /// etcdctl timed out. Without quorum, 3.5 does so even for `member list`, whereas 3.4 prints the local list.
+    /// etcdctl timed out. Without quorum, 3.5 does so even for `member list`, whereas 3.4 prints
+    /// the local list.
     TimedOut,
     /// etcdctl failed with this message.
     CommandFailed(String),
@@ -108,7 +110,8 @@ pub enum ParseError {
 /// Parses the output of one command, in the `simple`, `table`, `fields` or `json` format.
 ///
 /// # Errors
-/// If the text is not such an output, or shows only that the command failed.
+/// Returns an error if the text is not in one of these formats, or only shows that the command
+/// failed.
 pub fn parse(text: &str) -> Result<Output, ParseError> {
     parse_lines(&clean(text))
 }

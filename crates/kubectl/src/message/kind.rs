@@ -1,4 +1,5 @@
-//! The classifications of a message: what happened, why a call failed, and why a node was filtered out.
+//! The classifications of a message: what happened, why a call failed, and why a node was filtered
+//! out.
 
 /// The meaning of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

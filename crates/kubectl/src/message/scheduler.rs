@@ -4,8 +4,8 @@
 use super::kind::FilterReason;
 use super::patterns::REASONS;
 
-/// Whether every reason in a scheduler message is known to be unrelated to storage. Extended resources,
-/// scheduler extenders and startup taints may all belong to a CSI driver.
+/// Whether every reason in a scheduler message is known to be unrelated to storage. Extended
+/// resources, scheduler extenders and startup taints may all belong to a CSI driver.
 pub fn rules_out_storage(message: &str) -> bool {
     const UNRELATED: [&str; 10] = [
         "cpu",

@@ -241,7 +241,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
     let subjects: Vec<_> = observed.events.iter().map(subject).collect();
     let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();
     for (event, meta) in observed.events.iter().zip(&subjects) {
-        // Events that name no object may be of several.
+        // Events that name no object may belong to different objects.
         let Some(meta) = meta.filter(|meta| !meta.name.is_empty()) else {
             continue;
         };

@@ -33,7 +33,8 @@ pub struct ObservedState {
     pub stateful_sets: Table<Workload>,
     /// Table rows of Deployments and StatefulSets, which show only replica counts.
     pub workload_rows: Vec<(Kind, Workload)>,
-    /// The first file system error in container logs, by pod name (empty if the input does not name the pod).
+    /// The first file system error in container logs, by pod name (empty if the input does not name
+    /// the pod).
     pub io_errors: HashMap<String, Fact<&'static str>>,
     /// The commands whose output is in the input.
     pub commands: Vec<String>,
@@ -49,8 +50,8 @@ pub struct ObservedState {
     pub quotas: Table<ResourceQuota>,
     /// LimitRanges.
     pub limit_ranges: Table<LimitRange>,
-    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was not
-    /// read. Otherwise it may simply have no objects.
+    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was
+    /// not read. Otherwise it may simply have no objects.
     pub request_known: bool,
     /// The kinds that kubectl was not allowed to list.
     pub forbidden: Vec<Kind>,
@@ -64,7 +65,8 @@ pub struct ObservedState {
     /// The kinds for which the input has a complete list. An object that is not in such a list does
     /// not exist.
     pub listed: Vec<Kind>,
-    /// The `--context` of the input. Suggested commands must not go to another cluster.
+    /// The `--context` of the input. Suggested commands repeat it, so that they target the same
+    /// cluster.
     pub context: Option<String>,
     /// The `--kubeconfig` of the input, for the same reason.
     pub kubeconfig: Option<String>,
@@ -86,7 +88,8 @@ pub struct ObservedState {
     pub unread: Vec<Lines>,
     /// The latest timestamp in the input, in Unix seconds.
     pub now: Option<i64>,
-    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does not.
+    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does
+    /// not.
     pub has_clock: bool,
 }
 

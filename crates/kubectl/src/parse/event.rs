@@ -131,7 +131,8 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
         .or_else(recorded)
         .unwrap_or_default()
         .into();
-    // The backoff doubles on each failure, so the failures have lasted about as long as the next delay.
+    // The backoff doubles on each failure, so the failures have lasted about as long as the next
+    // delay.
     let backoff = line
         .split_once("(durationBeforeRetry ")
         .and_then(|(_, rest)| rest.split(')').next());

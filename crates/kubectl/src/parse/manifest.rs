@@ -371,7 +371,8 @@ fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
     workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
     workload.meta.unmodelled = unmodelled(kind, node);
-    // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at that instant.
+    // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at
+    // that instant.
     if workload.current_revision != workload.update_revision
         && partition.is_none()
         && !workload.stateful.on_delete
@@ -389,7 +390,8 @@ fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
 fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
     claim.meta.unmodelled = unmodelled(Kind::Pvc, node);
-    // A PVC stays while any owner does. Only pods and Jobs are deleted as a side effect.
+    // A PVC is garbage-collected only once all its owners are gone. Only pods and Jobs are deleted
+    // as a side effect.
     let owners = node.list_at(&["metadata", "ownerReferences"]);
     let long_lived = owners
         .iter()
@@ -692,7 +694,8 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
             .all(|item| item.bool_at(&["ready"]) == Some(true)),
         line: first.line,
     });
-    // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.
+    // Computes the STATUS column as kubectl does, except that kubectl hides the deletion of a pod
+    // that has terminated.
     let phase = parsed(text_fact(node, &["status", "phase"]));
     let terminal = matches!(
         phase.value(),

@@ -1,4 +1,5 @@
-//! Parses the input into facts, detecting line by line which tool printed what.
+//! The top-level parser. It detects the format of each part of the input and dispatches to the
+//! parser for that format.
 
 use super::command::KubectlArgs;
 use super::describe::{self, Entry};
@@ -29,7 +30,7 @@ const IO_ERRORS: [&str; 6] = [
 static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ERRORS.into_iter()));
 
 /// Parses any input. This cannot fail: lines that are not recognized are recorded in
-/// [`Situation::unread`](Situation).
+/// [`ObservedState::unparsed_lines`].
 #[must_use]
 pub fn read(text: &str) -> ObservedState {
     let lines = clean(text);
@@ -476,8 +477,8 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Names the object of adjacent unnamed events. They are about the same object, and one of
-    /// their messages may name it.
+    /// Fills in the involved object of adjacent events that lack one. They are about the same
+    /// object, and one of their messages may name it.
     fn name_group(&mut self, from: usize) {
         let group = &mut self.observed.events[from..];
         for (kind, message_kind, key) in [

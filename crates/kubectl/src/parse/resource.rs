@@ -33,7 +33,8 @@ impl Resource {
     /// Parses an object from JSON. Returns `None` if it is irrelevant to any diagnostic.
     #[must_use]
     pub fn read(json: &str) -> Option<Resource> {
-        // JSON strings may contain a few characters that YAML forbids. This also joins all lines into one.
+        // JSON strings may contain a few characters that YAML forbids. This also joins all lines
+        // into one.
         let json = json.replace(
             |next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'),
             " ",

@@ -1,7 +1,7 @@
 //! Reads the YAML and JSON documents in an input that may also contain prompts, tables and prose.
 //!
-//! [`boundary`] finds the lines of each document, [`crate::syntax::yaml`] parses them, and [`recovery`] salvages what it can
-//! if they are not well-formed.
+//! [`boundary`] finds the lines of each document, [`crate::syntax::yaml`] parses them, and
+//! [`recovery`] salvages what it can if they are not well-formed.
 
 mod boundary;
 mod recovery;
@@ -20,7 +20,7 @@ pub(crate) struct Document<'t> {
     root: Node<'t>,
     /// Whether the text ends before the document does.
     truncated: bool,
-    /// The lines that were left out because they are malformed or exceed a limit.
+    /// The lines that were skipped because they are malformed or exceed a limit.
     pub(crate) skipped_lines: Vec<u32>,
 }
 
@@ -44,7 +44,8 @@ impl<'t> Document<'t> {
     /// Whether there is no sign that any part of the document is missing.
     pub(crate) fn is_complete(&self) -> bool {
         let has = |key| self.root.at(&[key]).is_some();
-        // kubectl prints the kind of a List after its items, so losing either end separates the two.
+        // kubectl prints the kind of a List after its items, so losing either end separates the
+        // two.
         let is_fragment = if has("kind") {
             self.is_list() && !has("items")
         } else {
@@ -55,10 +56,11 @@ impl<'t> Document<'t> {
     }
 }
 
-/// Passes consecutive documents to `visit`, starting where [`starts_document`] is true. Returns the number of lines
-/// that they span.
+/// Passes consecutive documents to `visit`, starting where [`starts_document`] is true. Returns the
+/// number of lines that they span.
 ///
-/// `unterminated` means that the last line of the input has no line break, so its last word may be cut off.
+/// `unterminated` means that the last line of the input has no line break, so its last word may be
+/// cut off.
 pub(crate) fn read_stream(
     lines: &[Line<'_>],
     unterminated: bool,

@@ -30,8 +30,8 @@ pub(crate) fn parse_age(text: &str) -> Option<u64> {
     seconds
 }
 
-/// Parses `2026-12-24T17:57:21Z`, or Go's default format `2026-12-24 17:57:21 +0900 JST`, into Unix seconds.
-/// A timestamp without an offset is taken to be in UTC.
+/// Parses `2026-12-24T17:57:21Z`, or Go's default format `2026-12-24 17:57:21 +0900 JST`, into Unix
+/// seconds. A timestamp without an offset is taken to be in UTC.
 pub(crate) fn parse_timestamp(text: &str) -> Option<i64> {
     let mut words = text.split(' ');
     match (words.next()?, words.next(), words.next()) {

@@ -1,5 +1,5 @@
-//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is a subset of YAML and takes the
-//! same path.
+//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is a subset of YAML
+//! and takes the same path.
 //!
 //! Aliases and merge keys are resolved, and tags are ignored.
 
@@ -20,8 +20,8 @@ pub(crate) struct Parsed<'t> {
     pub(crate) root: Node<'t>,
     /// The line at which parsing stopped, because of a syntax error or [`MAX_DEPTH`].
     pub(crate) error_line: Option<u32>,
-    /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate keys, and keys
-    /// that are not strings.
+    /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate
+    /// keys, and keys that are not strings.
     pub(crate) skipped_lines: Vec<u32>,
 }
 
@@ -79,7 +79,8 @@ struct TreeBuilder<'l, 't> {
 }
 
 impl<'t> TreeBuilder<'_, 't> {
-    /// The next event that starts or ends a node, and its line. `None` at the end of the text or after an error.
+    /// The next event that starts or ends a node, and its line. `None` at the end of the text or
+    /// after an error.
     fn next_event(&mut self) -> Option<(Event<'t>, u32)> {
         loop {
             match self.parser.next()? {
@@ -103,7 +104,8 @@ impl<'t> TreeBuilder<'_, 't> {
         self.first_line.saturating_add(offset)
     }
 
-    /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be expanded.
+    /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be
+    /// expanded.
     fn node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
         let anchor = event.anchor_id();
         let value = match event {
@@ -190,7 +192,8 @@ impl<'t> TreeBuilder<'_, 't> {
         });
     }
 
-    /// Collects the entries under a merge key (<https://yaml.org/type/merge.html>), in order of precedence.
+    /// Collects the entries under a merge key (<https://yaml.org/type/merge.html>), in order of
+    /// precedence.
     fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
         match source.value {
             Value::Map(entries) => merged.extend(entries),
@@ -220,7 +223,8 @@ impl<'t> TreeBuilder<'_, 't> {
 
 /// Converts a scalar. Only one that is `untyped` (neither quoted nor tagged) can be null.
 ///
-/// Line breaks and other control characters become spaces, because values are printed on one line of a terminal.
+/// Line breaks and other control characters become spaces, because values are printed on one line
+/// of a terminal.
 fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
     if untyped && matches!(&*text, "" | "~" | "null" | "Null" | "NULL") {
         Value::Null

@@ -1,4 +1,5 @@
-//! The control plane of one seed: changes it, waits for it to settle, and empties it for the next seed.
+//! The control plane of one seed: changes it, waits for it to settle, and empties it for the next
+//! seed.
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::{State, claim_names};
@@ -22,14 +23,17 @@ use tsunagu_model::place::Zone;
 const POLL: Duration = Duration::from_millis(100);
 /// The cluster has settled after this long without a change, if all pods are Ready.
 const QUIET_HEALTHY: Duration = Duration::from_millis(800);
-/// The same if a pod is stuck: longer than the retry periods of the scheduler, binder and sidecars.
+/// The quiet period if a pod is stuck: longer than the retry periods of the scheduler, binder and
+/// sidecars.
 const QUIET_STUCK: Duration = Duration::from_secs(3);
-/// The same while a command runs. `kubectl drain` retries an eviction every 5 seconds.
+/// The quiet period while a command runs. `kubectl drain` retries an eviction every 5 seconds.
 pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
-/// The same before a mismatch is reported, and while a slow controller is known to have work left.
+/// The quiet period before a mismatch is reported, and while a slow controller is known to have
+/// work left.
 pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
-/// The same while the attach/detach controller has work left. It notices a missed pod deletion at its next
-/// sweep (60 s), and waits for a VolumeAttachment that has vanished until `csiTimeout` (120 s).
+/// The quiet period while the attach/detach controller has work left. It notices a missed pod
+/// deletion at its next sweep (60 s), and waits for a VolumeAttachment that has vanished until
+/// `csiTimeout` (120 s).
 const QUIET_ATTACH: Duration = Duration::from_secs(140);
 const TIMEOUT: Duration = Duration::from_secs(360);
 
@@ -177,7 +181,8 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Adds a large node in every zone and in a new one, with the labels that a workload's pods select.
+    /// Adds a large node in every zone and in a new one, with the labels that a workload's pods
+    /// select.
     pub(super) fn add_spare_nodes(&mut self, app: &str) -> Result<()> {
         let nodes = generate::spare_nodes(&self.namespace);
         self.add_nodes(&nodes)?;
@@ -275,7 +280,8 @@ impl<'a> Cluster<'a> {
             .try_for_each(|(call, object)| self.set_driver_error(call, &object, None))
     }
 
-    /// Clears the driver errors that nothing has run into: no dump reveals that a future call will fail.
+    /// Clears the injected driver errors that no call has hit yet: no dump reveals that a future
+    /// call will fail.
     pub(super) fn repair_hidden_errors(&mut self) -> Result<()> {
         let state = self.state();
         let (visible, hidden) = self
@@ -305,8 +311,8 @@ impl<'a> Cluster<'a> {
         self.wait(Duration::ZERO, |_| false)
     }
 
-    /// Waits until `done`, or until the cluster has settled and not changed for at least `min_quiet`.
-    /// Quiet time is counted in polls, so that it stretches when the machine stalls.
+    /// Waits until `done`, or until the cluster has settled and not changed for at least
+    /// `min_quiet`. Quiet time is counted in polls, so that it stretches when the machine stalls.
     pub(super) fn wait(
         &self,
         min_quiet: Duration,
@@ -402,9 +408,9 @@ impl<'a> Cluster<'a> {
             || self.failing.is_empty() && state.all(Kind::Attachment).any(unreported)
     }
 
-    /// The attach/detach controller force-detaches a volume that no pod needs from an unhealthy node after
-    /// 6 minutes (`ReconcilerMaxWaitForUnmountDuration`, which has no flag). Removing the volume from
-    /// `volumesInUse` has the same effect immediately.
+    /// The attach/detach controller force-detaches a volume that no pod needs from an unhealthy
+    /// node after 6 minutes (`ReconcilerMaxWaitForUnmountDuration`, which has no flag). Removing
+    /// the volume from `volumesInUse` has the same effect immediately.
     fn skip_unmount_wait(&self, state: &State, node: &Object) -> Result<()> {
         let pods = state
             .all(Kind::Pod)
@@ -431,8 +437,8 @@ impl<'a> Cluster<'a> {
         )?)
     }
 
-    /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is killed if it
-    /// still runs after the cluster has not changed for `patience`.
+    /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is
+    /// killed if it is still running after the cluster has been idle for `idle_timeout`.
     pub(super) fn shell(
         &mut self,
         command: &str,

@@ -49,8 +49,8 @@ pub(super) fn to_json(items: &[Value]) -> String {
     )
 }
 
-/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp is
-/// older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
+/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp
+/// is older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
 pub(super) fn age(items: &mut [Value], state: &State) {
     let now = format!("{:.0}", Timestamp::now());
     for item in items {

@@ -76,8 +76,8 @@ impl Fault {
         }
     }
 
-    /// Injects the fault near a scheduled pod with a PVC. With `trigger`, also deletes that pod where the
-    /// fault would otherwise stay latent.
+    /// Injects the fault near a scheduled pod with a PVC. With `trigger`, also deletes that pod
+    /// where the fault would otherwise stay latent.
     pub(super) fn inject(
         self,
         cluster: &mut Cluster<'_>,

@@ -21,7 +21,8 @@ impl Random {
         options[self.0.usize(..N)].clone()
     }
 
-    /// Draws exactly one number, so that later choices do not depend on how many options there were.
+    /// Draws exactly one number, so that later choices do not depend on how many options there
+    /// were.
     pub(super) fn choose<T>(&mut self, options: impl Iterator<Item = T>) -> Option<T> {
         self.0.fork().choice(options.collect::<Vec<_>>())
     }

@@ -12,19 +12,19 @@ const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 /// A result of running a seed. One seed can have several findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Finding {
-    /// `what-if` said safe, and it was.
+    /// `what-if` predicted safe, and it was.
     Safe,
-    /// `what-if` said unsafe, and it was.
+    /// `what-if` predicted unsafe, and it was.
     Unsafe,
-    /// `what-if` said safe, but it was not.
+    /// `what-if` predicted safe, but it was not.
     FalseSafe,
-    /// `what-if` said unsafe, but it was safe.
+    /// `what-if` predicted unsafe, but it was safe.
     FalseAlarm,
-    /// `what-if` said that it depends on the scheduler's choice, and it was safe this time.
+    /// `what-if` reported that it depends on the scheduler's choice, and it was safe this time.
     Perhaps,
     /// `what-if` gave no verdict.
     CannotTell,
-    /// `why` said "healthy" or "resolves by itself", but the pod stayed stuck.
+    /// `why` reported that the pod was healthy or would recover, but the pod stayed stuck.
     FalseRecovery,
     /// The first-ranked fix recovered the pod.
     FirstFixWorked,
@@ -32,15 +32,15 @@ pub enum Finding {
     FirstFixFailed,
     /// A pod was stuck and `why` offered no fix.
     NoFix,
-    /// The first-ranked fix needs human work that the lab cannot do.
+    /// The first-ranked fix needs manual steps that the lab cannot perform.
     FirstFixManual,
     /// A lower-ranked fix recovered the pod.
     OtherFixWorked,
-    /// A lower-ranked fix did not.
+    /// A lower-ranked fix did not recover the pod.
     OtherFixFailed,
-    /// Data was lost, as the answer said.
+    /// Data was lost, as predicted.
     AnnouncedLoss,
-    /// Data was lost, and the answer did not say so.
+    /// Data was lost without a warning.
     UnannouncedLoss,
     /// The binary crashed or rejected the dump.
     NoAnswer,
@@ -71,7 +71,7 @@ const LABELS: [(Finding, &str); 17] = [
 ];
 
 impl Finding {
-    /// Whether the cluster confirmed the answer.
+    /// Whether the cluster confirmed the prediction.
     pub(super) fn is_confirmation(self) -> bool {
         matches!(
             self,
@@ -79,7 +79,7 @@ impl Finding {
         )
     }
 
-    /// Whether the cluster contradicted the answer.
+    /// Whether the cluster contradicted the prediction.
     pub(super) fn is_mismatch(self) -> bool {
         matches!(
             self,

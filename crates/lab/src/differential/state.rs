@@ -132,8 +132,8 @@ impl State {
         self.apps().iter().all(|name| self.unavailable(name) == 0)
     }
 
-    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods that
-    /// were scaled away, or were stuck before and are untouched, do not count.
+    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods
+    /// that were scaled away, or were stuck before and are untouched, do not count.
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
         let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
         let stopped = before
@@ -145,7 +145,8 @@ impl State {
         let removed = self.desired(name)..before.desired(name);
         let expected = added
             + match self.workload(name).map(|workload| workload.key.kind) {
-                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its highest ordinals.
+                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its
+                // highest ordinals.
                 Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
                 Some(Kind::StatefulSet) => {
                     let pods = removed
@@ -277,7 +278,8 @@ impl State {
         replaced.collect()
     }
 
-    /// Whether nothing changed, apart from the error that each failed attach or detach retry writes.
+    /// Whether nothing changed, apart from the error that each failed attach or detach retry
+    /// writes.
     pub(super) fn same_as(&self, other: &State) -> bool {
         let progress = |object: &Object| (object.terminating(), object.status["attached"] == true);
         let same = |(a, b): (&Arc<Object>, &Arc<Object>)| match a.key.kind {

@@ -122,7 +122,8 @@ impl<'a> Trial<'a> {
         cluster.settle().map(drop)
     }
 
-    /// Injects one or two faults. With `disruptive`, a second one also follows a first that had no effect.
+    /// Injects one or two faults. With `disruptive`, a second one is also injected if the first had
+    /// no effect.
     fn inject_faults(&mut self, disruptive: bool) -> Result<()> {
         let Trial {
             cluster, random, ..
@@ -145,7 +146,8 @@ impl<'a> Trial<'a> {
         Ok(())
     }
 
-    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid answer.
+    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid
+    /// JSON.
     pub(super) fn query<T: DeserializeOwned>(
         &mut self,
         arguments: &str,

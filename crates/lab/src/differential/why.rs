@@ -16,14 +16,17 @@ const LOWER_RANKED_PERCENT: u32 = 30;
 // The parts of `why --json` that are checked.
 #[derive(Deserialize)]
 struct Answers {
+    #[serde(rename = "answers")]
     answers: Vec<Answer>,
 }
 
 #[derive(Deserialize)]
 struct Answer {
     object: String,
+    #[serde(rename = "ends")]
     ends: String,
     cause: String,
+    #[serde(rename = "ways")]
     ways: Vec<Fix>,
 }
 
@@ -80,14 +83,15 @@ impl Fix {
     }
 }
 
-/// What a fix has to recover: a workload with unavailable pods and, if it exists, the diagnosed pod.
+/// What a fix has to recover: a workload with unavailable pods and, if it exists, the diagnosed
+/// pod.
 struct Target<'a> {
     app: &'a str,
     pod: Option<&'a Object>,
 }
 
 impl<'a> Target<'a> {
-    /// Returns `None` if the answer is not about anything that is stuck.
+    /// Returns `None` if the diagnosis is not about anything that is stuck.
     fn from_answer(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = answer
             .object
@@ -132,9 +136,10 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     };
     let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
         && first_diagnosis(&answers, before).is_some();
-    // A fault is only seconds old here, so "cannot tell yet" can be right. Ask again about a later time.
+    // A fault is only seconds old here, so "cannot tell yet" can be right. Query again with an aged
+    // dump.
     if !is_final && !promises_recovery(&answers, before) {
-        trial.cluster.log("asking again with an aged dump");
+        trial.cluster.log("querying again with an aged dump");
         dump::age(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
             return no_answer();
@@ -162,7 +167,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     }
 }
 
-/// Whether the answer about an unhealthy cluster is "healthy" or "resolves by itself".
+/// Whether `why` reports an unhealthy cluster as healthy or as recovering without action.
 fn promises_recovery(answers: &Answers, state: &State) -> bool {
     match first_diagnosis(answers, state) {
         Some((answer, _)) => answer.ends == "itself",
@@ -250,8 +255,8 @@ fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Opt
         .map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other manual steps
-/// are done where the commands wait for the node, or else at the end.
+/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other
+/// manual steps are done where the commands wait for the node, or else at the end.
 fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
     if fix.manual_steps.contains(&ManualStep::RaiseQuota) {
         trial.cluster.delete_quotas()?;

@@ -46,7 +46,7 @@ const HEALTHY_CONDITIONS: [[&str; 4]; 4] = [
     ],
 ];
 
-/// Creates the Node and its CSINode. Each unit of `room` is one core and one GiB of memory.
+/// Creates the Node and its CSINode. Each unit of `capacity` is one core and one GiB of memory.
 pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<()> {
     let (spec, name) = (&machine.spec, machine.name());
     let mut labels = json!({HOSTNAME: name, "kubernetes.io/os": "linux"});
@@ -182,8 +182,8 @@ impl Kubelet {
                         .record_event(
                             &node,
                             "lab",
-                            "FailedSwitch",
-                            "lab/power is on, off or disconnected",
+                            "FailedSetPower",
+                            "lab/power must be on, off or disconnected",
                         )
                         .await
                 }

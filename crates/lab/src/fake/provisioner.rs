@@ -199,7 +199,7 @@ impl Request {
         let requested = &claim.spec["resources"]["requests"];
         ensure!(
             driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
-            rpc_error("OutOfRange", "no disk is that large")
+            rpc_error("OutOfRange", "requested size exceeds the maximum")
         );
         let supports_multi_node = match driver.multi_node {
             MultiNodeSupport::Never => false,

@@ -123,7 +123,7 @@ async fn expand(
         fakes.check_fault(Call::Expand, volume, "")?;
         ensure!(
             driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
-            rpc_error("OutOfRange", "no disk is that large")
+            rpc_error("OutOfRange", "requested size exceeds the maximum")
         );
         let can_expand = driver.expansion == ExpansionSupport::Online
             || fakes.attached_machines(volume.name()).is_empty();

@@ -1,4 +1,5 @@
-//! The `--write-out` formats of etcdctl, as recorded from 3.4.23 and 3.5.1 and as documented for 3.6.
+//! The `--write-out` formats of etcdctl, as recorded from 3.4.23 and 3.5.1 and as documented for
+//! 3.6.
 
 use super::{HealthRow, MemberRow, Output, ParseError, StatusRow};
 use crate::syntax::lines::Line;
@@ -100,7 +101,8 @@ fn parse_table(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     .map(status_output)
 }
 
-/// Parses `"Key" : value` lines. A member starts with its `ID`, and a status ends with its `Endpoint`.
+/// Parses `"Key" : value` lines. A member starts with its `ID`, and a status ends with its
+/// `Endpoint`.
 fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let mut members: Vec<MemberRow> = Vec::new();
     let mut rows = Vec::new();
@@ -259,7 +261,8 @@ fn member_row(cells: &[&str], line: u32) -> Option<MemberRow> {
     (*status == expected_status).then_some(member)
 }
 
-/// Converts cells in the order of [`STATUS_COLUMNS`]. 3.6 adds four cells before `IS LEADER` and two at the end.
+/// Converts cells in the order of [`STATUS_COLUMNS`]. 3.6 adds four cells before `IS LEADER` and
+/// two at the end.
 fn status_row(cells: &[&str], line: u32) -> Option<StatusRow> {
     let leader_column = cells
         .iter()

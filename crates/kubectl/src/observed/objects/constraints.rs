@@ -1,4 +1,5 @@
-//! The parts of a pod spec that affect scheduling, admission and eviction. Only a manifest shows them all.
+//! The parts of a pod spec that affect scheduling, admission and eviction. Only a manifest shows
+//! them all.
 
 use super::resources::{PodResources, Requirements};
 use std::sync::Arc;
@@ -8,7 +9,8 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::time::Millis;
 
-/// Labels that differ between the pods of one template, so that it does not show which pods a selector matches.
+/// Labels that differ between the pods of one template. The template alone does not determine which
+/// pods a selector on them matches.
 pub const PER_POD_LABELS: [&str; 3] = [
     POD_NAME_LABEL,
     POD_INDEX_LABEL,
@@ -46,7 +48,8 @@ pub struct Constraints {
     pub grace: u32,
     /// Whether the pod has an `emptyDir` volume, whose contents an eviction deletes.
     pub has_empty_dir: bool,
-    /// Whether a `hostPath` volume is written to or must already exist, which ties the pod to its node.
+    /// Whether a `hostPath` volume is written to or must already exist, which ties the pod to its
+    /// node.
     pub depends_on_host_path: bool,
     /// The drivers of its inline CSI volumes.
     pub inline_drivers: Vec<String>,

@@ -4,8 +4,8 @@ use crate::message::{Message, MessageKind};
 use crate::observed::values::{Kind, When};
 use crate::syntax::lines::Lines;
 
-/// An ongoing error is reported again within this many seconds: backoff and event throttling take up to
-/// five minutes each.
+/// An ongoing error is reported again within this many seconds: backoff and event throttling take
+/// up to five minutes each.
 pub const REPEAT_INTERVAL: u64 = 900;
 
 /// An event, or a standalone message.
@@ -25,8 +25,8 @@ pub struct Event {
     pub last: When,
     /// When it was first seen.
     pub first: When,
-    /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does; then
-    /// `first` is only a lower bound.
+    /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does;
+    /// then `first_seen` is only a lower bound.
     pub count: Option<u32>,
     /// Whether it is from the `kubectl describe` output of its object.
     pub described: bool,

@@ -21,7 +21,8 @@ pub struct Meta {
     pub described: bool,
     /// Whether the input has its YAML or JSON as stored by the API server.
     pub dumped: bool,
-    /// The paths of its fields that the simulator does not model. A pod has them in its constraints.
+    /// The paths of its fields that the simulator does not model. A pod has them in its
+    /// constraints.
     pub unmodelled: Vec<String>,
 }
 

@@ -14,12 +14,12 @@ objects! {
         taints: Option<Vec<Fact<NodeTaint>>>,
         /// The last transition time of its Ready condition.
         since: When,
-        /// In a hypothesis, whether the scheduler filters it out for the blocked pod for a reason
-        /// other than storage.
+        /// In a hypothetical state, whether the scheduler filters it out for the blocked pod for a
+        /// reason other than storage.
         filtered_out: bool,
         /// `status.allocatable`
         allocatable: Option<ResourceList>,
-        /// In a hypothesis, the node's pods that are not simulated.
+        /// In a hypothetical state, the node's pods that are not simulated.
         background: Background,
         /// Its labels.
         labels: Vec<(String, String)>,

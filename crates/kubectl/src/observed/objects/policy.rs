@@ -42,7 +42,8 @@ pub struct JobPolicy {
     pub retries_left: u32,
     /// `podReplacementPolicy: Failed`: the replacement waits until the old pod has terminated.
     pub waits_for_termination: bool,
-    /// Whether the Job is deleted once it has failed, by `ttlSecondsAfterFinished` or by its CronJob.
+    /// Whether the Job is deleted once it has failed, by `ttlSecondsAfterFinished` or by its
+    /// CronJob.
     pub deleted_when_finished: bool,
 }
 

@@ -108,7 +108,8 @@ impl PodResources {
         total
     }
 
-    /// The CPU and memory requests and limits that some container omits. Pod-level resources waive them.
+    /// The CPU and memory requests and limits that some container omits. Pod-level resources waive
+    /// them.
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
         let waived = self
             .pod_level

@@ -26,7 +26,8 @@ objects! {
         status: Option<Fact<PodStatus>>,
         /// Whether its phase is Succeeded or Failed, which the STATUS column does not always show.
         terminal: Option<bool>,
-        /// Whether `status.phase` is Running, as it is even while a container is in CrashLoopBackOff.
+        /// Whether `status.phase` is Running, as it is even while a container is in
+        /// CrashLoopBackOff.
         phase_running: bool,
         /// Whether its containers are running and ready.
         ready: Option<Fact<bool>>,
@@ -85,7 +86,7 @@ objects! {
         min_ready_seconds: u32,
         /// How a Job replaces its pods.
         job: Option<JobPolicy>,
-        /// In a hypothesis, whether only some of its pods are simulated, each on its own.
+        /// In a hypothetical state, whether only some of its pods are simulated, each on its own.
         partial: bool,
         /// Its pod template.
         template: Pod,
@@ -161,7 +162,8 @@ impl Pod {
             .map(|owner| (owner.kind, owner.name.as_str()))
     }
 
-    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels match the selector.
+    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels
+    /// match the selector.
     pub fn allows(&self, node: &Node) -> bool {
         let scheduling = &self.constraints.scheduling;
         (node.labels.is_empty()

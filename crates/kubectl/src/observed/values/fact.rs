@@ -13,7 +13,7 @@ pub struct Fact<T> {
 }
 
 impl<T> Fact<T> {
-    /// A value from input line `line`. Line 0 marks an assumed value.
+    /// Creates a fact from input line `line`. Line 0 marks an assumed value.
     pub const fn new(value: T, line: u32) -> Self {
         Self { value, line }
     }
@@ -107,7 +107,8 @@ impl When {
         }
     }
 
-    /// From a Unix timestamp in seconds. The age is computed once the whole input has been read.
+    /// Creates a time from a Unix timestamp in seconds. The age is computed once the whole input
+    /// has been read.
     pub fn at(seconds: Option<i64>) -> When {
         When {
             at: seconds,

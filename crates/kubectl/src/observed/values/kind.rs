@@ -45,7 +45,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The kinds that are read as a [`Workload`].
+    /// The kinds that are read as a [`Workload`](crate::observed::Workload).
     pub const WORKLOADS: [Kind; 5] = [
         Kind::Deployment,
         Kind::StatefulSet,

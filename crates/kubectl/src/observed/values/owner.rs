@@ -13,7 +13,7 @@ pub struct Owner {
 }
 
 impl Owner {
-    /// The object with this kind and name.
+    /// Creates a reference to the object with this kind and name.
     pub fn new(kind: Kind, name: &str) -> Self {
         Self {
             kind,

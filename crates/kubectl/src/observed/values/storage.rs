@@ -17,12 +17,13 @@ pub enum VolumeMode {
 
 /// `spec.accessModes`, in input order. Displayed as kubectl abbreviates them: `RWO,RWX`.
 ///
-/// The list is empty for a Pending PVC in a table or description, which show `status.accessModes`.
+/// The list is empty for a Pending PVC in `kubectl get` and `kubectl describe`, which show
+/// `status.accessModes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AccessModeList(Vec<Parsed<AccessMode>>);
 
 impl AccessModeList {
-    /// Exactly these modes.
+    /// Creates a list of exactly these modes.
     pub fn of(modes: impl IntoIterator<Item = AccessMode>) -> Self {
         Self(modes.into_iter().map(Parsed::Known).collect())
     }

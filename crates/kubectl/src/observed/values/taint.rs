@@ -19,7 +19,8 @@ pub enum ObservedEffect {
 }
 
 impl ObservedEffect {
-    /// Parses a taint effect. Returns `None` for `PreferNoSchedule`, which only affects scoring.
+    /// Converts to the model's type. Returns `None` for `PreferNoSchedule`, which only affects
+    /// scoring.
     pub(crate) fn to_model(&self) -> Option<TaintEffect> {
         match self {
             Self::PreferNoSchedule => None,

@@ -9,7 +9,8 @@ use tsunagu_model::cluster::{Label, Scheduling};
 use tsunagu_model::place::Name;
 
 impl Constraints {
-    /// Reads a pod or pod template. `extra_label` is one that the controller adds to the template's.
+    /// Reads a pod or pod template. `extra_label` is one that the controller adds to the
+    /// template's.
     pub(super) fn read(pod: &Node<'_>, namespace: &str, extra_label: Option<Label>) -> Constraints {
         let Some(spec) = pod.at(&["spec"]) else {
             return Constraints::default();

@@ -15,7 +15,8 @@ impl JobPolicy {
         // A work queue Job creates no more pods once one has succeeded.
         let finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
         let limit = job.parsed_at(&["spec", "backoffLimit"]).unwrap_or(6_u32);
-        // A failure policy may ignore evictions. It is not modelled, so the verdict is "cannot tell".
+        // A failure policy may ignore evictions. It is not modeled, so the verdict is "cannot
+        // tell".
         let limit = if job.at(&["spec", "podFailurePolicy"]).is_some() {
             u32::MAX
         } else {
@@ -74,7 +75,8 @@ impl ResourceQuota {
     }
 }
 
-/// Expands short names such as `cpu` to `requests.cpu`. If both are present, the lower amount applies.
+/// Expands short names such as `cpu` to `requests.cpu`. If both are present, the lower amount
+/// applies.
 fn quota_amounts(node: Option<&Node<'_>>) -> ResourceList {
     let mut amounts = ResourceList::default();
     for (name, amount) in resource_list(node).iter() {

@@ -66,7 +66,8 @@ impl SchedulingReader<'_> {
                 .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL)
             {
                 self.unmodelled.push(format!("{path}.namespaceSelector"));
-                // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts certain.
+                // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts
+                // certain.
                 pods.namespace_selector = (field == "podAffinity").then(Vec::new);
             }
             Some(PodAffinityTerm {

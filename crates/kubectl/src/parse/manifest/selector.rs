@@ -50,7 +50,8 @@ pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requ
     })
 }
 
-/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}` (everything).
+/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}`
+/// (everything).
 pub(super) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
     node.filter(|node| node.value != Value::Null).map(selector)
 }

@@ -1,4 +1,5 @@
-//! Finds where a document starts and ends. A YAML parser cannot do that, because it rejects the surrounding text.
+//! Finds where a document starts and ends. A YAML parser cannot do that, because it rejects the
+//! surrounding text.
 
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::command;
@@ -31,12 +32,14 @@ pub(super) struct Extent {
 }
 
 impl Extent {
-    /// The document at the start of `lines`, after any separators. `previous` is the style of the one before it.
+    /// The document at the start of `lines`, after any separators. `previous` is the style of the
+    /// one before it.
     pub(super) fn find(lines: &[Line<'_>], previous: Option<Style>) -> Option<Extent> {
         let body = count_separators(lines);
         let (preamble, rest) = lines.split_at(body);
         let first = rest.first()?;
-        // Input that starts in the middle of an object is a series of fragments with less and less indentation.
+        // Input that starts in the middle of an object is a series of fragments with less and less
+        // indentation.
         let continues_stream =
             previous == Some(Style::Block) && (is_item(first.trimmed()) || field(first).is_some());
         let (style, length) = if starts_flow(rest) {
@@ -75,7 +78,8 @@ pub(super) fn count_separators(lines: &[Line<'_>]) -> usize {
     lines.iter().take_while(is_separator).count()
 }
 
-/// Whether a line ends in a way that rules out a cut: with a closing quote or bracket, or with a binary unit.
+/// Whether a line ends in a way that rules out truncation: with a closing quote or bracket, or with
+/// a binary unit.
 pub(super) fn has_complete_value(text: &str) -> bool {
     match text.as_bytes() {
         [.., b'"' | b'\'' | b']' | b'}'] => true,
@@ -96,8 +100,8 @@ fn starts_block(lines: &[Line<'_>]) -> bool {
     ) {
         return true;
     }
-    // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A value of several words
-    // is more likely a log line, such as `mount: permission denied`.
+    // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A
+    // value of several words is more likely a log line, such as `mount: permission denied`.
     let is_terse = |value: &str| {
         !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\''])
     };
@@ -160,8 +164,8 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
         || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
 }
 
-/// The number of lines of a block mapping or sequence. A repeated key starts the next object, since the `---` is
-/// missing when several outputs are concatenated.
+/// The number of lines of a block mapping or sequence. A repeated key starts the next object, since
+/// the `---` is missing when several outputs are concatenated.
 fn block_length(lines: &[Line<'_>]) -> usize {
     let indent = lines[0].indent();
     let is_sequence = is_item(lines[0].trimmed());
@@ -229,7 +233,8 @@ pub(super) struct Brackets {
 }
 
 impl Brackets {
-    /// Scans one line. Returns the offset after its last bracket, comma or string, where it can be cut safely.
+    /// Scans one line. Returns the offset after its last bracket, comma or string, where it can be
+    /// cut safely.
     pub(super) fn scan_line(&mut self, text: &str) -> Option<usize> {
         let mut safe_end = None;
         let mut chars = text.char_indices();
@@ -256,8 +261,8 @@ impl Brackets {
     }
 }
 
-/// The key and value of a line that can be a field of an object. The keys of `kubectl describe` are capitalized, and
-/// `error:` is the prefix of kubectl's own messages.
+/// The key and value of a line that can be a field of an object. The keys of `kubectl describe` are
+/// capitalized, and `error:` is the prefix of kubectl's own messages.
 fn field<'l>(line: &'l Line<'_>) -> Option<(&'l str, &'l str)> {
     let (key, value) = key_value(line.trimmed())?;
     let is_name = key

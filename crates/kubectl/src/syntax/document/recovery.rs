@@ -4,10 +4,12 @@ use super::boundary::{Brackets, is_blank, is_item, key_value};
 use crate::syntax::tree::{Entry, Node, Value};
 use crate::syntax::yaml::Loader;
 
-/// How deep a malformed entry is subdivided. Each level parses the entry again, so this bounds the total work.
+/// How deep a malformed entry is subdivided. Each level parses the entry again, so this bounds the
+/// total work.
 const MAX_SPLIT_DEPTH: usize = 16;
 
-/// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if none is open.
+/// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if
+/// none is open.
 pub(super) fn close_brackets(text: &str) -> Option<String> {
     let mut brackets = Brackets::default();
     let mut line_start = 0;
@@ -22,8 +24,8 @@ pub(super) fn close_brackets(text: &str) -> Option<String> {
     (!closers.is_empty()).then(|| [&text[..safe_end], &closers].concat())
 }
 
-/// Splits a document into entries by indentation and parses each separately, subdividing those that fail. This
-/// works for indented JSON too. Returns the tree and the lines that are not in it.
+/// Splits a document into entries by indentation and parses each separately, subdividing those that
+/// fail. This works for indented JSON too. Returns the tree and the lines that are not in it.
 pub(super) fn salvage<'t>(
     text: &'t str,
     first_line: u32,

@@ -2,7 +2,7 @@ use super::{Document, read_stream, starts_document};
 use crate::syntax::lines::clean;
 use crate::syntax::yaml::Loader;
 
-/// What the documents of an input amount to.
+/// A summary of the documents in an input.
 #[derive(Debug, Default, PartialEq)]
 struct Summary {
     names: Vec<String>,
