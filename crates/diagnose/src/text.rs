@@ -75,7 +75,7 @@ pub(crate) fn format_list(names: &[&str]) -> String {
 
 /// The Japanese and English description of each placeholder. A placeholder that follows its kind is
 /// dropped.
-const DESCRIPTIONS: [(&str, &str, &str); 18] = [
+const DESCRIPTIONS: [(&str, &str, &str); 20] = [
     ("CSI driver \u{1}driver", "", "CSI driver"),
     ("CSI ドライバー \u{1}driver", "CSI ドライバー", ""),
     ("volume \u{1}volume", "", "volume"),
@@ -85,6 +85,8 @@ const DESCRIPTIONS: [(&str, &str, &str); 18] = [
         "その StorageClass",
         "the StorageClass",
     ),
+    ("PVC \u{1}other-claim", "別の PVC", "another PVC"),
+    ("PV \u{1}volume", "その PV", "the PV"),
     (POD, "この Pod", "the pod"),
     (OTHER_POD, "別の Pod", "another pod"),
     (NEXT_POD, "代わりの Pod", "the replacement pod"),

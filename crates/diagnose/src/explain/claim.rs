@@ -96,8 +96,8 @@ impl DiagnosticBuilder<'_> {
                     ),
                 );
                 self.set_stuck_outlook(localized!(
-                    "{name} を使う Pod が起動すれば、すぐに完了します。",
-                    "The resize completes as soon as a pod that uses {name} starts."
+                    "PVC {name} を使う Pod が起動すれば、すぐに完了します。",
+                    "The resize completes as soon as a pod that uses PVC {name} starts."
                 ));
                 self.add_reason(
                     localized!(
@@ -127,8 +127,8 @@ impl DiagnosticBuilder<'_> {
                 self.set_cause(
                     Cause::InUseProtection,
                     localized!(
-                        "{name} は、バインド先の PVC がなくなるまで削除されません({claim})。",
-                        "{name} cannot be deleted while it is bound to a PVC ({claim})."
+                        "PV {name} は、PVC {claim} にバインドされている間は削除されません。",
+                        "PV {name} cannot be deleted while it is bound to PVC {claim}."
                     ),
                 );
                 self.add_reason(
@@ -141,8 +141,8 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "{claim} にバインドされています。",
-                        "It is bound to {claim}."
+                        "PVC {claim} にバインドされています。",
+                        "It is bound to PVC {claim}."
                     ),
                     &[(Kind::Pvc, claim)],
                     &[lines(&objects.volume.claim)],
@@ -355,8 +355,8 @@ impl DiagnosticBuilder<'_> {
         };
         let sentence = match non_empty(&claim.volume) {
             Some(wanted) => localized!(
-                "PVC {name} が volumeName で指定している {wanted} は、{ja}。",
-                "The volume {wanted}, which PVC {name} requests in volumeName, {en}."
+                "PVC {name} が volumeName で指定している PV {wanted} は、{ja}。",
+                "PV {wanted}, which PVC {name} requests in volumeName, {en}."
             ),
             None => localized!(
                 "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
@@ -373,20 +373,20 @@ impl DiagnosticBuilder<'_> {
             sentence,
         );
         self.add_reason(
-            localized!("{name} は Pending です。", "{name} is Pending."),
+            localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
             &[],
             source_lines,
         );
         let wanted = other;
         let sentence = if released {
             localized!(
-                "{wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
-                "{wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
+                "PV {wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
+                "PV {wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
             localized!(
-                "{wanted} は {name} の要求に一致しません。",
-                "{wanted} does not match {name}."
+                "PV {wanted} は PVC {name} の要求に一致しません。",
+                "PV {wanted} does not match PVC {name}."
             )
         };
         self.add_reason(
@@ -433,8 +433,8 @@ impl DiagnosticBuilder<'_> {
             );
             return self.add_reason(
                 localized!(
-                    "{claim_name} のノードを選択できるのはスケジューラーだけです。",
-                    "Only the scheduler selects a node for {claim_name}."
+                    "PVC {claim_name} のノードを選択できるのはスケジューラーだけです。",
+                    "Only the scheduler selects a node for PVC {claim_name}."
                 ),
                 &[(Kind::Pvc, claim_name)],
                 source_lines,
@@ -495,8 +495,8 @@ impl DiagnosticBuilder<'_> {
         );
         self.add_reason(
             localized!(
-                "{name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
-                "{name} is Lost. Running pods may keep working, but new pods will not start."
+                "PVC {name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
+                "PVC {name} is Lost. Running pods may keep working, but new pods will not start."
             ),
             &[(Kind::Pvc, name), (Kind::Pv, volume)],
             &[event_lines, (claim.meta.line, claim.meta.line)],
@@ -527,8 +527,8 @@ impl DiagnosticBuilder<'_> {
         );
         self.add_reason(
             localized!(
-                "{name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
-                "{name} was deleted, but the pvc-protection finalizer keeps it while a pod uses it."
+                "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
+                "PVC {name} was deleted, but the pvc-protection finalizer keeps it while a pod uses it."
             ),
             &[],
             source_lines,

@@ -42,7 +42,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 if blocker.rule != Rule::ClaimUnbound {
                     self.add_reason(
                         localized!(
-                            "{claim_name} がバインドされていないため、{name} はスケジュールできません。",
+                            "PVC {claim_name} がバインドされていないため、{name} はスケジュールできません。",
                             "{name} cannot be scheduled because PVC {claim_name} is unbound."
                         ),
                         &[(Kind::Pvc, claim_name)],

@@ -448,8 +448,8 @@ impl<'a> Context<'a> {
         let claim = text(&volume.claim)?.trim_start_matches('/');
         let mut plan = Plan::new(
             localized!(
-                "必要なデータを別の PVC にコピーしてから、{claim} を削除する。",
-                "Copy the data to another PVC, then delete {claim}."
+                "必要なデータを別の PVC にコピーしてから、PVC {claim} を削除する。",
+                "Copy the data to another PVC, then delete PVC {claim}."
             ),
             [Action::manual(Command::DeleteClaim(id))],
         );
@@ -559,8 +559,8 @@ impl<'a> Context<'a> {
         plans.extend(create_volume(spec).filter(|_| spec.volume_name.is_none()));
         if observed_volume.status.is(VolumeStatus::Released) {
             let sentence = localized!(
-                "{name} の古い claimRef を、この PVC に書き換える。データは残ります。",
-                "Point the stale claimRef of {name} at this PVC. Its data is kept."
+                "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
+                "Point the stale claimRef of PV {name} at this PVC. Its data is kept."
             );
             let assign = Action::AssignReleased(VolumeRef {
                 name: name.clone(),
@@ -591,8 +591,8 @@ impl<'a> Context<'a> {
             };
             plans.push(Plan::new(
                 localized!(
-                    "{name} に一致するように PVC を再作成する。",
-                    "Recreate the PVC so that it matches {name}."
+                    "PV {name} に一致するように PVC を再作成する。",
+                    "Recreate the PVC so that it matches PV {name}."
                 ),
                 [
                     Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),

@@ -313,7 +313,7 @@ pub(super) fn bound_claim(claim: &Claim) -> Diagnostic {
         sentence,
     )
     .because(
-        localized!("{name} は Bound です。", "{name} is Bound."),
+        localized!("PVC {name} は Bound です。", "PVC {name} is Bound."),
         &[],
         &[lines(&claim.status)],
     )
