@@ -27,7 +27,7 @@ pub const LESSONS: &[Lesson] = &[
     blackout::LESSON,
 ];
 
-/// One for each of [`LESSONS`], in their order.
+/// The article of each lesson, in the order of [`LESSONS`].
 pub const ARTICLES: &[Article] = &[
     volumes::ARTICLE,
     node_death::ARTICLE,

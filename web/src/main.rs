@@ -7,7 +7,7 @@ use yew::Renderer;
 
 fn main() {
     let root = document_element();
-    // `preferences.js` has told the root what the reader prefers, before anything was seen.
+    // `preferences.js` sets these attributes on the root element before the first paint.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
     let requested = root.get_attribute("data-theme").unwrap_or_default();
     let theme = THEMES

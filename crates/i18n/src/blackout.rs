@@ -1,4 +1,5 @@
-//! Sentences about [`tsunagu_lessons::blackout`]. What a model of the three says is told in its own words.
+//! Messages for [`tsunagu_lessons::blackout`]. Events of the three underlying models use the
+//! messages of those models.
 
 mod lines;
 mod messages;

@@ -1,18 +1,18 @@
-//! Every event, refusal, rule, state and label as a sentence, in Japanese and English.
+//! Japanese and English messages for every event, rejection, rule, status and label.
 //!
-//! Each text stands in both languages, one beside the other, and each event, refusal and rule is
-//! matched to its text: one that is missing does not compile.
+//! Each message is defined in both languages side by side, and every event, rejection and rule is
+//! mapped to a message, so a missing translation is a compile error.
 //!
 //! ```
 //! use tsunagu_i18n::{Lang, volume};
-//! use tsunagu_model::Model;
-//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 //!
-//! let presses = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
-//! let timeline = Press::replay(Settings::default(), presses);
-//! let refusal = timeline.last().and_then(|step| step.refusal()).expect("node-a has it");
+//! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
+//! let timeline = UserAction::replay(Settings::default(), actions);
+//! let step = timeline.last().expect("two steps were applied");
+//! let rejection = step.rejection().expect("the volume is attached to node-a");
 //! assert_eq!(
-//!     volume::refusal(timeline.now(), refusal, Lang::En),
+//!     volume::rejection(timeline.now(), rejection, Lang::En),
 //!     "pv-1 cannot be attached to node-b: node-a has it, and ReadWriteOnce allows one node."
 //! );
 //! ```

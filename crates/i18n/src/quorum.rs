@@ -261,7 +261,7 @@ pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
     .fill("{domains}", world, lang)
 }
 
-/// Describes a kind of Kubernetes activity.
+/// Describes a cluster function.
 #[must_use]
 pub fn work(work: ClusterFunction, lang: Lang) -> &'static str {
     let name = match work {

@@ -188,7 +188,7 @@ pub fn verdict(
     let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
     let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
-        ("PVC", request.value_of(Field::Name)),
+        ("claim", request.value_of(Field::Name)),
         ("asked", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),

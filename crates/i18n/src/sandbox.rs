@@ -421,7 +421,7 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Returns the name of a teardown route for a pod.
+/// Returns the name of a way in which a pod is terminated.
 #[must_use]
 pub fn route(route: TerminationPath, lang: Lang) -> &'static str {
     let name = match route {
@@ -442,7 +442,7 @@ pub fn route(route: TerminationPath, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Summarizes whether a finalizer helps on a teardown route.
+/// Summarizes whether a finalizer helps on a termination path.
 #[must_use]
 pub fn help(help: FinalizerEffect, lang: Lang) -> &'static str {
     let label = match help {

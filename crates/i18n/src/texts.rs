@@ -6,27 +6,27 @@ use crate::Lang;
 /// Defines an enum whose variants are texts: `Name: "日本語", "English";`.
 macro_rules! texts {
     (
-        $(#[$about:meta])*
+        $(#[$enum_attr:meta])*
         $vis:vis enum $name:ident {
-            $($(#[$note:meta])* $one:ident: $ja:literal, $en:literal;)*
+            $($(#[$variant_attr:meta])* $variant:ident: $ja:literal, $en:literal;)*
         }
     ) => {
-        $(#[$about])*
+        $(#[$enum_attr])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         $vis enum $name {
-            $($(#[$note])* $one,)*
+            $($(#[$variant_attr])* $variant,)*
         }
 
         impl $name {
             /// All variants, in declaration order.
             #[allow(dead_code, reason = "only some tables are iterated")]
-            $vis const ALL: &'static [$name] = &[$($name::$one),*];
+            $vis const ALL: &'static [$name] = &[$($name::$variant),*];
 
             /// Returns the text in the given language.
             #[must_use]
             $vis const fn text(self, lang: $crate::Lang) -> &'static str {
                 let translations = match self {
-                    $($name::$one => [$ja, $en],)*
+                    $($name::$variant => [$ja, $en],)*
                 };
                 translations[lang as usize]
             }

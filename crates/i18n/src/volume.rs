@@ -287,8 +287,7 @@ pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
 }
 
 texts! {
-    /// A deliberate difference between the page and the book's chapter. DESIGN.md also lists the
-    /// differences in the model.
+    /// A deliberate difference between the page and the book's chapter.
     pub enum Discrepancy {
         /// A volume is attached to a set of nodes.
         ManyNodes:

@@ -1,35 +1,44 @@
-//! One blackout, three answers: what disappears tonight, and who can still write, which pods come
-//! back, whose files are safe.
+//! The `blackout` lesson: when a failure domain goes down, does the API still accept writes, which
+//! pods recover, and which data is at risk?
 //!
-//! A [`Layout`] is one small cluster over a few sites. A [`Question`] says what is lost and for how
-//! long; the [`Answer`] is what the three models say to it, joined by time: [`quorum`](tsunagu_model::quorum)
-//! who leads and reaches whom, [`cluster`](tsunagu_model::cluster) what controllers, kubelets and pods do,
-//! [`sandbox`](tsunagu_model::sandbox) what becomes of sessions. No rule of theirs stands here; those that
-//! do join the answers: who is served at which balancer, and what a store that is lost takes along.
+//! A [`Layout`] is a small cluster that spans a few sites, and an [`Outage`] says what fails and
+//! for how long. The [`OutageReport`] combines three models on one timeline:
+//!
+//! - [`quorum`](tsunagu_model::quorum) for etcd leadership and reachability,
+//! - [`cluster`](tsunagu_model::cluster) for controllers, kubelets and pods,
+//! - [`sandbox`](tsunagu_model::sandbox) for sessions.
+//!
+//! This module adds only the rules that connect them: which requests each load balancer can serve,
+//! and what depends on a failed storage backend.
 //!
 //! ```
+//! use tsunagu_lessons::blackout::{Command, Example, Outage, Recovery};
 //! use tsunagu_model::Model;
-//! use tsunagu_lessons::blackout::{Back, Command, Question, Example};
+//! use tsunagu_model::quorum::Domains;
 //!
-//! // Two of three voters on one hypervisor, which is lost for good.
+//! // Two of the three etcd members run on one hypervisor, which fails permanently.
 //! let mut world = Example::TwoSites.world();
-//! let lost = world.layout().domain_named("hv-a").expect("of the example");
-//! let question = Question { lost: [lost].into_iter().collect(), lasts: None };
-//! world.apply(&Command::Lose(question)).expect("it can be lost");
+//! let hypervisor = world.domain_named("hv-a").expect("the domain exists");
+//! let outage = Outage { failed: Domains::singleton(hypervisor), duration: None };
+//! world.apply(&Command::SimulateOutage(outage)).expect("the outage is valid");
 //!
-//! // Nothing can be written, ever; and every pod runs on and is served as before.
-//! let answer = world.answer().expect("it was asked");
-//! assert_eq!(answer.writes, Back::Never);
-//! assert!(answer.apps.iter().all(|app| app.full == Back::Kept));
+//! // The API never accepts writes again, but all pods keep running.
+//! let report = world.report().expect("an outage was simulated");
+//! assert_eq!(report.write_recovery, Recovery::Never);
+//! assert!(report.apps.iter().all(|app| app.all_pods_recovery == Recovery::Unaffected));
 //! ```
 //!
-//! Left out: readiness probes, so a pod that hangs stays in the list; calls to a driver whose store is lost, which
-//! succeed here, while the pod still has no disk; loads, and so what fits on the nodes that are left; a store or a balancer that fails
-//! in part; clocks, certificates and names; users who are in a site that is cut off; the health
-//! checks of balancers, which follow at once. Users find any balancer that lives, and a lost store
-//! loses nothing: what was in it is there when it returns. A machine that was off needs as long to
-//! start as a node does; etcd's own timers are its defaults. The controllers
-//! lead where they can write: that a lost one led, and another takes over 17 s later, is not told.
+//! # Simplifications
+//!
+//! - There are no readiness probes, so a hung pod remains an endpoint.
+//! - CSI calls succeed while the storage backend is down, although the pod cannot use the volume.
+//!   The backend loses no data.
+//! - Load is not modeled, so the remaining nodes always have enough capacity.
+//! - Storage backends and load balancers never fail partially, and health checks react instantly.
+//! - Users reach any load balancer that is up. No user is inside a partitioned site.
+//! - Clock skew, certificates and DNS are not modeled.
+//! - Every machine takes as long to boot as a node, and etcd uses its default timers.
+//! - Controllers run whenever the API is writable. Their leader failover (17 s) is ignored.
 
 mod advice;
 mod example;

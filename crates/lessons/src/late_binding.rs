@@ -23,7 +23,7 @@ use tsunagu_model::sandbox::{
 };
 use tsunagu_model::variants;
 
-/// The lesson's name in permalinks and pages.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "late-binding";
 
 /// A step of the orchestrator, in order.
@@ -69,7 +69,7 @@ impl GuideStep {
     /// All steps, in order.
     pub const ALL: [GuideStep; 7] = variants();
 
-    /// The name in `data-*` attributes.
+    /// Returns the name used in `data-*` attributes.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -98,7 +98,7 @@ impl Variation {
             .chain([Variation::Drained])
     }
 
-    /// Returns a link to the run with this change.
+    /// Returns a link to the run with this variation.
     #[must_use]
     pub fn permalink(self) -> String {
         permalink::create(LESSON, &self)

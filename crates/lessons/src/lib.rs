@@ -5,11 +5,11 @@
 //! rendering in `web`.
 //!
 //! ```
-//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 //!
 //! // A ReadWriteOnce volume cannot be attached to a second node.
-//! let actions = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
-//! let timeline = Press::replay(Settings::default(), actions);
+//! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
+//! let timeline = UserAction::replay(Settings::default(), actions);
 //! assert_eq!(timeline.last().map(|step| step.slug()), Some("attached-elsewhere"));
 //! ```
 #![no_std]

@@ -1,4 +1,4 @@
-//! The `node-death` lesson: a node fails, and the reader picks a remedy and guesses the downtime.
+//! The `node-death` lesson: a node fails, and the reader picks a fix and guesses the downtime.
 
 pub mod history;
 
@@ -8,21 +8,21 @@ use serde::{Deserialize, Serialize};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
 
-/// The lesson's name in links.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "node-death";
 
-/// After how many minutes the pod runs again, as a reader may guess; `None`: never.
+/// The guesses for the downtime, in minutes. `None` means that the pod never recovers.
 pub const GUESSES: [Option<u64>; 4] = [Some(1), Some(6), Some(11), None];
 
-/// The last minute in which somebody can act.
+/// The longest selectable delay between the failure and the fix, in minutes.
 pub const LATEST: u8 = 12;
 
-/// Where the reader is.
+/// The state of the lesson, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
-    /// What happens. Somebody acts at a full minute, [`LATEST`] at the latest.
+    /// The outage. Its fix is delayed by whole minutes, up to [`MAX_FIX_DELAY_MINUTES`].
     pub outage: Outage,
-    /// Which of [`GUESSES`] was made.
+    /// The index of the reader's guess in [`GUESSES`], if there is one.
     pub guess: Option<usize>,
 }
 
@@ -36,7 +36,7 @@ impl Default for Saved {
 }
 
 impl Saved {
-    /// The minute in which somebody acts.
+    /// Returns the delay between the failure and the fix, in minutes.
     #[must_use]
     pub const fn minute(&self) -> u8 {
         (self.outage.fix_delay.0 / Millis::minutes(1).0) as u8
@@ -83,7 +83,7 @@ mod tests {
                         };
                         let saved = Saved { outage, guess };
                         let link = saved.link();
-                        let (lesson, body) = permalink::decode(&link).expect("a link");
+                        let (lesson, body) = permalink::decode(&link).expect("a valid link");
                         assert_eq!((lesson, Saved::read(body)), (LESSON, Ok(saved)));
                     }
                 }

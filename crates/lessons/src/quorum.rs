@@ -1,4 +1,5 @@
-//! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members run.
+//! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
+//! run.
 
 mod examples;
 mod plan;

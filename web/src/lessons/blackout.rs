@@ -1,5 +1,5 @@
-//! The outage lesson: when one failure domain goes down, do writes still work, which apps stay up,
-//! and when does everything recover?
+//! The `blackout` lesson: when one failure domain goes down, do writes still work, which apps stay
+//! up, and when does everything recover?
 
 mod hint;
 mod impact;

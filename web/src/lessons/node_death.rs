@@ -1,4 +1,4 @@
-//! The node failure lesson: when does the pod run again, what blocks it, and what does each fix
+//! The `node-death` lesson: when does the pod run again, what blocks it, and what does each fix
 //! risk?
 
 mod combinations;

@@ -1,4 +1,4 @@
-//! The binding lesson: which PV does a PVC bind to, and why not the others?
+//! The `rule-book` lesson: which PV does a PVC bind to, and why not the others?
 
 mod claim;
 mod hint;

@@ -267,7 +267,8 @@ fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
             };
             let (is_leader, learner) = (world.leader() == Some(id), learners.contains(id));
             let (number, index) = (id.index() + 1, world.committed_writes_on(id));
-            // ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX, RAFT APPLIED INDEX, ERRORS
+            // ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX, RAFT APPLIED
+            // INDEX, ERRORS
             let _ = writeln!(
                 rows,
                 "{address}, {number:x}, 3.5.21, 20 kB, {is_leader}, {learner}, 2, {index}, {index}, {error}"

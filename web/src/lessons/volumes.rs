@@ -1,4 +1,4 @@
-//! The chapter's demo: one PVC, its disk, and two nodes that compete for it.
+//! The `volumes` lesson: one PVC, its disk, and two nodes that compete for it.
 
 mod hint;
 mod log;

@@ -4,9 +4,9 @@ use tsunagu_diagnose::LocalizedDiagnostic;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The line height and, below, the padding above the first line, in pixels. Both must match
-/// `why.css`.
+/// The line height in pixels. Must match `why.css`.
 pub(super) const LINE_HEIGHT: i32 = 20;
+/// The padding above the first line, in pixels. Must match `why.css`.
 pub(super) const PADDING: i32 = 12;
 
 /// The highlighted ranges: a zero-based cause index, and one-based first and last lines.

@@ -1,4 +1,5 @@
-//! The Yew components and stylesheets that the lessons, the diagnosis page and `tsunagu watch` share.
+//! The Yew components and stylesheets that the lessons, the diagnosis page and `tsunagu watch`
+//! share.
 
 pub mod clipboard;
 pub mod components;

@@ -1,6 +1,7 @@
 //! The shared stylesheets.
 
-/// Colors, typography and the [components](crate::components). Works in a page and in a shadow root.
+/// Colors, typography and the [components](crate::components). Works in a page and in a shadow
+/// root.
 pub const BASE_STYLE: &str = concat!(
     include_str!("style/base.css"),
     include_str!("style/components.css")

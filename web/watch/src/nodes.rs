@@ -10,10 +10,11 @@ use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
 use yew::prelude::*;
 
-/// The largest cluster in which every node is drawn. The next two constants limit the nodes drawn
-/// in a larger cluster, and the disks shown on a collapsed node.
+/// The largest cluster in which every node is drawn.
 const MAX_NODES_TO_DRAW_ALL: usize = 6;
+/// The maximum number of unhealthy nodes drawn in a larger cluster.
 const MAX_TROUBLED_NODES: usize = 3;
+/// The maximum number of disks shown on a collapsed node.
 const MAX_COLLAPSED_DISKS: usize = 4;
 /// The maximum number of pods listed in a what-if result.
 const MAX_LISTED_PODS: usize = 12;

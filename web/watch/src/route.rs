@@ -10,6 +10,7 @@ pub(crate) struct Route {
     /// The selected waiting object as `namespace/kind/name`, or `None` for the first.
     pub(crate) wait: Option<String>,
     /// The index of the fix being previewed.
+    #[serde(rename = "way")]
     pub(crate) way: Option<usize>,
     /// The number of waiting objects skipped at the top of the list.
     pub(crate) skip: Option<usize>,

@@ -160,8 +160,8 @@ impl Writer<'_> {
         let [min_ready, desired] = [min_ready, desired].map(|count| count.to_string());
         let values = [
             NAME_PLACEHOLDER,
-            ("least", &min_ready),
-            ("wanted", &desired),
+            ("ready", &min_ready),
+            ("desired", &desired),
             ("when", &recovery_time(app.all_pods_recovery, lang)),
         ];
         let mut template = fill(template.text(lang), &values);
@@ -259,7 +259,7 @@ impl Writer<'_> {
             template.text(lang),
             &[
                 NAME_PLACEHOLDER,
-                ("dark", describe(during)),
+                ("during", describe(during)),
                 ("end", describe(end)),
             ],
         );
@@ -286,7 +286,7 @@ impl Writer<'_> {
                 name: workload.name.to_string(),
                 template: fill(
                     service_text(served).text(self.lang),
-                    &[NAME_PLACEHOLDER, ("door", name)],
+                    &[NAME_PLACEHOLDER, ("balancer", name)],
                 ),
                 reasons: served
                     .rule()

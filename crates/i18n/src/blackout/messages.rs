@@ -3,7 +3,7 @@
 use crate::texts::texts;
 
 texts! {
-    /// Why a rule is there, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
+    /// The rationale for each rule, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
     pub(super) enum Reason {
         UnknownDomain: "停止させる対象は、このクラスターに存在する必要がある。", "The failure domain must belong to this cluster.";
         NoFailedDomains: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
@@ -47,8 +47,8 @@ texts! {
         WritesNever: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
         ApiServerUnavailable: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
         AppKept: "{what}: 中断なく動き続ける。", "{what}: running throughout.";
-        AppBack: "{what}: {wanted} 個中 {least} 個に減る。完全な復旧は {when}。", "{what}: down to {least} of {wanted}. Full recovery {when}.";
-        AppNever: "{what}: {wanted} 個中 {least} 個に減る。{when}。", "{what}: down to {least} of {wanted}. {when}.";
+        AppBack: "{what}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。", "{what}: down to {ready} of {desired}. Full recovery {when}.";
+        AppNever: "{what}: {desired} 個中 {ready} 個に減る。{when}。", "{what}: down to {ready} of {desired}. {when}.";
         AppOn: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
         VolumeIntact: "{what}: リスクはない。", "{what}: not at risk.";
         VolumeHeld:
@@ -63,21 +63,21 @@ texts! {
         VolumeTwoWriters:
             "{what}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
             "{what}: written by two processes at once. Verify the data before use.";
-        Session: "セッション {what}: {dark}", "Session {what}: {dark}";
-        SessionThen: "セッション {what}: 障害中は、{dark}その後は、{end}", "Session {what}, during the outage: {dark} Afterwards: {end}";
+        Session: "セッション {what}: {during}", "Session {what}: {during}";
+        SessionThen: "セッション {what}: 障害中は、{during}その後は、{end}", "Session {what}, during the outage: {during} Afterwards: {end}";
     }
 }
 
 texts! {
     /// The availability of a workload through a load balancer.
     pub(super) enum Served {
-        All: "{door} 経由の {what}: 全員が使える。", "{what} via {door}: available.";
-        SomeStale: "{door} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {door}: some requests go to failed pods.";
-        SomeHang: "{door} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: some requests hang on disk I/O.";
-        BalancerDown: "{door} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {door}: unavailable; the load balancer is down.";
-        NoRoute: "{door} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {door}: unavailable; the pods are running but unreachable.";
-        Hang: "{door} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: unavailable; all requests hang on disk I/O.";
-        Nobody: "{door} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {door}: unavailable; no pod responds.";
+        All: "{balancer} 経由の {what}: 全員が使える。", "{what} via {balancer}: available.";
+        SomeStale: "{balancer} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {balancer}: some requests go to failed pods.";
+        SomeHang: "{balancer} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: some requests hang on disk I/O.";
+        BalancerDown: "{balancer} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {balancer}: unavailable; the load balancer is down.";
+        NoRoute: "{balancer} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {balancer}: unavailable; the pods are running but unreachable.";
+        Hang: "{balancer} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: unavailable; all requests hang on disk I/O.";
+        Nobody: "{balancer} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {balancer}: unavailable; no pod responds.";
     }
 }
 
@@ -89,8 +89,8 @@ texts! {
         Unwritten: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
         Resumable: "再開できる。", "resumable.";
         AfterFencing:
-            "停止している。ノードの停止を確認して宣言すれば、別のノードで再開できる。",
-            "stopped; resumable elsewhere once its node is confirmed off and declared so.";
+            "停止している。ノードをフェンシングすれば、別のノードで再開できる。",
+            "stopped; resumable elsewhere once its node is fenced.";
         Blocked: "停止しており、再開できない。", "stopped and not resumable.";
         Waits: "プロビジョニングを待っている。", "waiting for provisioning.";
     }

@@ -3,7 +3,8 @@
 use crate::texts::texts;
 
 texts! {
-    /// One message per event kind, in the order of [`What`](tsunagu_model::cluster::What).
+    /// One message per event kind, in the order of
+    /// [`EventKind`](tsunagu_model::cluster::EventKind).
     pub(super) enum EventText {
         TimePassed: "時間が経過した。", "Time passed.";
         NothingToDo: "変更はなかった。", "There was nothing to do.";

@@ -197,7 +197,7 @@ texts! {
 }
 
 texts! {
-    /// Names of actors, kinds of failure domain, example placements and Kubernetes activities.
+    /// Names of actors, kinds of failure domain, example placements and cluster functions.
     pub(crate) enum Name {
         Failure: "障害", "Failure";
         Client: "クライアント", "Client";

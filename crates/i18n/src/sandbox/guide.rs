@@ -21,7 +21,7 @@ texts! {
 }
 
 texts! {
-    /// The two-line button label of each step, in the order of [`Step::ALL`].
+    /// The two-line button label of each step, in the order of [`GuideStep::ALL`].
     enum StepLabel {
         ClaimFinalizer: "クレームに\nfinalizer", "claim\nfinalizer";
         PodFinalizer: "Pod に\nfinalizer", "pod\nfinalizer";
@@ -138,7 +138,7 @@ pub fn step(step: GuideStep, lang: Lang) -> &'static str {
 }
 
 /// Returns the verdict on a run. After a run with every step, the reason is a question that the
-/// `next` change answers.
+/// `next` variation answers.
 #[must_use]
 pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
     let result = run.outcome();

@@ -479,7 +479,7 @@ texts! {
 }
 
 texts! {
-    /// The effect of a finalizer on a teardown route.
+    /// The effect of a finalizer on a termination path.
     pub(crate) enum FinalizerEffectText {
         Yes: "有効。Pod は動き続ける", "keeps the pod running";
         ObjectOnly: "オブジェクトが残るだけ", "keeps only the object";

@@ -181,8 +181,8 @@ texts! {
             "{volume} に二重に書き込んでいるかもしれない。",
             "{volume} may have two writers.";
         Unconfirmed:
-            "{silent} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
-            "{unconfirmed} on {silent} may still be writing to {volume}.";
+            "{unreachable} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
+            "{unconfirmed} on {unreachable} may still be writing to {volume}.";
         Zoned:
             "{volume} は {zone} にある。",
             "{volume} is in {zone}.";
@@ -217,8 +217,8 @@ texts! {
             "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
             "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
         UnconfirmedStop:
-            "{silent} の {unconfirmed}が止まったかは、確かめられていない。",
-            "{unconfirmed} on {silent} may still be running.";
+            "{unreachable} の {unconfirmed}が止まったかは、確かめられていない。",
+            "{unconfirmed} on {unreachable} may still be running.";
         KeptOnNodes:
             "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
             "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
@@ -237,7 +237,8 @@ texts! {
             "{volume} · {nodes}";
 
         FewPods: "{pods} ", "{pods}";
-        ManyPods: "{count} 個の Pod ", "{count} pod(s)";
+        OnePod: "{count} 個の Pod ", "{count} pod";
+        ManyPods: "{count} 個の Pod ", "{count} pods";
     }
 }
 
@@ -251,8 +252,8 @@ texts! {
             "{pods}が使っているあいだ、pvc-protection が残す。",
             "pvc-protection keeps it while used by {pods}.";
         TwoMayWrite:
-            "{silent} の {unconfirmed}の停止を確認できていない。",
-            "{unconfirmed} on {silent} may still be running.";
+            "{unreachable} の {unconfirmed}の停止を確認できていない。",
+            "{unconfirmed} on {unreachable} may still be running.";
         Unconfirmed:
             "応答を待たずに外したので、止まったかどうか分からない。",
             "After a force detach, pod termination is unconfirmed.";

@@ -23,8 +23,9 @@ struct Facts<'w> {
     nodes: Vec<&'w str>,
     /// The pods that mount the volume.
     pods: Vec<&'w str>,
-    /// The pods whose termination is unconfirmed. The next field holds their nodes.
+    /// The pods whose termination is unconfirmed.
     unconfirmed: Vec<&'w str>,
+    /// The nodes of the unconfirmed pods.
     unreachable_nodes: Vec<&'w str>,
 }
 
@@ -138,10 +139,10 @@ impl<'w> State<'w> {
         // Lists up to three pods by name, and counts longer lists.
         let pods = |names: &[&str]| {
             // Pods on different nodes may share a name, so those are counted too.
-            let template = if names.len() > 3 || facts.nodes.len() > 1 {
-                StatusText::ManyPods
-            } else {
-                StatusText::FewPods
+            let template = match names.len() {
+                0..=3 if facts.nodes.len() <= 1 => StatusText::FewPods,
+                1 => StatusText::OnePod,
+                _ => StatusText::ManyPods,
             };
             fill(
                 template.text(lang),
@@ -158,7 +159,7 @@ impl<'w> State<'w> {
                 "nodes",
                 "pods",
                 "unconfirmed",
-                "silent",
+                "unreachable",
                 "count",
             ],
             [

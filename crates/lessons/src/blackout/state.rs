@@ -9,36 +9,36 @@ use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// The lesson's name in links.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "blackout";
 
-/// For how long something disappears.
+/// The duration of an outage.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
 pub enum Lasts {
-    /// Longer than the grace period of a silent node.
+    /// Longer than the node monitor grace period.
     #[strum(serialize = "1m")]
     Minute,
-    /// Longer than that and the toleration, so that pods are evicted.
+    /// Longer than the grace period plus the default toleration, so pods are evicted.
     #[strum(serialize = "15m")]
     Quarter,
-    /// It does not return.
+    /// The domain never recovers.
     #[strum(serialize = "good")]
     Good,
 }
 
 impl Lasts {
-    /// All of them.
+    /// All durations.
     pub const ALL: [Lasts; 3] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// As a question has it.
+    /// Returns the duration, or `None` if the outage is permanent.
     #[must_use]
     pub const fn time(self) -> Option<Millis> {
         match self {
@@ -61,39 +61,39 @@ fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName
         .ok_or_else(|| de::Error::custom("unknown failure domain"))
 }
 
-/// What the reader does.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
-    /// Asks the same of the other cluster.
+    /// Switches to another cluster, keeping the same outage.
     Example(Example),
-    /// Loses a domain, by its name; the one that is lost already comes back.
+    /// Fails the named domain instead of the current one, or restores it if it is already down.
     Lose(#[serde(deserialize_with = "known_domain")] DomainName),
-    /// For how long.
+    /// Sets the duration of the outage.
     Lasts(Lasts),
 }
 
-/// What is asked.
+/// The outage that the reader has selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Asked {
-    /// Of which cluster.
+    /// The cluster.
     pub example: Example,
-    /// The domain that is lost, by its place in [`Example::domains`]; `None`: nothing yet.
+    /// The index of the failed domain in [`Example::domains`], or `None` if nothing has failed.
     pub lost: Option<usize>,
-    /// For how long.
+    /// The duration of the outage.
     pub lasts: Lasts,
 }
 
-/// Where the reader is.
+/// The state of the lesson, as stored in a permalink.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
-    /// The cluster that it began with.
+    /// The initial cluster.
     pub example: Example,
-    /// What the reader did.
+    /// The reader's actions, in order.
     pub presses: Vec<Press>,
 }
 
 impl Saved {
-    /// What is asked after so many of the presses.
+    /// Returns the scenario after the first `count` actions.
     #[must_use]
     pub fn asked(&self, done: usize) -> Asked {
         let mut now = Asked {
@@ -101,7 +101,7 @@ impl Saved {
             lost: None,
             lasts: Lasts::Quarter,
         };
-        // By its name the same thing is found in the other cluster, where there is one.
+        // Track the domain by name, so that the failure carries over to another cluster.
         let mut name = "";
         for press in self.presses.iter().take(done) {
             match *press {
@@ -185,7 +185,11 @@ mod tests {
             (name(now), now.example, now.lasts),
             (Some("hv-a"), Example::ThreeSites, Lasts::Good)
         );
-        assert_eq!(name(saved.asked(4)), None, "pressed again it is back");
+        assert_eq!(
+            name(saved.asked(4)),
+            None,
+            "a second click restores the domain"
+        );
     }
 
     #[test]

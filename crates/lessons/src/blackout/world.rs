@@ -64,7 +64,7 @@ impl World {
     /// Returns the failure domain with the given name.
     ///
     /// # Errors
-    /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
+    /// Returns [`Rejection::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
         let missing = || Rejection::UnknownDomain {
             name: Some(name.into()),

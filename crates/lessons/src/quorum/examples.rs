@@ -1,24 +1,24 @@
-//! The article's pictures: three voters, and what they share; and a fourth voter that makes things worse.
+//! Example placements of etcd members, and the failure domains that they share.
 //!
 //! ```
+//! use tsunagu_lessons::quorum::Preset;
 //! use tsunagu_model::Model;
-//! use tsunagu_model::quorum::{Command, Domains, Pause};
-//! use tsunagu_lessons::quorum::Text;
+//! use tsunagu_model::quorum::{Command, Domains, WritePause};
 //!
-//! // Two voters in site A, one in site B, a VPN between: the article's picture.
-//! let mut world = Text::TwoSites.world();
-//! let site = |name| Domains::one(world.placement().domain_named(name).expect("of the text"));
-//! let [a, b, vpn] = ["site-a", "site-b", "vpn"].map(site);
+//! // Two members in site A and one in site B, connected by a VPN.
+//! let mut world = Preset::TwoSites.world();
+//! let placement = Preset::TwoSites.placement();
+//! let domain = |name| Domains::singleton(placement.domain_named(name).expect("a known domain"));
 //!
-//! // Site A is a single point of failure, and so are the power and the switch that its voters share.
-//! let shared = ["switch-a", "ups-a"].map(site);
-//! assert_eq!(world.placement().minimal_cuts(Domains::EMPTY, 1), [[a].as_slice(), &shared].concat());
+//! // Site A is a single point of failure, and so are the switch and UPS that its members share.
+//! let single_points = ["site-a", "switch-a", "ups-a"].map(domain);
+//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), single_points);
 //!
-//! // Site B may be lost, the tunnel too: the two in A go on.
-//! assert!(!world.placement().possible_leaders(b).is_empty());
-//! world.apply(&Command::Fail(vpn)).expect("a domain of the placement");
+//! // The two members in site A keep quorum without site B or the VPN.
+//! assert!(!placement.possible_leaders(domain("site-b")).is_empty());
+//! world.apply(&Command::Fail(domain("vpn"))).expect("a known domain");
 //! assert!(world.leader().is_some());
-//! assert_eq!(world.pause(), Pause::Kept);
+//! assert_eq!(world.pause(), WritePause::LeaderKept);
 //! ```
 
 use serde::{Deserialize, Serialize};

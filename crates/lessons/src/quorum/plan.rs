@@ -10,10 +10,10 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::{Start, Timeline};
 
-/// The lesson's name in links.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "quorum";
 
-/// What a history begins from.
+/// The initial state of the lesson: a placement, the etcd settings and the first leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedPlan", into = "EncodedPlan")]
 pub struct Plan {
@@ -24,7 +24,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// A picture of the article, as it is.
+    /// Creates a plan from a preset, with the default settings.
     #[must_use]
     pub fn text(text: Preset) -> Plan {
         let (placement, settings) = (text.placement(), Settings::default());
@@ -36,10 +36,10 @@ impl Plan {
         }
     }
 
-    /// A placement of the reader's own; or a picture that is run in another way.
+    /// Creates a plan with any placement, settings and leader.
     ///
     /// # Errors
-    /// As [`World::new`].
+    /// See [`World::new`].
     pub fn new(
         placement: Placement,
         settings: Settings,
@@ -55,7 +55,7 @@ impl Plan {
         })
     }
 
-    /// The picture, if it is one.
+    /// Returns the preset that has this placement, if any.
     #[must_use]
     pub fn picture(&self) -> Option<Preset> {
         self.picture
@@ -71,15 +71,15 @@ impl Plan {
     ///
     /// ```
     /// use tsunagu_lessons::permalink;
-    /// use tsunagu_lessons::quorum::{Text, Plan};
+    /// use tsunagu_lessons::quorum::{Plan, Preset};
     /// use tsunagu_model::quorum::{Command, Domains};
     ///
-    /// let plan = Plan::text(Text::TwoSites);
-    /// let vpn = Text::TwoSites.placement().domain_named("vpn").expect("of the text");
-    /// let done = [Command::Fail(Domains::one(vpn))];
-    /// let link = plan.link(&done);
+    /// let plan = Plan::from_preset(Preset::TwoSites);
+    /// let vpn = plan.placement().domain_named("vpn").expect("the domain exists");
+    /// let commands = [Command::Fail(Domains::singleton(vpn))];
+    /// let link = plan.permalink(&commands);
     /// let (_, body) = permalink::decode(&link).expect("a valid link");
-    /// assert_eq!(Plan::read(body), Ok((plan, done.to_vec())));
+    /// assert_eq!(Plan::parse_permalink(body), Ok((plan, commands.to_vec())));
     /// ```
     #[must_use]
     pub fn link<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
@@ -90,12 +90,13 @@ impl Plan {
     /// Decodes the body of a link into the initial state and the commands to replay.
     ///
     /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are invalid.
+    /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
+    /// invalid.
     pub fn read(body: &str) -> Result<(Plan, Vec<Command>), LinkError> {
         permalink::read(body)
     }
 
-    /// The history of what was done.
+    /// Applies the commands in order and returns the timeline.
     #[must_use]
     pub fn replay(self, done: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
         let mut timeline = Timeline::from_start(self);
@@ -113,7 +114,7 @@ impl Start<World> for Plan {
     }
 }
 
-/// The picture that a placement is, if it is one.
+/// Returns the preset that has this placement, if any.
 fn pictured(placement: &Placement) -> Option<Preset> {
     Preset::ALL
         .into_iter()
@@ -128,7 +129,7 @@ struct EncodedPlan {
     leader: Option<MemberId>,
 }
 
-/// An example is stored by its ID, which keeps most links short.
+/// A preset is stored by its ID, which keeps most links short.
 #[derive(Serialize, Deserialize)]
 enum EncodedPlacement {
     Example(Preset),
@@ -211,13 +212,15 @@ mod tests {
             dependencies: Dependencies::all([host]),
             round_trip: Millis(20),
         };
-        let placement = Placement::new(domains, members.into(), [link].into()).expect("sound");
+        let placement =
+            Placement::new(domains, members.into(), [link].into()).expect("a valid placement");
         let settings = Settings {
             pre_vote: false,
             continuous_writes: true,
             ..Settings::default()
         };
-        let plan = Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("it leads");
+        let plan =
+            Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("a valid leader");
         let add = |learner| Command::AddMember {
             name: "m.3".into(),
             dependencies: Dependencies::all([site, host]),
@@ -256,7 +259,7 @@ mod tests {
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
             "{link}"
         );
-        let (lesson, body) = permalink::decode(&link).expect("a link of ours");
+        let (lesson, body) = permalink::decode(&link).expect("a valid link");
         assert_eq!(lesson, LESSON);
         assert_eq!(Plan::read(body), Ok((plan.clone(), all.to_vec())));
     }

@@ -5,25 +5,25 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::volume::{Command, InitialState, Node, StorageClass};
 
-/// A story of `volume`.
+/// A story for the [`volume`](tsunagu_model::volume) model.
 ///
 /// ```
-/// use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+/// use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 /// use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 /// use tsunagu_lessons::permalink;
 ///
-/// let presses = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
-/// let timeline = Press::replay(Settings::default(), presses);
-/// let title = "A second node is refused";
+/// let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
+/// let timeline = UserAction::replay(Settings::default(), actions);
+/// let title = "A second node is rejected";
 /// let script = Script {
 ///     title: Title { ja: title.into(), en: title.into() },
-///     given: timeline.start().clone(),
+///     initial_state: timeline.start().clone(),
 ///     steps: timeline.past().iter().map(|step| step.command.clone()).collect(),
 ///     expectations: vec![Expectation { step: 2, text: "outcome: attached-elsewhere".into() }],
 /// };
-/// let link = script.link();
+/// let link = script.permalink();
 /// let body = permalink::decode(&link).map(|(_, body)| body).expect("a valid link");
-/// assert_eq!(Script::read(body), Ok(script));
+/// assert_eq!(Script::parse_permalink(body), Ok(script));
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedScript", into = "EncodedScript")]

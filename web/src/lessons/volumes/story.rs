@@ -39,7 +39,7 @@ struct Playback {
 impl Playback {
     /// Opens the story at its last step.
     fn open(body: &str) -> Playback {
-        // `LESSON.read` has already validated the body.
+        // `LESSON.validate` has already validated the body.
         let Script {
             title,
             initial_state: given,
