@@ -28,28 +28,28 @@ try {
     await page.evaluate(() => scrollTo(0, 0));
     if (picture) await page.screenshot({ path: `docs/watch/${picture}.png`, fullPage: true });
   }
-  await capture('Nothing waits');
+  await capture('Nothing is waiting');
   await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
   await capture('manual action', 'what-if');
   await page.locator('.brand').click();
 
   kubectl('drain node-c');
-  await capture('takes no new pods', 'drain');
+  await capture('unschedulable', 'drain');
   kubectl('uncordon node-c');
-  await capture('Nothing waits');
+  await capture('Nothing is waiting');
 
   kubectl('set image deployment/web web=web:2');
   await capture('A rolling update keeps', 'rollout');
   kubectl('rollout undo deployment/web');
-  await capture('Nothing waits');
+  await capture('Nothing is waiting');
 
   const node = kubectl('get pods -l app=web -o jsonpath={.items[0].spec.nodeName}');
   kubectl(`annotate node ${node} lab/power=off`);
-  await capture('stopped answering');
+  await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
   await page.locator('#waits li[data-ends="itself"] a').click();
   await page.locator('[data-ends="itself"] [data-action="try"]').last().click();
-  await capture('A forecast', 'node-death');
+  await capture('Simulation only', 'node-death');
 } finally {
   watch.kill();
   await browser.close();

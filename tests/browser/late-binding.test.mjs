@@ -21,7 +21,7 @@ test('skipping each step has the expected outcome, and a second click restores i
   }
   await click(page, 'drain');
   assert.equal(await outcome(page), 'ok');
-  assert.match(await root(page).locator('[data-role="verdict"]').innerText(), /warm-2 goes on with every file/);
+  assert.match(await root(page).locator('[data-role="verdict"]').innerText(), /warm-2 resumes with all files/);
 });
 
 test('works by keyboard and keeps the focus', { url, locale: 'ja' }, async ({ page }) => {

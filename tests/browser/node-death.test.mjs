@@ -19,7 +19,7 @@ test('the answer is hidden until the reader has guessed', { url: urlFor('en') },
   assert.doesNotMatch(await root(page).innerText(), /waits for node-a/);
   await choose(root(page), 'guess', '11');
   assert.equal(await outcome(page), 'unconfirmed-end');
-  assert.match(await verdict(page), /never runs again by itself[^]*Not 5 \+ 6/);
+  assert.match(await verdict(page), /never recovers on its own[^]*Not 5 \+ 6/);
   assert.match(await find(page, '[data-control="guess"] label:has(:checked)').innerText(), /✕/);
 });
 
@@ -80,7 +80,7 @@ test('a permalink restores the state in the other language', { url: urlFor('ja')
   await other.goto(link.replace('lang=ja', 'lang=en'));
   await root(other).waitFor();
   assert.equal(await fixButton(other, 'delete Node').getAttribute('aria-pressed'), 'true');
-  assert.match(await verdict(other), /web-0 runs again/);
+  assert.match(await verdict(other), /web-0 runs on node-b/);
 });
 
 for (const [width, maxHeight] of [[688, 620], [360, 1000]]) for (const lang of ['ja', 'en']) {

@@ -30,10 +30,10 @@ test('three sites survive a site failure, but two sites or four voting members m
   assert.deepEqual([await demo.writes(), await demo.members()], ['none', 'down down stale']);
   await demo.place('three-sites');
   assert.deepEqual([await demo.writes(), await demo.members()], ['all', 'down writes writes'], 'the same site is down');
-  assert.match(await demo.verdict(), /With two sites the same loss stopped them/);
+  assert.match(await demo.verdict(), /With two sites, this failure stopped writes/);
   await demo.place('four-voters');
   assert.equal(await demo.writes(), 'none');
-  assert.match(await demo.verdict(), /3 are needed instead of 2/);
+  assert.match(await demo.verdict(), /raises the quorum from 2 to 3/);
 });
 
 test('a machine, a shared dependency and a link can each fail and recover', optionsFor(), async ({ page }) => {

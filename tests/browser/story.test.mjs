@@ -36,7 +36,7 @@ const large = [
 const urlFor = (link, lang) => `/page/?lang=${lang}&theme=light#${link}`;
 const expected = story => story.find('[data-role="expected"] li').allInnerTexts();
 
-for (const [lang, title, holds] of [['ja', 'ReadWriteOnce の「Once」は Pod ではなくノード', 'そのとおり'], ['en', 'The "Once" of ReadWriteOnce is one node, not one pod', 'holds']]) {
+for (const [lang, title, holds] of [['ja', 'ReadWriteOnce の「Once」は Pod ではなくノード', '一致'], ['en', 'The "Once" of ReadWriteOnce is one node, not one pod', 'passed']]) {
   test(`a story opens at its last step and can be undone to its start, ${lang}`, { url: urlFor(once, lang) }, async ({ page }) => {
     const story = lesson(page);
     assert.equal(await story.find('[data-role="story"]').innerText(), title);

@@ -46,7 +46,7 @@ for (const javaScriptEnabled of [true, false]) {
     if (javaScriptEnabled) assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 
     await page.locator('[data-action="before"]').last().click();
-    await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+    await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
     await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
     assert.match(await page.locator('[data-role="what-if"]').innerText(), /never\s+shop\/db-\d Its volume is in zone-2/);
     await page.locator('[data-action="live"]').click();
@@ -60,7 +60,7 @@ test('the slider rewinds, the recording downloads unchanged, and a stopped serve
   const lines = path => readFileSync(path, 'utf8').trim().split('\n').map(line => JSON.parse(line));
   assert.deepEqual(lines(await download.path()), lines(repoPath('docs/watch/shop.jsonl')));
   await page.getByRole('slider').press('Home');
-  await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+  await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
   await page.getByRole('slider').press('End');
   await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   server.kill();

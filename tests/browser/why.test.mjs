@@ -93,7 +93,7 @@ test('by keyboard, lines and causes highlight each other and a fix can be simula
   };
   await paste(page, deadNode);
   for (let line = 16; line > 8; line--) await page.keyboard.press('ArrowUp');
-  assert.match(await page.locator('.causes .pointed').innerText(), /node-d does not answer/);
+  assert.match(await page.locator('.causes .pointed').innerText(), /node-d is unreachable/);
   await tabTo('.causes button');
   assert.match(deadNode.split('\n')[(await page.locator('.marks .pointed').first().getAttribute('data-line')) - 1], /Multi-Attach/);
   await tabTo('.see');
@@ -109,7 +109,7 @@ test('the ticket is Markdown, and a link gives the same diagnosis, optionally an
   assert.match(await copied(page, 'ticket'), /^\*\*web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /);
   await action(page, 'link').click();
   const named = await copied(page, 'copy-link');
-  await page.getByLabel('Replace the names').check();
+  await page.getByLabel('Replace names').check();
   const replaced = await copied(page, 'copy-link');
   assert.doesNotMatch(named, /hunter2|10\.244/);
   assert.doesNotMatch(replaced, /hunter2|web|shop|node-d|bcd557559|961c3324/);
@@ -130,7 +130,7 @@ test('a truncated or modified link shows an error and no diagnosis', why, async 
   for (const damaged of [link.slice(0, -1), link.slice(0, link.length / 2), link.replace('node-d', 'node-e')]) {
     const other = await context.newPage();
     await other.goto(damaged);
-    assert.match(await other.getByRole('alert').innerText(), /cut off or changed/);
+    assert.match(await other.getByRole('alert').innerText(), /truncated or corrupted/);
     assert.equal(await field(other).inputValue(), '');
   }
 });
@@ -158,7 +158,7 @@ test('pasted lines replace an unedited example or a selection, and are otherwise
 });
 
 test('an example focuses its diagnosis and survives a visit to its lesson', why, async ({ page }) => {
-  await page.getByRole('button', { name: 'etcd without a leader' }).press('Enter');
+  await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
   await page.locator('.answers:focus .answer').waitFor();
   await action(page, 'lesson').click();
   await page.locator('[data-lesson="quorum"]').waitFor();

@@ -68,14 +68,14 @@ fn documentation_is_up_to_date() {
     let text = [
         handwritten,
         MARKER,
-        &table("Messages", "What", MESSAGES),
+        &table("Messages", "MessageKind", MESSAGES),
         &table(
             "Event reasons, where the message is only `rpc error: …`",
-            "What",
+            "MessageKind",
             EVENT_REASONS,
         ),
         &table("Errors inside a message", "Fault", FAULTS),
-        &table("Why the scheduler filters out a node", "Reason", REASONS),
+        &table("Why the scheduler filters out a node", "FilterReason", REASONS),
     ]
     .concat();
     expect_file![FILE].assert_eq(&text);

@@ -96,9 +96,11 @@ fn full_disk_is_an_error() {
 
 /// In an example, a line with only `…` stands for the rest of the output.
 #[test]
-fn readme_examples_match_the_output() {
-    let readme = include_str!("../../../../README.md");
-    for example in readme.split("\n$ cargo xtask story ").skip(1) {
+fn documented_examples_match_the_output() {
+    let guide = include_str!("../../../../CONTRIBUTING.md");
+    let examples: Vec<&str> = guide.split("\n$ cargo xtask story ").skip(1).collect();
+    assert_eq!(examples.len(), 2);
+    for example in examples {
         let (args, rest) = example.split_once('\n').unwrap();
         let expected = rest
             .lines()

@@ -80,9 +80,11 @@ pub(crate) struct CsiDriver {
     /// The node label that determines where the volumes are accessible.
     topology_key: Option<LabelText>,
     /// Which multi-node volumes the driver supports.
+    #[serde(rename = "manyNodes")]
     multi_node: Option<MultiNodeSupport>,
     /// Whether volumes are provisioned dynamically. Defaults to `true`; `false` corresponds to
     /// `kubernetes.io/no-provisioner`.
+    #[serde(rename = "provisions")]
     has_provisioner: Option<bool>,
     /// Whether detaching from a machine that no longer exists returns an error.
     #[serde(default)]
@@ -94,6 +96,7 @@ pub(crate) struct CsiDriver {
     /// Whether expansion calls `NodeExpandVolume`. Defaults to `true`, except for `file` drivers.
     expands_node: Option<bool>,
     /// The maximum volume size. Unlimited by default.
+    #[serde(rename = "largest")]
     max_size: Option<Quantity>,
     /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
     snapshots: Option<bool>,
@@ -111,7 +114,7 @@ pub(crate) struct CsiDriver {
     #[serde(default)]
     single_node_multi_writer: bool,
     /// Whether `SINGLE_NODE_WRITER` allows only one pod, as the CSI specification says.
-    #[serde(default)]
+    #[serde(rename = "oneTarget", default)]
     strict_single_writer: bool,
     /// Whether the external-attacher attaches volumes read-only if their only access mode is
     /// ReadOnlyMany.
@@ -242,6 +245,7 @@ struct VolumeLimit {
     /// The limit that the CSINode reports. Unlimited by default.
     count: Option<u32>,
     /// The limit that the machine actually enforces. Unlimited by default.
+    #[serde(rename = "real")]
     actual: Option<u32>,
 }
 
@@ -471,7 +475,7 @@ struct PodTemplate {
     #[serde(default)]
     node_selector: Vec<Label>,
     /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
-    #[serde(default)]
+    #[serde(rename = "apart", default)]
     one_per_node: bool,
     /// The resource request, in the units of a node's `room`. Defaults to 1.
     room: Option<u32>,
@@ -479,6 +483,7 @@ struct PodTemplate {
     #[serde(default)]
     priority: u32,
     /// How long a pod tolerates an unreachable node. Defaults to `5m`.
+    #[serde(rename = "tolerates")]
     unreachable_toleration: Option<Duration>,
     /// Whether a pod tolerates an unreachable node indefinitely.
     #[serde(default)]
