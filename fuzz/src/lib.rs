@@ -62,7 +62,7 @@ fn check_demo(body: &str) {
 
 /// Treats `body` as a story.
 fn check_script(body: &str) {
-    let Ok(script) = Script::read(body) else {
+    let Ok(script) = Script::parse_permalink(body) else {
         return;
     };
     assert_round_trip(&script);
@@ -75,7 +75,7 @@ fn check_script(body: &str) {
 
 /// Replays a body that decodes as a `quorum` link.
 fn check_quorum(body: &str) {
-    let Ok((plan, commands)) = Plan::read(body) else {
+    let Ok((plan, commands)) = Plan::parse_permalink(body) else {
         return;
     };
     assert_eq!(
@@ -87,7 +87,7 @@ fn check_quorum(body: &str) {
 
 fn assert_round_trip(script: &Script) {
     let link = script.permalink();
-    match permalink::decode(&link).and_then(|(_, body)| Script::read(body)) {
+    match permalink::decode(&link).and_then(|(_, body)| Script::parse_permalink(body)) {
         Ok(decoded) => assert_eq!(&decoded, script, "{link}"),
         Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
         // The story has more nodes or StorageClasses than the page can show.

@@ -179,7 +179,7 @@ fn expected(step: &Value) -> BTreeMap<String, Value> {
         .map(|volume| {
             (
                 volume["name"].as_str().unwrap().to_owned(),
-                sets_sorted(volume),
+                sort_sets(volume),
             )
         })
         .collect()
@@ -191,7 +191,7 @@ fn state(world: &World) -> BTreeMap<String, Value> {
         .map(|volume| {
             (
                 volume.name.to_string(),
-                sets_sorted(volume_json(world, volume)),
+                sort_sets(volume_json(world, volume)),
             )
         })
         .collect()
@@ -227,7 +227,7 @@ fn volume_json(world: &World, volume: &Volume) -> Value {
     value
 }
 
-fn sets_sorted(mut volume: Value) -> Value {
+fn sort_sets(mut volume: Value) -> Value {
     for set in ["attached_to", "mounted_by"] {
         volume[set]
             .as_array_mut()

@@ -203,7 +203,7 @@ fn truncated_output_never_yields_extra_rows() {
                 panic!("{version}/{name}-{format}")
             };
             for end_index in (0..out.len()).filter(|&end_index| out.is_char_boundary(end_index)) {
-                let count = |pasted: &Output| match pasted {
+                let count = |parsed: &Output| match parsed {
                     Output::Members(members) => members.len(),
                     Output::Status { rows, .. } => rows.len(),
                     other => panic!("{other:?}"),
@@ -316,11 +316,11 @@ proptest! {
 /// command line.
 #[test]
 fn parses_3_6_columns_and_skips_the_command_line() {
-    let status = |id, leads| StatusRow {
+    let status = |id, is_leader| StatusRow {
         endpoint: format!("https://10.0.0.{id}:2379"),
         id,
         version: "3.6.5".into(),
-        is_leader: leads,
+        is_leader,
         is_learner: false,
         term: 2,
         errors: String::new(),

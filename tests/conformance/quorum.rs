@@ -8,7 +8,9 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{Command, Domains, Settings, World, quorum};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::placements::{case, member, named, numbers, set};
+use tsunagu_tests::placements::{
+    domains_named, member, member_numbers, numbers, placement_from_case,
+};
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
 
@@ -25,8 +27,8 @@ fn every_case_matches() {
     let (cases, built_in) = cases();
     for row in &cases {
         let (id, expect) = (&row["id"], &row["expect"]);
-        let placement = case(row);
-        let failed = named(&placement, &row["fail"]);
+        let placement = placement_from_case(row);
+        let failed = domains_named(&placement, &row["fail"]);
         let reach = placement.reachability(failed);
         let possible = reach.possible_leaders();
         assert_eq!(
@@ -42,7 +44,7 @@ fn every_case_matches() {
         let up = reach.up.intersection(placement.voters()).len() as u64;
         assert_eq!(up, expect["voters_up"].as_u64().unwrap(), "{id}: voters up");
         assert_eq!(
-            set(possible),
+            member_numbers(possible),
             numbers(&expect["possible_leaders"]),
             "{id}: leaders"
         );
@@ -56,16 +58,18 @@ fn every_case_matches() {
         for (leader, endpoints) in served {
             let leader = member(leader.parse().unwrap());
             assert_eq!(
-                set(reach
-                    .reachable_from(leader)
-                    .intersection(placement.voters())),
+                member_numbers(
+                    reach
+                        .reachable_from(leader)
+                        .intersection(placement.voters())
+                ),
                 numbers(endpoints),
                 "{id}: served"
             );
         }
         let cuts = |cuts: &Value| {
             let sets = cuts.as_array().unwrap().iter();
-            sets.map(|cut| named(&placement, cut))
+            sets.map(|cut| domains_named(&placement, cut))
                 .collect::<BTreeSet<Domains>>()
         };
         let actual = placement.minimal_cuts(Domains::EMPTY, 2);
@@ -91,8 +95,8 @@ fn every_case_matches() {
 fn simulation_matches_each_case_and_recovers_after_repair() {
     for row in cases().0 {
         let (id, expect) = (&row["id"], &row["expect"]);
-        let placement = case(&row);
-        let failed = named(&placement, &row["fail"]);
+        let placement = placement_from_case(&row);
+        let failed = domains_named(&placement, &row["fail"]);
         let possible = numbers(&expect["possible_leaders"]);
         for start in placement.possible_leaders(Domains::EMPTY).iter() {
             let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();

@@ -12,7 +12,9 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_tests::placements;
-use tsunagu_tests::placements::{case, lost, member, mesh, named, numbers, set};
+use tsunagu_tests::placements::{
+    domains_named, failed_domains, member, member_numbers, mesh, numbers, placement_from_case,
+};
 
 const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcd/");
 
@@ -40,10 +42,10 @@ fn scenarios() -> Vec<Value> {
     rows
 }
 
-fn placed(row: &Value) -> (Placement, Domains) {
+fn parse_scenario(row: &Value) -> (Placement, Domains) {
     let voters = row["voters"].as_u64().unwrap() as usize;
     let placement = mesh(voters, &numbers(&row["learners"]), 0);
-    let failed = lost(&placement, row);
+    let failed = failed_domains(&placement, row);
     (placement, failed)
 }
 
@@ -73,7 +75,7 @@ fn placement_analysis_matches_etcd_raft() {
     let timers = Timers::default();
     for row in scenarios() {
         let (id, expect) = (&row["id"], &row["expect"]);
-        let (placement, failed) = placed(&row);
+        let (placement, failed) = parse_scenario(&row);
         let reach = placement.reachability(failed);
         let possible = reach.possible_leaders();
         assert_eq!(
@@ -81,13 +83,25 @@ fn placement_analysis_matches_etcd_raft() {
             expect["commits"].as_bool().unwrap(),
             "{id}"
         );
-        assert_eq!(set(possible), numbers(&expect["leaders_seen"]), "{id}");
-        assert_eq!(set(possible), numbers(&expect["rule_leaders"]), "{id}");
+        assert_eq!(
+            member_numbers(possible),
+            numbers(&expect["leaders_seen"]),
+            "{id}"
+        );
+        assert_eq!(
+            member_numbers(possible),
+            numbers(&expect["rule_leaders"]),
+            "{id}"
+        );
         for (leader, endpoints) in expect["endpoints_served_by_leader"].as_object().unwrap() {
             let served = reach
                 .reachable_from(member(leader.parse().unwrap()))
                 .intersection(placement.voters());
-            assert_eq!(set(served), numbers(endpoints), "{id}: served by {leader}");
+            assert_eq!(
+                member_numbers(served),
+                numbers(endpoints),
+                "{id}: served by {leader}"
+            );
         }
         if !expect["stepdown_ms"].is_null() {
             assert_range_within(
@@ -109,7 +123,7 @@ fn placement_analysis_matches_etcd_raft() {
                 "{id}: from {start:?}"
             );
             let final_leaders = numbers(&outcome["end_leaders"]);
-            assert!(final_leaders.is_subset(&set(possible)), "{id}");
+            assert!(final_leaders.is_subset(&member_numbers(possible)), "{id}");
             if let Some(pause) = pause {
                 assert_range_within(
                     &outcome["outage_ms"],
@@ -126,7 +140,7 @@ fn placement_analysis_matches_etcd_raft() {
 fn simulation_matches_etcd_with_and_without_traffic() {
     for row in scenarios() {
         let id = &row["id"];
-        let (placement, failed) = placed(&row);
+        let (placement, failed) = parse_scenario(&row);
         let (mut stuck, mut led) = (false, false);
         let mut electable = BTreeSet::new();
         for start in placement.voters().iter() {
@@ -143,7 +157,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
                 if traffic {
                     let reach = world.reachability();
                     let newest = world.electable(&reach);
-                    electable.extend(set(if world.leader() == Some(start) {
+                    electable.extend(member_numbers(if world.leader() == Some(start) {
                         Members::singleton(start)
                     } else {
                         newest
@@ -177,7 +191,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
                 && placement
                     .voters()
                     .iter()
-                    .any(|start| entry_blocks(&placement, start, failed))
+                    .any(|start| in_flight_entry_blocks_election(&placement, start, failed))
         };
         assert!(
             commits == runs || stuck || in_flight(),
@@ -193,7 +207,11 @@ fn simulation_matches_etcd_with_and_without_traffic() {
 
 /// Returns whether an entry that the leader replicated to some members, but not to a quorum, can
 /// leave no member electable.
-fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool {
+fn in_flight_entry_blocks_election(
+    placement: &Placement,
+    start: MemberId,
+    failed: Domains,
+) -> bool {
     let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
     (0..1_u64 << placement.voters().len()).any(|holders| {
         let mut world = world.clone();
@@ -220,7 +238,7 @@ fn unequal_logs_explain_both_disagreements() {
     let rows = built_in_rows("disagreements.jsonl");
     assert_eq!(rows.len(), 2);
     for row in rows {
-        let (placement, failed) = placed(&row["situation"]);
+        let (placement, failed) = parse_scenario(&row["situation"]);
         let start = member(row["bad_runs"][0]["start"].as_u64().unwrap() as usize);
         let settings = Settings {
             continuous_writes: true,
@@ -228,7 +246,7 @@ fn unequal_logs_explain_both_disagreements() {
         };
         let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
         assert_eq!(
-            set(placement.possible_leaders(failed)),
+            member_numbers(placement.possible_leaders(failed)),
             numbers(&row["rule_leaders"])
         );
         match row["id"].as_str().unwrap() {
@@ -239,7 +257,7 @@ fn unequal_logs_explain_both_disagreements() {
             }
             // The leader failed with an entry in flight that only some members have.
             "R564" => {
-                assert!(entry_blocks(&placement, start, failed));
+                assert!(in_flight_entry_blocks_election(&placement, start, failed));
                 world.apply(&Command::Fail(failed)).unwrap();
                 assert!(
                     world.leader().is_some(),
@@ -272,7 +290,7 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
     let step = timeline.apply(Command::Fail(gone));
     let events = step.outcome.as_ref().unwrap();
     assert!(
-        matches!(events.last(), Some(Event::ElectionBlockedByLogs { candidates: possible }) if set(*possible) == [2].into())
+        matches!(events.last(), Some(Event::ElectionBlockedByLogs { candidates: possible }) if member_numbers(*possible) == [2].into())
     );
     timeline.apply(Command::Repair(named(&["1-3"])));
     assert_eq!(
@@ -285,14 +303,14 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
     for start in three.voters().iter() {
         for holders in 0..8_u64 {
             for failed in 0..64_u64 {
-                let subset = |bits: u64| move |at: &u8| bits >> at & 1 == 1;
+                let subset = |bits: u64| move |index: &u8| bits >> index & 1 == 1;
                 let holders = (0..3)
                     .filter(subset(holders))
-                    .map(|at| member(at as usize + 1))
+                    .map(|index| member(index as usize + 1))
                     .collect();
                 let failed: Domains = (0..6)
                     .filter(subset(failed))
-                    .map(|at| placements::domain(at as usize))
+                    .map(|index| placements::domain(index as usize))
                     .collect();
                 let mut world =
                     World::new(three.clone(), Settings::default(), Some(start)).unwrap();
@@ -340,8 +358,8 @@ fn real_etcd_agrees_in_every_fault() {
     for (index, row) in rows.iter().enumerate() {
         let label = format!("row {} ({})", index + 1, row["case"]);
         let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
-        let placement = case(definition);
-        let failed = named(&placement, &definition["fail"]);
+        let placement = placement_from_case(definition);
+        let failed = domains_named(&placement, &definition["fail"]);
         let start = member(row["start_leader"].as_u64().unwrap() as usize);
         let pre_vote = row["pre_vote"].as_bool().unwrap();
         let settings = Settings {
@@ -349,7 +367,7 @@ fn real_etcd_agrees_in_every_fault() {
             ..Settings::default()
         };
         let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
-        let possible = set(placement.possible_leaders(failed));
+        let possible = member_numbers(placement.possible_leaders(failed));
         world.apply(&Command::Fail(failed)).unwrap();
         let kept = world.leader() == Some(start);
         // The election winner is random, so move the leader to the member that actually won.
@@ -375,7 +393,7 @@ fn real_etcd_agrees_in_every_fault() {
                 .voters()
                 .iter()
                 .filter(|&id| outcome(world.endpoint(id)));
-            set(voters.collect())
+            member_numbers(voters.collect())
         };
         assert_eq!(
             members_where(|endpoint| endpoint.writes),
@@ -427,8 +445,8 @@ fn real_etcd_recovers_as_the_model_predicts() {
     assert_eq!(rows.len(), 15);
     for row in rows {
         let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
-        let placement = case(definition);
-        let failed = named(&placement, &definition["fail"]);
+        let placement = placement_from_case(definition);
+        let failed = domains_named(&placement, &definition["fail"]);
         let settings = Settings {
             pre_vote: row["pre_vote"].as_bool().unwrap(),
             ..Settings::default()
@@ -437,15 +455,15 @@ fn real_etcd_recovers_as_the_model_predicts() {
         let mut world = World::new(placement, settings, Some(start)).unwrap();
         world.apply(&Command::Fail(failed)).unwrap();
         let events = world.apply(&Command::Repair(failed)).unwrap();
-        let disturbed = events
+        let disrupted = events
             .iter()
             .any(|event| matches!(event, Event::LeaderDisrupted { .. }));
         assert_eq!(
-            disturbed,
+            disrupted,
             !row["new_leader_after_heal_s"].is_null(),
             "{row}"
         );
-        if disturbed {
+        if disrupted {
             assert_within(
                 seconds(&row["new_leader_after_heal_s"]),
                 world.pause().duration(timers),

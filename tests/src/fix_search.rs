@@ -160,8 +160,8 @@ fn damage_since(world: &World, before: &World) -> Option<Damage> {
 /// Returns the actions that a user could try in order to get a pod running.
 fn candidate_fixes(world: &World, id: PodId) -> Vec<Vec<Command>> {
     let target = world.pod(id).unwrap();
-    let why = world.pod_blockers(id);
-    let refs = || why.iter().map(|blocker| &blocker.refs);
+    let blockers = world.pod_blockers(id);
+    let refs = || blockers.iter().map(|blocker| &blocker.refs);
     let mut pods: Vec<PodId> = refs()
         .flat_map(|refs| [refs.pod, refs.other_pod])
         .flatten()

@@ -9,7 +9,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::Millis;
 
 /// Builds the placement of a case in `quorum.json` from its `needs`, `links` and `learners`.
-pub fn case(case: &Value) -> Placement {
+pub fn placement_from_case(row: &Value) -> Placement {
     let mut domains = Vec::new();
     let mut id = |name: &Value| {
         let name = name.as_str().unwrap();
@@ -25,10 +25,10 @@ pub fn case(case: &Value) -> Placement {
             });
         domain(index)
     };
-    let needs = case["needs"].as_object().unwrap();
-    let learners: BTreeSet<u64> = numbers(&case["learners"]);
+    let dependencies = row["needs"].as_object().unwrap();
+    let learners: BTreeSet<u64> = numbers(&row["learners"]);
     let mut members: Vec<(u64, Dependencies)> = Vec::new();
-    for (number, groups) in needs {
+    for (number, groups) in dependencies {
         let mut group = |group: &Value| {
             group
                 .as_array()
@@ -37,11 +37,12 @@ pub fn case(case: &Value) -> Placement {
                 .map(&mut id)
                 .collect::<Domains>()
         };
-        let needs = Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
-        members.push((number.parse().unwrap(), needs));
+        let dependencies =
+            Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
+        members.push((number.parse().unwrap(), dependencies));
     }
     members.sort_by_key(|(number, _)| *number);
-    let links = case["links"].as_array().unwrap().iter().map(|link| Link {
+    let links = row["links"].as_array().unwrap().iter().map(|link| Link {
         ends: LinkEnds::Members(
             member(link["a"].as_u64().unwrap() as usize),
             member(link["b"].as_u64().unwrap() as usize),
@@ -50,12 +51,12 @@ pub fn case(case: &Value) -> Placement {
         round_trip: Millis::ZERO,
     });
     let links = links.collect();
-    let members = members.into_iter().map(|(number, needs)| {
+    let members = members.into_iter().map(|(number, dependencies)| {
         let name = format!("m{number}");
         if learners.contains(&number) {
-            Member::learner(&name, needs)
+            Member::learner(&name, dependencies)
         } else {
-            Member::voter(&name, needs)
+            Member::voter(&name, dependencies)
         }
     });
     let members = members.collect();
@@ -73,21 +74,21 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
         })
         .collect();
     let members = (0..count).map(|index| {
-        let (name, needs) = (
+        let (name, dependencies) = (
             format!("m{}", index + 1),
             Dependencies::all([domain(index)]),
         );
         if index < voters {
-            Member::voter(&name, needs)
+            Member::voter(&name, dependencies)
         } else {
-            Member::learner(&name, needs)
+            Member::learner(&name, dependencies)
         }
     });
     let members = members.collect();
     let mut links = Vec::new();
     for a in 1..=count {
         for b in a + 1..=count {
-            let needs = Dependencies::all([domain(domains.len())]);
+            let dependencies = Dependencies::all([domain(domains.len())]);
             domains.push(Domain {
                 name: format!("{a}-{b}").into(),
                 kind: DomainKind::Link,
@@ -95,7 +96,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
             let ends = LinkEnds::Members(member(a), member(b));
             links.push(Link {
                 ends,
-                dependencies: needs,
+                dependencies,
                 round_trip: Millis(round_trip),
             });
         }
@@ -104,7 +105,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
 }
 
 /// Returns the failed domains of a mesh, given the row's `down` members and `cut` links.
-pub fn lost(placement: &Placement, row: &Value) -> Domains {
+pub fn failed_domains(placement: &Placement, row: &Value) -> Domains {
     let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
     let cut = row["cut"]
         .as_array()
@@ -117,7 +118,7 @@ pub fn lost(placement: &Placement, row: &Value) -> Domains {
 }
 
 /// Returns the failure domains in a JSON array of names.
-pub fn named(placement: &Placement, names: &Value) -> Domains {
+pub fn domains_named(placement: &Placement, names: &Value) -> Domains {
     let names = names.as_array().unwrap().iter();
     names
         .map(|name| placement.domain_named(name.as_str().unwrap()).unwrap())
@@ -144,6 +145,6 @@ pub fn numbers(list: &Value) -> BTreeSet<u64> {
 }
 
 /// Converts members to 1-based numbers.
-pub fn set(members: Members) -> BTreeSet<u64> {
+pub fn member_numbers(members: Members) -> BTreeSet<u64> {
     members.iter().map(|id| id.index() as u64 + 1).collect()
 }

@@ -24,7 +24,8 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
         let text = fs::read_to_string(entry.unwrap().path()).unwrap();
         let lines = text
             .lines()
-            .filter(|line| !line.trim_start().starts_with(['#', 'b']));
+            .map(str::trim_start)
+            .filter(|line| !line.starts_with('#') && !line.starts_with("because"));
         let words =
             lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
         let words: BTreeSet<&str> = words.collect();
@@ -86,7 +87,7 @@ fn constrained_worlds() -> Vec<World> {
     ];
     let build = |scheduling: Scheduling| {
         let mut state =
-            examples::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
+            examples::unsettled_world(Workload::Deployment, Pace::Typical, false).to_snapshot();
         let spec = &mut state.workloads[0].spec;
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
@@ -138,8 +139,8 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
     }
     for _ in 0..20 {
         advance_and_observe(&mut world, Millis::secs(1), &mut observe);
-        if let Some(flight) = world.in_flight_calls().first() {
-            let (volume, node) = (flight.call.volume, flight.call.node);
+        if let Some(in_flight) = world.in_flight_calls().first() {
+            let (volume, node) = (in_flight.call.volume, in_flight.call.node);
             let events = world.apply(&Command::FailCall(volume, node)).unwrap();
             observe(&world, &events);
         }

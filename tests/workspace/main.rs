@@ -5,6 +5,7 @@ mod cluster_rules;
 mod docs;
 mod forecast;
 mod fuzz;
+mod kubectl_round_trip;
 mod pages;
 mod sidecar_backoff;
 mod snapshot_round_trip;

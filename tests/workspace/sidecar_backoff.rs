@@ -27,7 +27,7 @@ fn delay(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
                 .expect("the event occurs")
                 .at
         };
-        (last(effect) - last(cause)).as_secs()
+        (last(effect) - last(cause)).as_secs_ceil()
     })
 }
 

@@ -40,7 +40,7 @@ fn story_states(pace: Pace) -> Vec<(String, usize, World)> {
 fn final_state(start: &World) -> BTreeMap<String, String> {
     let mut world = start.clone();
     let _ = world.apply(&Command::Settle(Millis::hours(24)));
-    let binder = start
+    let has_unbound_claims = start
         .claims()
         .any(|(_, claim)| !claim.removed && !claim.bound);
     // Volumes provisioned from now on may get different names.
@@ -54,7 +54,7 @@ fn final_state(start: &World) -> BTreeMap<String, String> {
         .pods()
         .filter(|(_, pod)| !pod.removed)
         .map(|(id, pod)| {
-            let on = pod
+            let node_name = pod
                 .node_id()
                 .and_then(|id| world.node(id))
                 .map(|node| node.spec.name.to_string());
@@ -67,10 +67,10 @@ fn final_state(start: &World) -> BTreeMap<String, String> {
             // observable.
             let since = pod
                 .running_since
-                .filter(|_| !binder)
+                .filter(|_| !has_unbound_claims)
                 .map(|since| since.0 / 1000);
             let summary = format!(
-                "{:?} {:?} {on:?} since {since:?} {rules:?}",
+                "{:?} {:?} {node_name:?} since {since:?} {rules:?}",
                 pod.phase, pod.ready
             );
             (format!("pod {}/{}", pod.spec.namespace, pod.name), summary)
@@ -162,16 +162,16 @@ fn resumed_state_behaves_like_the_original() {
             let _ = world.apply(&Command::Settle(Millis::ZERO));
             // Skip what is not observable: a fault injected into an in-flight call, and a call
             // whose VolumeAttachment is gone.
-            let hidden = |flight: &InFlightCall| {
-                let mut attachments = world.attachments_of(flight.call.volume);
-                flight.fault.is_some()
-                    || !attachments.any(|attachment| attachment.node == flight.call.node)
+            let hidden = |in_flight: &InFlightCall| {
+                let mut attachments = world.attachments_of(in_flight.call.volume);
+                in_flight.fault.is_some()
+                    || !attachments.any(|attachment| attachment.node == in_flight.call.node)
             };
             if world.in_flight_calls().iter().any(hidden) {
                 continue;
             }
             all += 1;
-            let resumed = match World::from_snapshot(world.observe()) {
+            let resumed = match World::from_snapshot(world.to_snapshot()) {
                 Ok(resumed) => resumed,
                 Err(error) => {
                     mismatches.push(format!("{story} {step}: {error:?}"));
@@ -186,8 +186,8 @@ fn resumed_state_behaves_like_the_original() {
                 &blockers(&resumed),
             ));
             let (a, b) = (
-                format!("{:?}", world.observe()),
-                format!("{:?}", resumed.observe()),
+                format!("{:?}", world.to_snapshot()),
+                format!("{:?}", resumed.to_snapshot()),
             );
             if a != b {
                 differs.push(first_difference(&a, &b));

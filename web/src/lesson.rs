@@ -15,7 +15,7 @@ pub struct Lesson {
     /// Renders the lesson's component.
     pub view: fn(LessonProps) -> Html,
     /// Validates a permalink body.
-    pub read: fn(&str) -> Result<(), LinkError>,
+    pub validate: fn(&str) -> Result<(), LinkError>,
 }
 
 /// The properties of every lesson.

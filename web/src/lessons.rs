@@ -152,7 +152,7 @@ impl ResolvedLesson {
             Err(link_error) => from_start(requested, Some(OpenError::Link(link_error))),
             Ok((name, body)) => match find_lesson(name) {
                 None => from_start(requested, Some(OpenError::Lesson(name.to_owned()))),
-                Some(lesson) => match (lesson.read)(body) {
+                Some(lesson) => match (lesson.validate)(body) {
                     Ok(()) => ResolvedLesson {
                         lesson,
                         body: body.to_owned().into(),

@@ -55,7 +55,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let lang = *lang;
     let input = use_state(|| None::<Rc<Input>>);
     let example = use_state(AttrValue::default);
-    let answers = use_node_ref();
+    let results = use_node_ref();
     // One of the waiting objects is selected, and one of its causes may be highlighted.
     let shown = use_state_eq(|| 0);
     let highlighted = use_state_eq(|| None::<usize>);
@@ -78,41 +78,41 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         highlighted.set(index)
     });
     let onchoose = use_callback(
-        (example.setter(), answers.clone()),
-        |text: AttrValue, (example, answers)| {
+        (example.setter(), results.clone()),
+        |text: AttrValue, (example, results)| {
             // The clicked button disappears, so move the focus to the results. Focusing the input
             // would open a phone's keyboard.
-            let _ = answers.cast::<HtmlElement>().map(|answers| answers.focus());
+            let _ = results.cast::<HtmlElement>().map(|results| results.focus());
             example.set(text);
         },
     );
     let analysis = reply.clone().flatten().filter(|_| input.is_some());
     let marks = analysis
         .as_deref()
-        .and_then(Analysis::answer)
+        .and_then(Analysis::diagnostic)
         .map(highlights::Marks::new)
         .unwrap_or_default();
     let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
-        let Some(answer) = analysis.answer() else {
+        let Some(diagnostic) = analysis.diagnostic() else {
             return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };
         };
         let all = &analysis.answers;
         let figure = analysis
             .quorum
             .clone()
-            .map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
+            .map(|code| html! { <Members {lang} {code} resolution={diagnostic.resolution} /> });
         html! {
             <>
-                if all.answers.len() > 1 {
+                if all.items.len() > 1 {
                     <nav class="objects" aria-label={Label::Objects.text(lang)}>
-                        { for all.answers.iter().enumerate().map(|(index, item)| {
+                        { for all.items.iter().enumerate().map(|(index, item)| {
                             let shown = shown.setter();
                             let current = (index == analysis.shown).then_some("true");
                             html! { <button type="button" aria-current={current} onclick={move |_| shown.set(index)}>{ &item.object }</button> }
                         }) }
                     </nav>
                 }
-                <DiagnosisView {lang} answer={answer.clone()} pictures={analysis.pictures.clone()} {figure} ask={all.ask.clone()} highlighted={*highlighted} onhighlight={&onhighlight}>
+                <DiagnosisView {lang} diagnostic={diagnostic.clone()} pictures={analysis.pictures.clone()} {figure} next_steps={all.next_steps.clone()} highlighted={*highlighted} onhighlight={&onhighlight}>
                     if analysis.understood {
                         <Share {lang} {input} shown={analysis.shown} />
                     }
@@ -129,9 +129,9 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
                 }
             </div>
             <p class="unseen" role="status">
-                { for analysis.as_deref().and_then(Analysis::answer).map(|item| format!("{} {}", item.sentence, item.outlook)) }
+                { for analysis.as_deref().and_then(Analysis::diagnostic).map(|item| format!("{} {}", item.sentence, item.outlook)) }
             </p>
-            <div ref={answers} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
+            <div ref={results} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
                 {
                     match (&*input, &reply) {
                         (None, _) => html! { <Examples {lang} {onchoose} /> },
@@ -173,9 +173,7 @@ fn use_analysis(
         if busy && !running.replace(true) {
             spawn_local(async move {
                 let reply = match &request {
-                    Some((input, question)) => {
-                        Some(worker::send(input, question).await.map(Rc::new))
-                    }
+                    Some((input, request)) => Some(worker::send(input, request).await.map(Rc::new)),
                     None => None,
                 };
                 running.replace(false);

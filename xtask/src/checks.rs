@@ -108,6 +108,7 @@ const BROWSER: Lane = &[Check {
 }];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
+/// Those named `slow_*` wait for the node controller's timers and run only with `--full`.
 const CLUSTER: Lane = &[Check {
     short_args: "--skip slow_",
     ..Check::tests(

@@ -54,7 +54,7 @@ pub(crate) struct Why {
     /// pv/NAME). Multiple files are combined. Defaults to standard input or, if nothing is piped,
     /// to everything that is stuck in the namespace
     #[arg(value_name = "TARGET", conflicts_with = "all_namespaces")]
-    pub(crate) about: Vec<PathBuf>,
+    pub(crate) targets: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
     /// Diagnose everything that is stuck in any namespace
@@ -64,7 +64,7 @@ pub(crate) struct Why {
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: LangArgs,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Args, Debug)]
@@ -91,7 +91,7 @@ pub(crate) struct Watch {
     #[arg(long)]
     pub(crate) no_open: bool,
     #[command(flatten)]
-    pub(crate) spoken: LangArgs,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Args, Debug)]
@@ -108,7 +108,7 @@ pub(crate) struct WhatIf {
     #[arg(long, global = true)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: LangArgs,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Debug, Subcommand)]
@@ -156,7 +156,7 @@ pub(crate) enum Verb {
     Lose {
         /// The node or zone: NAME, node/NAME or zone NAME
         #[arg(value_name = "TARGET", required = true, num_args = 1..=2)]
-        what: Vec<String>,
+        target: Vec<String>,
     },
 }
 

@@ -31,7 +31,7 @@ impl fmt::Display for InputError {
 const STDIN: &str = "-";
 
 /// Reads a file, or standard input for `-`, as text. Invalid UTF-8 is replaced.
-pub(crate) fn text(path: &Path) -> Result<String, InputError> {
+pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
     let mut bytes = Vec::new();
     let read = match path.as_os_str() == STDIN {
         true => io::stdin().lock().read_to_end(&mut bytes),

@@ -23,7 +23,7 @@ pub(crate) const FAILED: u8 = 1;
 /// The exit code when the input cannot be read. clap uses the same code for usage errors.
 pub(crate) const INPUT_ERROR: u8 = 2;
 /// The exit code when `what-if` cannot tell whether an action is safe.
-pub(crate) const CANNOT_TELL: u8 = 3;
+pub(crate) const INCONCLUSIVE: u8 = 3;
 
 impl Output {
     pub(crate) fn out(text: impl Into<String>) -> Output {

@@ -42,7 +42,7 @@ pub(crate) async fn read(
 
 /// Returns a line that lists the resources the user may not read, or an empty string if there are
 /// none.
-pub(crate) fn forbidden(recording: &Recording, lang: Lang) -> String {
+pub(crate) fn forbidden_notice(recording: &Recording, lang: Lang) -> String {
     match &recording.source().forbidden[..] {
         [] => String::new(),
         resources => messages::forbidden(resources, lang) + "\n",
@@ -50,7 +50,7 @@ pub(crate) fn forbidden(recording: &Recording, lang: Lang) -> String {
 }
 
 pub(crate) fn recording(file: &Path, text: &str) -> Result<Recording, InputError> {
-    Recording::open(text)
+    Recording::parse(text)
         .map_err(|error| InputError::new(file.display().to_string(), format!("{error:#}")))
 }
 
@@ -59,7 +59,7 @@ pub(crate) fn recording(file: &Path, text: &str) -> Result<Recording, InputError
 pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(ObservedState, Vec<u32>), InputError> {
     let texts = paths
         .iter()
-        .map(|path| files::text(path))
+        .map(|path| files::read_text(path))
         .collect::<Result<Vec<_>, _>>()?;
     let state = match &texts[..] {
         [text] if Recording::is_recording(text) => recording(&paths[0], text)?.latest(),

@@ -16,7 +16,7 @@ use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
 use tsunagu_watch::{Server, format_time};
 
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
-    let lang = args.spoken.lang();
+    let lang = args.language.lang();
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
         return Err(InputError::new(
             file.display().to_string(),
@@ -24,7 +24,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         ));
     }
     let (cluster, recording) = match &args.file {
-        Some(file) => (None, source::recording(file, &files::text(file)?)?),
+        Some(file) => (None, source::recording(file, &files::read_text(file)?)?),
         None => {
             let (cluster, recording) = source::read(&args.cluster, args.all_namespaces).await?;
             (Some(cluster), recording)
@@ -39,7 +39,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
                 .collect::<String>(),
         ));
     }
-    anstream::eprint!("{}", source::forbidden(&recording, lang));
+    anstream::eprint!("{}", source::forbidden_notice(&recording, lang));
     let session = Session::new(recording, lang);
     let stdout_closed = tokio::sync::Notify::new();
     let print = |transition: &Transition| {
@@ -95,7 +95,7 @@ fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
     let Some(file) = &args.save else {
         return Ok(());
     };
-    write_private(file, &recording.save())
+    write_private(file, &recording.to_jsonl())
         .map_err(|error| InputError::new(file.display().to_string(), error))
 }
 
@@ -148,7 +148,7 @@ async fn report_connection(session: &Session) {
 }
 
 fn format_transition(transition: &Transition, lang: Lang) -> String {
-    let (mark, style, sentence) = match transition.step {
+    let (mark, style, sentence) = match transition.kind {
         TransitionKind::Began => ('+', BAD, transition.sentence.as_str()),
         TransitionKind::Changed => ('~', BOLD, transition.sentence.as_str()),
         TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),

@@ -2,7 +2,7 @@
 
 use crate::args::{Verb, WhatIf};
 use crate::files::InputError;
-use crate::output::{CANNOT_TELL, FAILED, Output};
+use crate::output::{FAILED, INCONCLUSIVE, Output};
 use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
@@ -12,7 +12,7 @@ use tsunagu_i18n::watch::{Label, namespaces_in_input};
 use tsunagu_kubectl::observed::Kind;
 
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
-    let lang = args.spoken.lang();
+    let lang = args.language.lang();
     // Report usage errors before contacting the cluster.
     action(&args.verb, "")?;
     let (state, namespace, err) = match &args.from {
@@ -27,7 +27,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
             (
                 recording.latest(),
                 cluster.namespace().into(),
-                source::forbidden(&recording, lang),
+                source::forbidden_notice(&recording, lang),
             )
         }
     };
@@ -47,12 +47,12 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let out = if args.json {
         format!("{:#}\n", serde_json::json!(prediction))
     } else {
-        text(&prediction, args.from.is_some(), lang)
+        render(&prediction, args.from.is_some(), lang)
     };
     let code = match prediction.verdict {
         Verdict::Safe => 0,
         Verdict::Unsafe => FAILED,
-        Verdict::Unknown => CANNOT_TELL,
+        Verdict::Unknown => INCONCLUSIVE,
     };
     Ok(Output { out, err, code })
 }
@@ -65,7 +65,7 @@ fn action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     | Verb::Scale {
         workload: operands, ..
     }
-    | Verb::Lose { what: operands }) = verb;
+    | Verb::Lose { target: operands }) = verb;
     let target = operands.join("/");
     let (kind_name, name) = target.split_once('/').unwrap_or(("", &target));
     let (kind, name, namespace) = (
@@ -118,7 +118,7 @@ fn action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     ))
 }
 
-fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {
+fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {
     let (mark, style) = match prediction.verdict {
         Verdict::Safe => ('✓', GOOD),
         Verdict::Unsafe => ('✗', BAD),
@@ -132,9 +132,9 @@ fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> S
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
     pods(&mut out, &prediction.pods, lang);
-    section(&mut out, Label::Protect.text(lang), &prediction.protect);
+    render_section(&mut out, Label::Protect.text(lang), &prediction.protect);
     out.extend(prediction.rebind.iter().map(|hint| format!("{hint}\n")));
-    section(&mut out, Label::NotChecked.text(lang), &prediction.unknown);
+    render_section(&mut out, Label::NotChecked.text(lang), &prediction.unknown);
     if from_file && prediction.verdict == Verdict::Unknown {
         let _ = writeln!(out, "{}", Label::CompleteDump.text(lang));
     }
@@ -156,7 +156,7 @@ fn text(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> S
     out
 }
 
-fn section(out: &mut String, heading: &str, lines: &[String]) {
+fn render_section(out: &mut String, heading: &str, lines: &[String]) {
     if !lines.is_empty() {
         let _ = writeln!(out, "{BOLD}{heading}{BOLD:#}\n  {}", lines.join("\n  "));
     }

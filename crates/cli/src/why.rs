@@ -17,8 +17,8 @@ use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{Lines, ObservedState};
 
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
-    let lang = args.spoken.lang();
-    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
+    let lang = args.language.lang();
+    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.targets[..] {
         // Like kubectl, also accept `pod web-0`.
         [kind, name]
             if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) =>
@@ -33,28 +33,28 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
         || cluster.namespace.is_some()
         || cluster.context.is_some()
         || cluster.kubeconfig.is_some();
-    if args.about.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
+    if args.targets.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
         files.push("-".into());
     }
     let mut inputs = Vec::new();
     let (diagnoses, err) = if files.is_empty() {
         let (_, recording) = source::block_on(source::read(cluster, args.all_namespaces))?;
         let namespace = recording.source().namespace.as_deref();
-        let mut err = source::forbidden(&recording, lang);
+        let mut err = source::forbidden_notice(&recording, lang);
         let scope = format!("namespace {}\n{err}", namespace.unwrap_or_default());
         let mut diagnoses = diagnose(&recording.latest(), &objects, scope.trim_end(), lang)?;
         // If every diagnosis is conclusive, only logs can add to what was read from the API server.
         if err.is_empty()
             && diagnoses
-                .answers
+                .items
                 .iter()
-                .all(|item| item.ends != Resolution::Unknown)
+                .all(|item| item.resolution != Resolution::Unknown)
         {
             diagnoses
-                .ask
-                .retain(|ask| ask.command.starts_with("kubectl logs"));
+                .next_steps
+                .retain(|next_step| next_step.command.starts_with("kubectl logs"));
         }
-        if diagnoses.answers.is_empty() && !args.json {
+        if diagnoses.items.is_empty() && !args.json {
             err += &tsunagu_i18n::watch::empty(namespace, lang);
             return Ok(Output {
                 out: String::new(),
@@ -71,7 +71,7 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
             String::new(),
         )
     };
-    let code = if diagnoses.answers.is_empty() && !files.is_empty() {
+    let code = if diagnoses.items.is_empty() && !files.is_empty() {
         FAILED
     } else {
         0
@@ -132,7 +132,7 @@ fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> Str
 fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> String {
     let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
-    if diagnoses.answers.is_empty() {
+    if diagnoses.items.is_empty() {
         let message = pick(
             "この入力には診断できる情報がありません。",
             "The input contains nothing that can be diagnosed.",
@@ -140,9 +140,9 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
         let _ = writeln!(text, "{message}");
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
-    for diagnosis in &diagnoses.answers {
+    for diagnosis in &diagnoses.items {
         if diagnoses
-            .answers
+            .items
             .iter()
             .any(|other| other.namespace != diagnosis.namespace)
             && !diagnosis.namespace.is_empty()
@@ -151,16 +151,16 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
         }
         render_diagnosis(&mut text, diagnosis, inputs, lang);
     }
-    if !diagnoses.ask.is_empty() {
+    if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
-        for ask in &diagnoses.ask {
-            let _ = writeln!(text, "  {}\n    {}", ask.settles, ask.command);
+        for next_step in &diagnoses.next_steps {
+            let _ = writeln!(text, "  {}\n    {}", next_step.shows, next_step.command);
         }
         if !inputs.is_empty()
             && diagnoses
-                .answers
+                .items
                 .iter()
-                .any(|diagnosis| diagnosis.ends == Resolution::Unknown)
+                .any(|diagnosis| diagnosis.resolution == Resolution::Unknown)
         {
             let hint = pick(
                 "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
@@ -179,10 +179,10 @@ fn render_diagnosis(
     lang: Lang,
 ) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
-    let (mark, style) = match diagnosis.ends {
+    let (mark, style) = match diagnosis.resolution {
         _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
         Resolution::Never => ("✗", BAD),
-        Resolution::Itself | Resolution::Healthy => ("✓", GOOD),
+        Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
         Resolution::Unknown => ("?", BOLD),
     };
     let separator = if diagnosis.outlook.is_empty() {
@@ -212,10 +212,10 @@ fn render_diagnosis(
         }
         text.push('\n');
     }
-    if !diagnosis.ways.is_empty() {
+    if !diagnosis.fixes.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
     }
-    for fix in &diagnosis.ways {
+    for fix in &diagnosis.fixes {
         let _ = write!(text, "  - {}", fix.sentence);
         if let Some([_, latest]) = fix.after {
             let _ = write!(text, " {DIM}({}){DIM:#}", within(latest, lang));

@@ -47,7 +47,7 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn wrong_answers_are_caught() {
+fn slow_wrong_predictions_are_caught() {
     let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
     fs::write(&binary, RECKLESS).expect("write the script");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))

@@ -35,7 +35,7 @@ fn main() {
             .collect::<Vec<_>>()
             .join("---\n\n");
         let start = Instant::now();
-        let count = diagnose_all(&read(&dump), Lang::En).answers.len();
+        let count = diagnose_all(&read(&dump), Lang::En).items.len();
         println!(
             "{name:32}{form:8} {:.1} MB: {count} diagnostics in {:.2?}",
             dump.len() as f64 / 1e6,

@@ -11,7 +11,7 @@ mod workloads;
 
 pub(crate) use index::{Index, Slice};
 pub(crate) use objects::{affinity, is_accessible, name, namespace};
-pub(crate) use placement::Neighbourhood;
+pub(crate) use placement::Neighborhood;
 pub(crate) use workloads::{key as workload_key, ordinal};
 
 use objects::{NOW, driver_name, model_time};
@@ -24,7 +24,7 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
 /// Converts the whole observed state for the model. Returns `None` if a name is empty.
-pub(crate) fn world(observed: &ObservedState) -> Option<ClusterSnapshot> {
+pub(crate) fn snapshot(observed: &ObservedState) -> Option<ClusterSnapshot> {
     let slice = Slice {
         pods: observed.pods.iter().collect(),
         claims: observed.claims.iter().collect(),
@@ -32,57 +32,57 @@ pub(crate) fn world(observed: &ObservedState) -> Option<ClusterSnapshot> {
         nodes: observed.nodes.iter().collect(),
         ..Slice::default()
     };
-    Index::new(observed).world(&slice)
+    Index::new(observed).snapshot(&slice)
 }
 
 impl<'s> Index<'s> {
     /// Converts a slice for the model. Returns `None` if a name is empty.
-    pub(crate) fn world(&self, slice: &Slice<'s>) -> Option<ClusterSnapshot> {
-        let mut world = ClusterSnapshot::empty_at(NOW);
-        self.storage(slice, &mut world)?;
-        let owners = workloads::add(self, slice, &mut world.workloads)?;
+    pub(crate) fn snapshot(&self, slice: &Slice<'s>) -> Option<ClusterSnapshot> {
+        let mut snapshot = ClusterSnapshot::empty_at(NOW);
+        self.storage(slice, &mut snapshot)?;
+        let owners = workloads::add(self, slice, &mut snapshot.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
             let node_ready = pod
                 .node_name()
                 .and_then(|node| self.observed.nodes.get("", node))
                 .is_some_and(observed::Node::ready);
-            world.pods.push(Pod {
+            snapshot.pods.push(Pod {
                 owner,
                 ..objects::pod(pod, self.spec(pod)?, node_ready)?
             });
         }
-        for observed_attachment in slice
+        for attachment in slice
             .volumes
             .iter()
             .flat_map(|volume| self.attachments(&volume.meta.name))
         {
-            let converted = self.attachment(observed_attachment, &world)?;
-            world.attachments.push(converted);
+            let converted = self.attachment(attachment, &snapshot)?;
+            snapshot.attachments.push(converted);
         }
-        world.nodes = self.nodes(slice, &world);
-        world.quotas = self.quotas(&world);
-        let pod_nodes = world
+        snapshot.nodes = self.nodes(slice, &snapshot);
+        snapshot.quotas = self.quotas(&snapshot);
+        let pod_nodes = snapshot
             .pods
             .iter()
             .filter_map(|pod| Some(&pod.node.as_ref()?.0));
         for node in pod_nodes.chain(
-            world
+            snapshot
                 .attachments
                 .iter()
-                .map(|observed_attachment| &observed_attachment.node),
+                .map(|attachment| &attachment.node),
         ) {
-            if !world.nodes.iter().any(|known| known.spec.name == *node) {
-                world
+            if !snapshot.nodes.iter().any(|known| known.spec.name == *node) {
+                snapshot
                     .nodes
                     .push(Node::removed(node.clone(), NOW - Millis::secs(1)));
             }
         }
-        Some(world)
+        Some(snapshot)
     }
 
     /// Converts the drivers, StorageClasses, PVs and PVCs.
-    fn storage(&self, slice: &Slice<'s>, world: &mut ClusterSnapshot) -> Option<()> {
-        self.driver(tsunagu_kubectl::placeholder::DRIVER, world)?;
+    fn storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
+        self.driver(tsunagu_kubectl::placeholder::DRIVER, snapshot)?;
         for volume in &slice.volumes {
             // A complete manifest without `csi` describes NFS, a local volume or similar, which is
             // not attached.
@@ -93,20 +93,20 @@ impl<'s> Index<'s> {
             } else {
                 tsunagu_kubectl::placeholder::DRIVER
             });
-            let driver = self.driver(driver, world)?;
-            world.volumes.push(objects::volume(volume, driver)?);
+            let driver = self.driver(driver, snapshot)?;
+            snapshot.volumes.push(objects::volume(volume, driver)?);
         }
         for class in self.observed.classes.iter() {
             if let Some(converted) = objects::class(class) {
-                self.driver(text(&class.provisioner)?, world);
-                world.classes.push(converted);
+                self.driver(text(&class.provisioner)?, snapshot);
+                snapshot.classes.push(converted);
             }
         }
         for claim in &slice.claims {
             let volume = self
                 .volume_of(claim)
                 .and_then(|volume| name(&volume.meta.name));
-            let converted = world.claims.push_mut(objects::claim(claim, volume)?);
+            let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
             let owners = self.owning_pods(claim);
             let is_owner = |pod: &&&observed::Pod| {
@@ -120,7 +120,7 @@ impl<'s> Index<'s> {
             }
         }
         // Add the PVCs that only their PV names.
-        for volume in world
+        for volume in snapshot
             .volumes
             .iter()
             .filter(|volume| volume.phase == VolumePhase::Bound)
@@ -128,12 +128,12 @@ impl<'s> Index<'s> {
             let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else {
                 continue;
             };
-            if !world
+            if !snapshot
                 .claims
                 .iter()
                 .any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
             {
-                world
+                snapshot
                     .claims
                     .push(Claim::bound(namespace, name, volume.spec.name.clone()));
             }
@@ -143,15 +143,15 @@ impl<'s> Index<'s> {
 
     /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
     /// support every request.
-    fn driver(&self, text: &str, world: &mut ClusterSnapshot) -> Option<Name> {
+    fn driver(&self, text: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
         let name = driver_name(text)?;
-        if !world.drivers.iter().any(|known| known.name == name) {
-            world.drivers.push(CsiDriver {
+        if !snapshot.drivers.iter().any(|known| known.name == name) {
+            snapshot.drivers.push(CsiDriver {
                 attach_required: self
                     .observed
                     .drivers
                     .get("", text)
-                    .and_then(|driver| driver.attaches)
+                    .and_then(|driver| driver.attach_required)
                     .unwrap_or(text != NO_CSI),
                 has_provisioner: text != NO_PROVISIONER,
                 multi_node: MultiNodeSupport::Always,
@@ -165,7 +165,7 @@ impl<'s> Index<'s> {
     fn attachment(
         &self,
         observed: &observed::Attachment,
-        world: &ClusterSnapshot,
+        snapshot: &ClusterSnapshot,
     ) -> Option<Attachment> {
         let (volume, node) = (name(text(&observed.volume)?)?, name(text(&observed.node)?)?);
         let mut converted = match &observed.meta.deleted {
@@ -177,15 +177,18 @@ impl<'s> Index<'s> {
         };
         // The API may show a single-node volume as attached to two nodes, but it really is attached
         // to only one.
-        if world
+        if snapshot
             .attachments
             .iter()
             .any(|other| other.volume == converted.volume && other.attached)
         {
             converted.attached_in_backend = Some(false);
         }
-        converted.detach_requested_at =
-            unwanted(world, &converted, self.released(observed).map(model_time));
+        converted.detach_requested_at = unneeded_since(
+            snapshot,
+            &converted,
+            self.released(observed).map(model_time),
+        );
         Some(converted)
     }
 }
@@ -195,12 +198,12 @@ const NO_CSI: &str = "in-tree";
 
 /// Returns the time since which no pod has needed a volume on a node, based on a pod that is being
 /// deleted there or whose deletion was observed.
-fn unwanted(
-    world: &ClusterSnapshot,
+fn unneeded_since(
+    snapshot: &ClusterSnapshot,
     attachment: &Attachment,
     released: Option<Millis>,
 ) -> Option<Millis> {
-    let claim = world
+    let claim = snapshot
         .claims
         .iter()
         .find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
@@ -214,7 +217,7 @@ fn unwanted(
             && pod.spec.claims.contains(&claim.spec.name)
     };
     let wants = |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
-    let mut pods = world.pods.iter().filter(uses);
+    let mut pods = snapshot.pods.iter().filter(uses);
     match pods.clone().any(wants) {
         true => None,
         false => pods

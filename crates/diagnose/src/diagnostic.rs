@@ -88,19 +88,19 @@ pub(crate) struct NextStep {
     /// The command to run.
     pub(crate) command: String,
     /// What its output shows.
-    pub(crate) settles: Text,
+    pub(crate) shows: Text,
 }
 
 impl NextStep {
     /// Returns `None` if the command is not safe to run.
-    pub(crate) fn new(command: &str, settles: Text) -> Option<NextStep> {
+    pub(crate) fn new(command: &str, shows: Text) -> Option<NextStep> {
         // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command
             .split(' ')
             .filter(|word| !placeholder::is(word))
             .collect::<Vec<_>>()
             .join(" ");
-        is_safe(&command).then_some(NextStep { command, settles })
+        is_safe(&command).then_some(NextStep { command, shows })
     }
 }
 
@@ -129,7 +129,7 @@ pub(crate) struct Diagnostic {
     /// The suggested fixes, least harmful first.
     pub(crate) fixes: Vec<Fix>,
     /// The commands that would answer the open questions.
-    pub(crate) ask: Vec<NextStep>,
+    pub(crate) next_steps: Vec<NextStep>,
 }
 
 /// All diagnostics in one language, in the format of `tsunagu why --json`.
@@ -138,13 +138,13 @@ pub struct Diagnostics {
     /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
     /// blocked.
     #[serde(rename = "answers")]
-    pub answers: Vec<LocalizedDiagnostic>,
+    pub items: Vec<LocalizedDiagnostic>,
     /// The commands that would supply the missing information.
     #[serde(rename = "ask")]
-    pub ask: Vec<LocalizedNextStep>,
+    pub next_steps: Vec<LocalizedNextStep>,
     /// The input lines that could not be parsed.
     #[serde(rename = "unread")]
-    pub unread: Vec<Lines>,
+    pub unparsed_lines: Vec<Lines>,
 }
 
 /// A diagnostic in one language.
@@ -154,7 +154,7 @@ pub struct LocalizedDiagnostic {
     pub object: String,
     pub namespace: String,
     #[serde(rename = "ends")]
-    pub ends: Resolution,
+    pub resolution: Resolution,
     pub within: Option<[u64; 2]>,
     pub cause: Cause,
     pub sentence: String,
@@ -163,7 +163,7 @@ pub struct LocalizedDiagnostic {
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
     #[serde(rename = "ways")]
-    pub ways: Vec<LocalizedFix>,
+    pub fixes: Vec<LocalizedFix>,
 }
 
 /// One step of the causal chain, in one language.
@@ -228,7 +228,7 @@ impl ManualStep {
 pub struct LocalizedNextStep {
     pub command: String,
     #[serde(rename = "settles")]
-    pub settles: String,
+    pub shows: String,
 }
 
 impl Diagnostic {
@@ -255,14 +255,14 @@ impl Diagnostic {
         LocalizedDiagnostic {
             object: self.object.clone(),
             namespace: self.namespace.clone(),
-            ends: self.resolution,
+            resolution: self.resolution,
             within: self.within,
             cause: self.cause,
             sentence: self.sentence.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
             because: because.collect(),
             deletes: self.deletes.clone(),
-            ways: fixes.collect(),
+            fixes: fixes.collect(),
         }
     }
 
@@ -285,7 +285,7 @@ impl Diagnostic {
             because: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),
-            ask: Vec::new(),
+            next_steps: Vec::new(),
         }
     }
 
@@ -295,7 +295,7 @@ impl Diagnostic {
                 "対処しない限り復旧しません。",
                 "This will not recover without action."
             ),
-            Resolution::Itself => localized!(
+            Resolution::Automatic => localized!(
                 "待てば自動的に解消します。",
                 "This will resolve on its own."
             ),
@@ -363,8 +363,8 @@ impl Diagnostic {
         self
     }
 
-    pub(crate) fn ask(mut self, command: String, settles: Text) -> Diagnostic {
-        self.ask.extend(NextStep::new(&command, settles));
+    pub(crate) fn next_steps(mut self, command: String, shows: Text) -> Diagnostic {
+        self.next_steps.extend(NextStep::new(&command, shows));
         self
     }
 }

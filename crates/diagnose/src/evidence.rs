@@ -121,7 +121,7 @@ impl<'s> Evidence<'s> {
             .values_mut()
             .filter(|events| events.len() > MAX_SIMILAR_EVENTS)
         {
-            events.sort_by_key(|event| (event.message.kind as u8, Reverse(event.last.ago)));
+            events.sort_by_key(|event| (event.message.kind as u8, Reverse(event.last_seen.ago)));
             let groups = events.chunk_by(|item, other| item.message.kind == other.message.kind);
             *events = groups
                 .flat_map(|group| {
@@ -174,7 +174,7 @@ impl<'s> Evidence<'s> {
             {
                 let scheduled = self
                     .latest_event(pod, &[MessageKind::Scheduled])
-                    .map(|event| event.last);
+                    .map(|event| event.last_seen);
                 scheduled.or_else(|| self.first_observed(pod))
             }
             Subject::Claim(claim) if matches!(self.claim_state(claim), ClaimState::Pending) => {
@@ -186,7 +186,7 @@ impl<'s> Evidence<'s> {
 
     fn first_observed(&self, object: &impl Object) -> Option<When> {
         self.events_of(object)
-            .map(|event| event.first)
+            .map(|event| event.first_seen)
             .chain([object.meta().creation_timestamp])
             .max_by_key(|when| when.ago)
     }
@@ -270,13 +270,13 @@ impl<'s> Evidence<'s> {
         };
         let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
         // Occurrences before a longer gap belong to a separate incident.
-        found.sort_by_key(|occurrence| occurrence.last.ago);
-        let mut began = event.first.ago;
+        found.sort_by_key(|occurrence| occurrence.last_seen.ago);
+        let mut began = event.first_seen.ago;
         found.retain(|occurrence| {
             let continuous = began.is_none_or(|began| {
-                occurrence.last.ago <= Some(began.saturating_add(REPEAT_INTERVAL))
+                occurrence.last_seen.ago <= Some(began.saturating_add(REPEAT_INTERVAL))
             });
-            began = began.max(occurrence.first.ago.filter(|_| continuous));
+            began = began.max(occurrence.first_seen.ago.filter(|_| continuous));
             continuous
         });
         found.push(event);
@@ -291,7 +291,7 @@ impl<'s> Evidence<'s> {
                 .observed
                 .drivers
                 .get("", driver)
-                .is_none_or(|driver| driver.attaches != Some(false)),
+                .is_none_or(|driver| driver.attach_required != Some(false)),
             None => volume.provisioned.is_none(),
         }
     }
@@ -343,7 +343,7 @@ impl<'s> Evidence<'s> {
 /// Returns the newest event. Ties go to the one that appears last in the input.
 pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
     events.reduce(|best, event| {
-        if event.older_than(best) || !best.older_than(event) && event.lines < best.lines {
+        if event.is_older_than(best) || !best.is_older_than(event) && event.lines < best.lines {
             best
         } else {
             event

@@ -80,7 +80,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
                             "It is racing with another pod. It recovers only if it wins the race."
                         );
                     }
-                    questions.push(first.hypothesis.untried.as_ref().unwrap_or(&blocked));
+                    questions.push(first.hypothesis.unexplored.as_ref().unwrap_or(&blocked));
                 }
             }
             (diagnostic, questions)
@@ -126,8 +126,8 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
     }
-    if let Some(ask) = next_step(&questions, &subject.meta().namespace) {
-        diagnostic.ask = vec![ask];
+    if let Some(step) = next_step(&questions, &subject.meta().namespace) {
+        diagnostic.next_steps = vec![step];
     }
     diagnostic
 }
@@ -172,7 +172,7 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                         "it will probably not recover without action"
                     )
                 }
-                (Resolution::Itself, Some([_, 0])) => {
+                (Resolution::Automatic, Some([_, 0])) => {
                     localized!("問題はありません", "nothing is blocked")
                 }
                 (resolution, Some([from, to])) => {
@@ -183,7 +183,9 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                         (_, Question::PodFinishes(_) | Question::NodeJoins) => {
                             localized!("その後 {ja}解消します", "it resolves {en} after that")
                         }
-                        (Resolution::Itself, _) => localized!("{ja}解消します", "it resolves {en}"),
+                        (Resolution::Automatic, _) => {
+                            localized!("{ja}解消します", "it resolves {en}")
+                        }
                         _ => localized!(
                             "ほかに問題がない限り {ja}解消します",
                             "it resolves {en}, unless something else is wrong"
@@ -243,7 +245,7 @@ fn unexplained(
                     "{name} のノードに到達できません。",
                     "The node running {name} is unreachable."
                 ),
-                _ if resolution == Resolution::Itself => {
+                _ if resolution == Resolution::Automatic => {
                     localized!("{name} は起動中です。", "{name} is starting.")
                 }
                 _ => localized!(
@@ -281,7 +283,7 @@ fn unexplained(
             displayed(&volume.status),
         ),
     };
-    let cause = if resolution == Resolution::Itself {
+    let cause = if resolution == Resolution::Automatic {
         Cause::SlowButNormal
     } else {
         Cause::Unknown
@@ -498,7 +500,8 @@ impl DiagnosticBuilder<'_> {
 
     /// Sets a command that shows more detail about a known cause.
     fn set_next_step(&mut self, command: String, shows: Text) {
-        self.diagnostic.ask = Vec::from_iter(crate::diagnostic::NextStep::new(&command, shows));
+        self.diagnostic.next_steps =
+            Vec::from_iter(crate::diagnostic::NextStep::new(&command, shows));
     }
 
     /// Returns the lines of the message from which the state of an object was derived.

@@ -168,7 +168,7 @@ pub(crate) fn retain_command(
     });
     Script::new(input, &[retain])
         .text
-        .filter(|_| loss.kind.deletes())
+        .filter(|_| loss.kind.is_deletion())
 }
 
 pub(crate) fn rebinding() -> Text {
@@ -301,7 +301,7 @@ impl Candidate {
                 .any(|loss| loss.kind == kind && !loss.ephemeral)
         };
         (
-            loses(LossKind::Deleted) || loses(LossKind::Doomed),
+            loses(LossKind::Deleted) || loses(LossKind::PendingDeletion),
             self.proposed.intent,
             loses(LossKind::Replaced),
             loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
@@ -442,7 +442,7 @@ impl Context<'_> {
         };
         self.outcome
             .within
-            .is_none_or(|[_, without_action]| latest.as_secs() < without_action)
+            .is_none_or(|[_, without_action]| latest.as_secs_ceil() < without_action)
     }
 
     /// Adds up to `steps` plans for the remaining causes, until the workload recovers. Plans that
@@ -524,7 +524,7 @@ impl Context<'_> {
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
         fix.manual |= trial.stuck.is_some();
         if let (Eta::Within(earliest, latest), false) = (trial.ready, fix.manual) {
-            fix.after = Some([earliest.as_secs(), latest.as_secs() + delay]);
+            fix.after = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
         }
         fix
     }

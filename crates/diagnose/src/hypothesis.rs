@@ -56,7 +56,7 @@ pub(crate) struct Hypothesis {
     /// The assumptions that distinguish it from the other hypotheses.
     pub(crate) assumed: Vec<(Question, bool)>,
     /// A question that was not explored both ways, because there were too many cases to simulate.
-    pub(crate) untried: Option<Question>,
+    pub(crate) unexplored: Option<Question>,
     /// An inference that all evidence supports, but that the user should verify before acting.
     pub(crate) inferred: Option<Question>,
     /// The messages from which the states of objects were derived.
@@ -187,7 +187,7 @@ impl HypothesisBuilder<'_> {
         if asked < MAX_QUESTIONS {
             self.hypothesis.assumed.push((question, answer));
         } else {
-            self.hypothesis.untried = Some(question);
+            self.hypothesis.unexplored = Some(question);
         }
         answer
     }
@@ -219,9 +219,9 @@ impl HypothesisBuilder<'_> {
         let occurrences = self.evidence.occurrences(event);
         let age = occurrences
             .iter()
-            .filter_map(|occurrence| occurrence.first.ago)
+            .filter_map(|occurrence| occurrence.first_seen.ago)
             .max();
-        let duration = age.map(|age| age.saturating_sub(event.last.ago.unwrap_or(0)));
+        let duration = age.map(|age| age.saturating_sub(event.last_seen.ago.unwrap_or(0)));
         let brief = duration <= Some(PERSISTENT_ERROR_SECS);
         let count = occurrences
             .iter()
@@ -243,7 +243,7 @@ impl HypothesisBuilder<'_> {
         let first_attempt =
             !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL_SECS);
         match event.message.fault {
-            _ if event.outdated() => true,
+            _ if event.is_outdated() => true,
             Fault::Timeout | Fault::Transient | Fault::Busy | Fault::HeldElsewhere => brief,
             Fault::DriverMissing => {
                 first_attempt
@@ -279,7 +279,7 @@ impl HypothesisBuilder<'_> {
             _ => Question::KeepsFailing(event.kind, event.name.clone()),
         };
         let persistent = !self.may_be_transient(operation, event) || self.assume_likely(question);
-        if !persistent && event.outdated() {
+        if !persistent && event.is_outdated() {
             // It would have been retried long ago, so any remaining delay has another cause.
             return self.may_fail(operation, Question::Blocked(event.kind, event.name.clone()));
         }

@@ -30,7 +30,7 @@ pub enum Resolution {
     Never,
     /// It resolves on its own.
     #[serde(rename = "itself")]
-    Itself,
+    Automatic,
     /// Nothing is blocked.
     Healthy,
     /// The input is not enough to tell.
@@ -55,7 +55,7 @@ pub(crate) struct Outcome {
 impl Outcome {
     /// Simulates a hypothesis. Returns `None` if it is inconsistent.
     fn new(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
-        let snapshot = convert::world(&hypothesis.cluster)?;
+        let snapshot = convert::snapshot(&hypothesis.cluster)?;
         Outcome::simulate(hypothesis, snapshot, goal)
     }
 
@@ -82,12 +82,15 @@ impl Outcome {
         }
         let (resolution, within) = match forecast.eta(goal) {
             Eta::Never => (Resolution::Never, None),
-            Eta::Uncertain(from, to) => (Resolution::Unknown, Some([from.as_secs(), to.as_secs()])),
+            Eta::Uncertain(from, to) => (
+                Resolution::Unknown,
+                Some([from.as_secs_ceil(), to.as_secs_ceil()]),
+            ),
             Eta::Within(from, to) => (
-                Resolution::Itself,
+                Resolution::Automatic,
                 Some([
-                    from.as_secs().saturating_sub(hypothesis.head_start),
-                    to.as_secs(),
+                    from.as_secs_ceil().saturating_sub(hypothesis.head_start),
+                    to.as_secs_ceil(),
                 ]),
             ),
         };
@@ -104,7 +107,7 @@ impl Outcome {
         }
         // The PV controller's error remains until its next sync finds a matching PV.
         chain.pop_if(|blocker| {
-            resolution == Resolution::Itself
+            resolution == Resolution::Automatic
                 && matches!(
                     blocker.rule,
                     Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
@@ -423,17 +426,17 @@ impl Diagnosis {
         let Some(first) = self
             .outcomes
             .first()
-            .filter(|first| first.hypothesis.untried.is_none())
+            .filter(|first| first.hypothesis.unexplored.is_none())
         else {
             return &[];
         };
         let shared = |(index, blocker): &(usize, &Blocker)| {
-            self.outcomes.iter().all(|other_objects| {
-                other_objects.chain.get(*index).is_some_and(|candidate| {
+            self.outcomes.iter().all(|other| {
+                other.chain.get(*index).is_some_and(|candidate| {
                     (
                         candidate.rule,
                         candidate.refs.operation,
-                        other_objects.unavailable_node(candidate).is_some(),
+                        other.unavailable_node(candidate).is_some(),
                     ) == (
                         blocker.rule,
                         blocker.refs.operation,
@@ -452,7 +455,7 @@ pub(crate) fn consensus<'o>(
     outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
 ) -> (Resolution, Option<[u64; 2]>) {
     let resolution = outcomes.clone().into_iter().map(|outcome| {
-        if outcome.hypothesis.untried.is_some() {
+        if outcome.hypothesis.unexplored.is_some() {
             Resolution::Unknown
         } else {
             outcome.resolution

@@ -239,7 +239,7 @@ fn blocked<'s>(
 fn ranked(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let order = [
         Resolution::Never,
-        Resolution::Itself,
+        Resolution::Automatic,
         Resolution::Unknown,
         Resolution::Healthy,
     ];

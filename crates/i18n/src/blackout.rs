@@ -23,12 +23,12 @@ use tsunagu_model::quorum::Domains;
 
 /// Describes an event, using the messages of the model that emitted it.
 #[must_use]
-pub fn moment(world: &World, moment: &TimedEvent, lang: Lang) -> String {
+pub fn event(world: &World, timed_event: &TimedEvent, lang: Lang) -> String {
     // Deleted objects keep their names in the final state.
     let Some(OutageReport { end, .. }) = world.report() else {
         return String::new();
     };
-    match &moment.event {
+    match &timed_event.event {
         ModelEvent::Quorum(event) => crate::quorum::event(&end.quorum, event, lang),
         ModelEvent::Cluster(event) => crate::cluster::event(&end.cluster, event, lang),
         ModelEvent::Sandbox(event) => crate::sandbox::event(&end.sandbox, event, lang),
@@ -63,17 +63,17 @@ pub fn actor(lang: Lang) -> &'static str {
 }
 
 /// Formats the time until something recovers.
-fn recovery_time(recovery_time: Recovery, lang: Lang) -> String {
-    let render = |joint: Fragment, from, to| {
+fn recovery_time(recovery: Recovery, lang: Lang) -> String {
+    let render = |fragment: Fragment, from, to| {
         fill(
-            joint.text(lang),
+            fragment.text(lang),
             &[
                 ("from", &format_duration(from, lang)),
                 ("to", &format_duration(to, lang)),
             ],
         )
     };
-    match recovery_time {
+    match recovery {
         Recovery::Unaffected => Fragment::Kept.text(lang).to_string(),
         Recovery::Between(from, to) if from == to => render(Fragment::After, from, to),
         Recovery::Between(from, to) => render(Fragment::Between, from, to),
@@ -84,23 +84,23 @@ fn recovery_time(recovery_time: Recovery, lang: Lang) -> String {
 
 /// Describes the outage scenario: what fails, and for how long.
 #[must_use]
-pub fn question(world: &World, answer: &OutageReport, lang: Lang) -> String {
-    let lost = domains(world.layout(), answer.outage.failed, lang);
-    let (phrase, time) = match answer.outage.duration {
+pub fn scenario(world: &World, report: &OutageReport, lang: Lang) -> String {
+    let failed = domains(world.layout(), report.outage.failed, lang);
+    let (phrase, time) = match report.outage.duration {
         Some(time) => (Phrase::LostFor, format_duration(time, lang)),
         None => (Phrase::LostPermanently, String::new()),
     };
-    fill(phrase.text(lang), &[("lost", &lost), ("time", &time)])
+    fill(phrase.text(lang), &[("lost", &failed), ("time", &time)])
 }
 
 /// Renders the full report: the scenario, then each finding with its reasons.
 #[must_use]
-pub fn answer(world: &World, lang: Lang) -> Vec<String> {
-    let Some(answer) = world.report() else {
+pub fn report(world: &World, lang: Lang) -> Vec<String> {
+    let Some(report) = world.report() else {
         return Vec::new();
     };
-    let mut output = vec![question(world, answer, lang)];
-    output.extend(lines::lines(world, answer, lang));
+    let mut output = vec![scenario(world, report, lang)];
+    output.extend(lines::lines(world, report, lang));
     output
 }
 
@@ -111,8 +111,8 @@ fn machine(layout: &Layout, index: usize) -> &str {
         .map_or("?", |machine| machine.name.as_str())
 }
 
-fn node_name(answer: &OutageReport, id: NodeId) -> &str {
-    answer
+fn node_name(report: &OutageReport, id: NodeId) -> &str {
+    report
         .end
         .cluster
         .node(id)
@@ -127,8 +127,8 @@ fn join_names(names: &[&str], lang: Lang) -> String {
 }
 
 /// Lists each node once, with a count if it occurs more than once.
-fn nodes(answer: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
-    let names: Vec<&str> = ids.iter().map(|&id| node_name(answer, id)).collect();
+fn nodes(report: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
+    let names: Vec<&str> = ids.iter().map(|&id| node_name(report, id)).collect();
     let names = with_counts(&names);
     join_names(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang)
 }
@@ -154,8 +154,8 @@ fn domains(layout: &Layout, ids: Domains, lang: Lang) -> String {
     join_names(&names, lang)
 }
 
-fn workload_name<'a>(answer: &'a OutageReport, app: &WorkloadReport) -> &'a str {
-    answer
+fn workload_name<'a>(report: &'a OutageReport, app: &WorkloadReport) -> &'a str {
+    report
         .end
         .cluster
         .workload(app.workload)

@@ -17,10 +17,10 @@ use tsunagu_model::time::Millis;
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let mut output = fill_names(world, &event.refs, happened(event.kind).text(lang));
+    let mut output = fill_names(world, &event.refs, event_text(event.kind).text(lang));
     if let Some(rule) = event.refs.rule.filter(|_| includes_reason(event.kind)) {
         output += Fragment::Space.text(lang);
-        output += &fill_names(world, &event.refs, waits(rule).text(lang));
+        output += &fill_names(world, &event.refs, blocker_text(rule).text(lang));
     }
     output
 }
@@ -57,7 +57,11 @@ pub fn calls(world: &World, event: &Event) -> Vec<String> {
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
-    fill_names(world, &rejection.refs, waits(rejection.rule).text(lang))
+    fill_names(
+        world,
+        &rejection.refs,
+        blocker_text(rejection.rule).text(lang),
+    )
 }
 
 /// Describes one blocker in the chain from symptom to root cause, and when it resolves.
@@ -66,7 +70,7 @@ pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
     let status = match blocker.rule {
         // A pending PVC names its StorageClass, so the message can too.
         Rule::StorageClassNotFound => Fragment::NoClass.text(lang),
-        rule => waits(rule).text(lang),
+        rule => blocker_text(rule).text(lang),
     };
     let mut output = fill_names(world, &blocker.refs, status);
     let when = match blocker.resolution {
@@ -115,11 +119,11 @@ pub fn format_duration(time: Millis, lang: Lang) -> String {
     )
 }
 
-fn happened(kind: EventKind) -> EventText {
+fn event_text(kind: EventKind) -> EventText {
     EventText::ALL[kind as usize]
 }
 
-fn waits(rule: Rule) -> BlockerText {
+fn blocker_text(rule: Rule) -> BlockerText {
     BlockerText::ALL[rule as usize]
 }
 
@@ -229,8 +233,8 @@ mod tests {
         for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {
             assert_eq!(debug_name(kind), debug_name(text));
         }
-        for (actor, who) in Actor::ALL.iter().zip(ActorName::ALL) {
-            assert_eq!(debug_name(actor), debug_name(who));
+        for (actor, name) in Actor::ALL.iter().zip(ActorName::ALL) {
+            assert_eq!(debug_name(actor), debug_name(name));
         }
     }
 

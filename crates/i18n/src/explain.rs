@@ -33,18 +33,21 @@ texts! {
 
 /// Formats an expected value together with the actual one.
 #[must_use]
-pub fn mismatch(expected: &str, seen: &str, lang: Lang) -> String {
+pub fn mismatch(expected: &str, actual: &str, lang: Lang) -> String {
     fill(
         Phrase::Mismatch.text(lang),
-        &[("expected", expected), ("seen", seen)],
+        &[("expected", expected), ("seen", actual)],
     )
 }
 
 /// Formats the number of expectations that passed and failed.
 #[must_use]
-pub fn summary(held: usize, failed: usize, lang: Lang) -> String {
+pub fn summary(passed: usize, failed: usize, lang: Lang) -> String {
     fill(
         Phrase::Summary.text(lang),
-        &[("held", &held.to_string()), ("failed", &failed.to_string())],
+        &[
+            ("held", &passed.to_string()),
+            ("failed", &failed.to_string()),
+        ],
     )
 }

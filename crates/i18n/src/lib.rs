@@ -39,7 +39,6 @@ mod texts;
 
 pub use label::{Label, Listing};
 pub use link::{invalid_link, unknown_lesson};
-pub use texts::Labelled;
 
 /// A display language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]

@@ -4,7 +4,7 @@ use crate::template::fill;
 use crate::texts::texts;
 use crate::{Lang, Tone};
 use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
-use tsunagu_lessons::node_death::{GUESSES, Saved};
+use tsunagu_lessons::node_death::{GUESSES, LessonState};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outcome, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
@@ -203,15 +203,15 @@ fn nearest_minute(time: Millis) -> u64 {
 
 /// Formats the time from the reader's action until the pod runs again.
 #[must_use]
-pub fn recovery_time(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
+pub fn recovery_time(state: &LessonState, outcome: &Outcome, lang: Lang) -> String {
     match outcome.recovery {
         None => Label::Never.text(lang).into(),
         Some(_) if !outcome.certain => Label::Uncertain.text(lang).into(),
-        Some((from, to)) if saved.outage.fix == Fix::Wait => span(from, to, lang),
-        Some((_, to)) if to < saved.outage.fix_delay => Label::NotNeeded.text(lang).into(),
+        Some((from, to)) if state.outage.fix == Fix::Wait => span(from, to, lang),
+        Some((_, to)) if to < state.outage.fix_delay => Label::NotNeeded.text(lang).into(),
         Some((from, to)) => span(
-            from - saved.outage.fix_delay,
-            to - saved.outage.fix_delay,
+            from - state.outage.fix_delay,
+            to - state.outage.fix_delay,
             lang,
         ),
     }
@@ -301,16 +301,16 @@ pub fn action_time(after: Millis, lang: Lang) -> String {
 /// where it runs.
 #[must_use]
 pub fn verdict(
-    saved: &Saved,
+    state: &LessonState,
     outcome: &Outcome,
-    scenes: &OutageTrace,
+    trace: &OutageTrace,
     [pod, node]: [&str; 2],
     lang: Lang,
 ) -> Verdict {
     use Label as L;
-    let outage = &saved.outage;
+    let outage = &state.outage;
     let waited = |rule| {
-        scenes
+        trace
             .wait_reasons
             .iter()
             .any(|(_, wait)| *wait == WaitReason::Blocked(rule))
@@ -318,7 +318,7 @@ pub fn verdict(
     let early = outcome
         .recovery
         .is_some_and(|(_, to)| to < outage.fix_delay);
-    if saved.guess.is_none() {
+    if state.guess.is_none() {
         let question = if outage.workload == Workload::StatefulSet {
             L::WhereOfSet
         } else {
@@ -331,7 +331,7 @@ pub fn verdict(
             reason,
         };
     }
-    let guessed_eleven = saved.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
+    let guessed_eleven = state.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
     let (tone, sentence, reason) = match (outcome.damage, outcome.recovery, outage.fix) {
         (Some(Damage::ConcurrentWriters), ..) => (Tone::Danger, L::TwoWrite, L::WhyAlive),
         (Some(Damage::DetachedWhileMounted), ..) => (
@@ -379,10 +379,10 @@ pub fn verdict(
     };
     let span = match outcome.recovery {
         Some((from, to)) if early => span(from, to, lang),
-        _ => recovery_time(saved, outcome, lang),
+        _ => recovery_time(state, outcome, lang),
     };
     let [grace, held] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
-        let duration = duration_of(&scenes.wait_reasons, WaitReason::Blocked(rule));
+        let duration = duration_of(&trace.wait_reasons, WaitReason::Blocked(rule));
         duration
             .map(|duration| format_minutes(duration, lang))
             .unwrap_or_default()
@@ -403,9 +403,9 @@ pub fn verdict(
 }
 
 /// Returns how long a state lasts, or `None` if it never ends.
-fn duration_of(course: &TimeSeries<WaitReason>, state: WaitReason) -> Option<Millis> {
-    let index = course.iter().position(|(_, other)| *other == state)?;
-    Some(course.get(index + 1)?.0 - course[index].0)
+fn duration_of(series: &TimeSeries<WaitReason>, state: WaitReason) -> Option<Millis> {
+    let index = series.iter().position(|(_, other)| *other == state)?;
+    Some(series.get(index + 1)?.0 - series[index].0)
 }
 
 #[cfg(test)]

@@ -49,9 +49,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::DiskLost(member) => args.member(EventText::DiskLost, *member),
         Event::LeaderDown(member) => args.member(EventText::LeaderDied, *member),
         Event::LeaderPartitioned(member) => args.member(EventText::LeaderCutOff, *member),
-        Event::UncommittedAppended { replicas: holders } => {
-            args.members(EventText::Appended, *holders)
-        }
+        Event::UncommittedAppended { replicas } => args.members(EventText::Appended, *replicas),
         Event::Elected { leader, pause } => {
             args.timing = Some(pause.duration(timers));
             let sentence = match pause {
@@ -66,9 +64,9 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             number = quorum.to_string();
             EventText::NoQuorum
         }
-        Event::ElectionBlockedByLogs {
-            candidates: possible,
-        } => args.members(EventText::LogsBlock, *possible),
+        Event::ElectionBlockedByLogs { candidates } => {
+            args.members(EventText::LogsBlock, *candidates)
+        }
         Event::LeaderDisrupted { by } => args.member(EventText::Disturbed, *by),
         Event::CaughtUp { member, dropped } => {
             args.count = *dropped;
@@ -79,10 +77,8 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             };
             args.member(sentence, *member)
         }
-        Event::Committed { replicas: holders } => args.members(EventText::Committed, *holders),
-        Event::ReplicatedUncommitted { replicas: holders } => {
-            args.members(EventText::HandedOut, *holders)
-        }
+        Event::Committed { replicas } => args.members(EventText::Committed, *replicas),
+        Event::ReplicatedUncommitted { replicas } => args.members(EventText::HandedOut, *replicas),
         Event::MemberAdded {
             member,
             learner: false,
@@ -101,17 +97,17 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         }
         Event::NewClusterForced {
             survivor,
-            lost_writes: lost,
+            lost_writes,
         } => {
-            args.count = *lost;
+            args.count = *lost_writes;
             args.member(EventText::Forced, *survivor)
         }
         Event::SnapshotRestored {
-            members: onto,
-            lost_writes: lost,
+            members,
+            lost_writes,
         } => {
-            args.count = *lost;
-            args.members(EventText::Restored, *onto)
+            args.count = *lost_writes;
+            args.members(EventText::Restored, *members)
         }
         Event::SplitBrain { leaders } => args.members(EventText::SplitBrain, *leaders),
     };
@@ -176,9 +172,9 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
             number = quorum.to_string();
             RejectionText::NotEnoughStarted
         }
-        Rejection::UnhealthyCluster {
-            unreachable: silent,
-        } => args.members(RejectionText::UnhealthyCluster, *silent),
+        Rejection::UnhealthyCluster { unreachable } => {
+            args.members(RejectionText::UnhealthyCluster, *unreachable)
+        }
         Rejection::NoSnapshot => RejectionText::NoSnapshot,
     };
     if !number.is_empty() {
@@ -239,8 +235,8 @@ pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
 
 /// Returns the name of one of the article's example placements.
 #[must_use]
-pub fn placement_name(text: Preset, lang: Lang) -> &'static str {
-    let name = match text {
+pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
+    let name = match preset {
         Preset::TwoSites => Name::TwoSites,
         Preset::SharedHypervisor => Name::SharedHypervisor,
         Preset::OneHypervisor => Name::OneHypervisor,
@@ -263,8 +259,8 @@ pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
 
 /// Describes a cluster function.
 #[must_use]
-pub fn work(work: ClusterFunction, lang: Lang) -> &'static str {
-    let name = match work {
+pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
+    let name = match function {
         ClusterFunction::RunningPods => Name::RunningPods,
         ClusterFunction::ContainerRestarts => Name::ContainerRestarts,
         ClusterFunction::ExistingServices => Name::ServicesAsTheyStood,

@@ -120,8 +120,8 @@ texts! {
 
 /// Returns the note shown next to a PV.
 #[must_use]
-pub fn note(fit: VolumeMatch, lang: Lang) -> &'static str {
-    let note = match fit {
+pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
+    let note = match volume_match {
         VolumeMatch::NotChecked => return "",
         VolumeMatch::Chosen => Note::Chosen,
         VolumeMatch::Outranked(_) => Note::After,
@@ -161,7 +161,7 @@ enum Explanation {
 #[must_use]
 pub fn verdict(
     request: &Request,
-    answer: &MatchResult,
+    result: &MatchResult,
     last: Option<&UserAction>,
     lang: Lang,
 ) -> Verdict {
@@ -171,19 +171,19 @@ pub fn verdict(
         Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
-    let chosen = match answer.outcome {
+    let chosen = match result.outcome {
         Outcome::Bound(index) => Some(index),
         _ => None,
     };
     let (tone, sentence, explanation) =
-        match asked.and_then(|index| volume_verdict(answer.matches[index])) {
+        match asked.and_then(|index| volume_verdict(result.matches[index])) {
             _ if last.is_none() => (
                 Tone::Plain,
                 Sentence::Question,
                 Explanation::Text(Reason::Question),
             ),
             Some(volume_verdict) => volume_verdict,
-            None => claim_verdict(request, answer),
+            None => claim_verdict(request, result),
         };
     let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
     let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
@@ -214,15 +214,16 @@ pub fn verdict(
 }
 
 /// Returns the verdict on a PV that the reader asked about.
-fn volume_verdict(fit: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
-    let (sentence, explanation) = match fit {
+fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
+    let (sentence, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
             return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole)));
         }
-        VolumeMatch::Outranked(first) => {
-            (Sentence::After, Explanation::Text(preference_reason(first)))
-        }
+        VolumeMatch::Outranked(preference) => (
+            Sentence::After,
+            Explanation::Text(preference_reason(preference)),
+        ),
         VolumeMatch::Mismatch(rule) => match rule {
             Rule::VolumeTooSmall => (Sentence::Small, Explanation::Text(Reason::Small)),
             Rule::StorageClassMismatch => (Sentence::Class, Explanation::Text(Reason::Class)),
@@ -237,9 +238,9 @@ fn volume_verdict(fit: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
 }
 
 /// Returns the verdict on the PVC and the pod that uses it.
-fn claim_verdict(request: &Request, answer: &MatchResult) -> (Tone, Sentence, Explanation) {
-    let (sentence, explanation) = match answer.outcome {
-        Outcome::Bound(_) if answer.pod.is_err() => {
+fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Sentence, Explanation) {
+    let (sentence, explanation) = match result.outcome {
+        Outcome::Bound(_) if result.pod.is_err() => {
             (Sentence::Stuck, Explanation::Text(Reason::Stuck))
         }
         Outcome::Bound(index) => {
@@ -282,12 +283,12 @@ fn claim_verdict(request: &Request, answer: &MatchResult) -> (Tone, Sentence, Ex
 
 /// Explains why one matching PV is preferred over the others.
 #[must_use]
-pub fn preference(first: Preference, lang: Lang) -> &'static str {
-    preference_reason(first).text(lang)
+pub fn preference(preference: Preference, lang: Lang) -> &'static str {
+    preference_reason(preference).text(lang)
 }
 
-fn preference_reason(first: Preference) -> Reason {
-    match first {
+fn preference_reason(preference: Preference) -> Reason {
+    match preference {
         Preference::Reserved => Reason::Reserved,
         Preference::FewerModes => Reason::FewerModes,
         Preference::Smaller => Reason::Smaller,

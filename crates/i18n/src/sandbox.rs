@@ -128,7 +128,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::ChownDenied { .. } => EventText::ChownRefused,
         Event::ReadySignaled {
             on_volume: None,
-            mark: ReadyLocation::Directory,
+            location: ReadyLocation::Directory,
             ..
         } => EventText::Signalled,
         Event::ReadySignaled {
@@ -423,8 +423,8 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
 
 /// Returns the name of a way in which a pod is terminated.
 #[must_use]
-pub fn route(route: TerminationPath, lang: Lang) -> &'static str {
-    let name = match route {
+pub fn termination_path(path: TerminationPath, lang: Lang) -> &'static str {
+    let name = match path {
         TerminationPath::DeleteClaim => Teardown::DeleteClaim,
         TerminationPath::ExpireDelete => Teardown::ExpireDelete,
         TerminationPath::DeleteForeground => Teardown::DeleteForeground,
@@ -444,8 +444,8 @@ pub fn route(route: TerminationPath, lang: Lang) -> &'static str {
 
 /// Summarizes whether a finalizer helps on a termination path.
 #[must_use]
-pub fn help(help: FinalizerEffect, lang: Lang) -> &'static str {
-    let label = match help {
+pub fn finalizer_effect(effect: FinalizerEffect, lang: Lang) -> &'static str {
+    let label = match effect {
         FinalizerEffect::KeepsRunning => FinalizerEffectText::Yes,
         FinalizerEffect::KeepsObject => FinalizerEffectText::ObjectOnly,
         FinalizerEffect::NoEffect => FinalizerEffectText::No,
@@ -456,8 +456,8 @@ pub fn help(help: FinalizerEffect, lang: Lang) -> &'static str {
 
 /// Returns the name of one phase between creating the claim and using the volume.
 #[must_use]
-pub fn stretch(stretch: Phase, lang: Lang) -> &'static str {
-    let part = match stretch {
+pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
+    let name = match phase {
         Phase::Schedule => PhaseName::Schedule,
         Phase::Provision => PhaseName::Provision,
         Phase::Pull => PhaseName::Pull,
@@ -470,7 +470,7 @@ pub fn stretch(stretch: Phase, lang: Lang) -> &'static str {
         Phase::Poll => PhaseName::Poll,
         Phase::NegativeCache => PhaseName::Cache,
     };
-    part.text(lang)
+    name.text(lang)
 }
 
 /// Describes where a timing figure comes from.

@@ -31,22 +31,9 @@ macro_rules! texts {
                 translations[lang as usize]
             }
         }
-
-        impl $crate::Labelled for $name {
-            fn text(self, lang: $crate::Lang) -> &'static str {
-                $name::text(self, lang)
-            }
-        }
     };
 }
 pub(crate) use texts;
-
-/// A variant of a text table defined with `texts!`.
-pub trait Labelled: Copy {
-    /// Returns the text in the given language.
-    #[must_use]
-    fn text(self, lang: Lang) -> &'static str;
-}
 
 const _: () = assert!(
     Lang::Ja as usize == 0 && Lang::En as usize == 1,

@@ -2,16 +2,16 @@
 
 mod label;
 pub(crate) mod messages;
-mod named;
 mod state;
+mod template_args;
 
 use crate::template::{fill, join_events};
 use crate::texts::texts;
 use crate::{Lang, Tone};
 pub use label::{Label, StoryLabel};
 use messages::{ActorName, Changed, EventText, Punctuation, Reason, RejectionText};
-use named::TemplateArgs;
 use state::State;
+use template_args::TemplateArgs;
 use tsunagu_model::Step;
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::volume::{Actor, ClaimId, Event, Rejection, Rule, World};
@@ -71,10 +71,10 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             volume,
             node,
             pod,
-            other_pods: beside,
+            other_pods,
         } => {
             (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
-            args.count = beside + 1;
+            args.count = other_pods + 1;
         }
         Event::AlreadyMounted { volume, node, pod }
         | Event::PodConfirmed { volume, node, pod }
@@ -85,9 +85,9 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::ConcurrentWritersPossible {
             volume,
             pod,
-            conflicts: rivals,
+            conflicts,
         } => {
-            (args.volume, args.pod, args.count) = (Some(*volume), pod.as_str(), *rivals);
+            (args.volume, args.pod, args.count) = (Some(*volume), pod.as_str(), *conflicts);
         }
         Event::NothingAttached { volume }
         | Event::Released { volume }
@@ -161,17 +161,18 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         }
         Rejection::AttachedElsewhere {
             volume,
-            attached_node: holder,
+            attached_node,
             node,
         } => {
-            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), Some(*holder));
+            (args.volume, args.node, args.holder) =
+                (Some(*volume), Some(*node), Some(*attached_node));
         }
         Rejection::NotAttachedToNode {
             volume,
             node,
-            attached_node: holder,
+            attached_node,
         } => {
-            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), *holder);
+            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), *attached_node);
         }
         Rejection::ReadWriteOncePodConflict { volume, user, pod } => {
             (args.volume, args.pod, args.other) = (Some(*volume), pod.as_str(), user.as_str());

@@ -64,7 +64,7 @@ pub struct Message {
 impl Message {
     /// Parses a message. All free text in a diagnostic or a share link passes through here, so
     /// credentials are redacted first.
-    pub fn read(text: &str) -> Message {
+    pub fn parse(text: &str) -> Message {
         // Logs escape quotation marks with a backslash.
         let plain = if text.contains('\\') {
             text.replace("\\\"", "\"").replace("\\n", " ")
@@ -97,8 +97,8 @@ impl Message {
                 ))
             })
         });
-        let (fault, more) = fault.unwrap_or_default();
-        captures.extend(more);
+        let (fault, fault_captures) = fault.unwrap_or_default();
+        captures.extend(fault_captures);
         Message {
             kind,
             fault,
@@ -110,7 +110,7 @@ impl Message {
     /// Parses the message of an event. If it is only a driver error, as in external-provisioner 6.0
     /// and later, the event's reason shows what failed.
     pub(crate) fn from_event(reason: &str, text: &str) -> Message {
-        let mut message = Message::read(text);
+        let mut message = Message::parse(text);
         if message.kind == MessageKind::Other
             && let Some(known) = EVENT_REASONS
                 .iter()
@@ -172,7 +172,7 @@ impl Message {
     /// placeholder. Of an error, only the text that identifies its [`Fault`] is kept.
     pub fn reformat(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let lowercase = self.text.to_ascii_lowercase();
-        let restate = |pattern: &'static str, error: &str| {
+        let render = |pattern: &'static str, error: &str| {
             let captures = match_pattern(pattern, &lowercase, &self.text)?;
             let original_case = |literal: &str| {
                 lowercase
@@ -195,17 +195,19 @@ impl Message {
         let fault = FAULTS
             .iter()
             .filter(|pattern| pattern.kind == self.fault)
-            .find_map(|pattern| restate(pattern.pattern, ""));
+            .find_map(|pattern| render(pattern.pattern, ""));
         let fault = fault.unwrap_or_default();
-        let own = MESSAGES
+        let patterns = MESSAGES
             .iter()
             .filter(|pattern| pattern.kind == self.kind)
             .map(|pattern| pattern.pattern);
-        let bare = EVENT_REASONS
+        let rpc_pattern = EVENT_REASONS
             .iter()
             .any(|reason| reason.kind == self.kind)
             .then_some(RPC_ERROR);
-        own.chain(bare).find_map(|pattern| restate(pattern, &fault))
+        patterns
+            .chain(rpc_pattern)
+            .find_map(|pattern| render(pattern, &fault))
     }
 
     /// Returns whether the error is too short to be complete.

@@ -50,7 +50,7 @@ impl Kubectl {
         });
         Kubectl {
             unschedulable: unschedulable.collect(),
-            snapshot: world.observe(),
+            snapshot: world.to_snapshot(),
             events,
         }
     }

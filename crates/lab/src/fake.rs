@@ -232,7 +232,7 @@ impl Fakes {
             .clone();
         let namespace = object.metadata.namespace.as_deref();
         let kind = object.key.kind.resource().kind;
-        let record_event = json!({
+        let event = json!({
             "involvedObject":
                 {"apiVersion": "v1", "kind": kind, "namespace": namespace, "name": object.name(), "uid": object.uid},
             "type": if reason.contains("Failed") { "Warning" } else { "Normal" },
@@ -246,9 +246,9 @@ impl Fakes {
         });
         let key = Kind::Event.namespaced(namespace.unwrap_or("default"), &name);
         let _ = if count == 1 {
-            self.api.create(&key, record_event).await
+            self.api.create(&key, event).await
         } else {
-            self.api.upsert(&key, record_event).await
+            self.api.upsert(&key, event).await
         };
     }
 }

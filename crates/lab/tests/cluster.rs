@@ -72,7 +72,7 @@ fn each_csi_call_fails_until_the_fault_is_cleared() -> Result<()> {
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
+fn slow_powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
     LAB.add_node("node-d", "zone-2")?;
     create_pod_with_claim("default", "node-d")?;
     LAB.wait_for("get pod web", "Running")?;
@@ -150,7 +150,7 @@ fn cleans_up_after_sigkill() -> Result<()> {
 /// be busy.
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn short_stories_match_the_model() -> Result<()> {
+fn slow_short_stories_match_the_model() -> Result<()> {
     let script = |name| {
         let file = format!(
             "{}/../../tests/stories/cluster/{name}.yaml",
@@ -176,7 +176,7 @@ fn short_stories_match_the_model() -> Result<()> {
     for _ in names {
         let (script, recording) = results.try_recv()?;
         let comparison = script.compare(&recording?)?;
-        assert_eq!(comparison.departures, [], "{}", script.file);
+        assert_eq!(comparison.discrepancies, [], "{}", script.file);
         assert!(comparison.facts > 10, "{}", script.file);
     }
     Ok(())

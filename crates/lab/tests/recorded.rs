@@ -189,7 +189,7 @@ fn comparison_table_is_up_to_date() {
             sum(|_| 1),
             sum(|item| item.all_discrepancies().next().is_none().into()),
             sum(|item| item.facts),
-            sum(|item| item.departures.len()),
+            sum(|item| item.discrepancies.len()),
             sum(|item| item.times.len()),
             sum(|item| {
                 item.times

@@ -108,7 +108,7 @@ impl Variation {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed.
-    pub fn parse(body: &str) -> Result<Variation, LinkError> {
+    pub fn parse_permalink(body: &str) -> Result<Variation, LinkError> {
         permalink::read(body)
     }
 }
@@ -334,7 +334,7 @@ impl Runner {
                 GuideStep::Mount => mount(pod),
                 GuideStep::Ready => Command::SignalReady {
                     pod,
-                    mark: ReadyLocation::Directory,
+                    location: ReadyLocation::Directory,
                 },
                 GuideStep::StopAgent => Command::StopAgent { pod },
                 GuideStep::Unmount => Command::Unmount { pod, lazy: true },
@@ -380,7 +380,7 @@ impl Runner {
                 mount(pod),
                 Command::SignalReady {
                     pod,
-                    mark: ReadyLocation::Directory,
+                    location: ReadyLocation::Directory,
                 },
             ] {
                 self.try_apply(&command);
@@ -447,12 +447,18 @@ mod tests {
     }
 
     #[test]
-    fn every_change_round_trips() {
+    fn every_variation_round_trips() {
         for variation in Variation::all() {
             let link = variation.permalink();
             let (lesson, body) = permalink::decode(&link).unwrap_or_default();
-            assert_eq!((lesson, Variation::parse(body)), (LESSON, Ok(variation)));
+            assert_eq!(
+                (lesson, Variation::parse_permalink(body)),
+                (LESSON, Ok(variation))
+            );
         }
-        assert_eq!(Variation::parse("strange"), Err(LinkError::InvalidState));
+        assert_eq!(
+            Variation::parse_permalink("strange"),
+            Err(LinkError::InvalidState)
+        );
     }
 }

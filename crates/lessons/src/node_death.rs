@@ -15,36 +15,36 @@ pub const LESSON: &str = "node-death";
 pub const GUESSES: [Option<u64>; 4] = [Some(1), Some(6), Some(11), None];
 
 /// The longest selectable delay between the failure and the fix, in minutes.
-pub const LATEST: u8 = 12;
+pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 
 /// The state of the lesson, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Saved {
+pub struct LessonState {
     /// The outage. Its fix is delayed by whole minutes, up to [`MAX_FIX_DELAY_MINUTES`].
     pub outage: Outage,
     /// The index of the reader's guess in [`GUESSES`], if there is one.
     pub guess: Option<usize>,
 }
 
-impl Default for Saved {
-    fn default() -> Saved {
-        Saved {
+impl Default for LessonState {
+    fn default() -> LessonState {
+        LessonState {
             outage: Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait),
             guess: None,
         }
     }
 }
 
-impl Saved {
+impl LessonState {
     /// Returns the delay between the failure and the fix, in minutes.
     #[must_use]
-    pub const fn minute(&self) -> u8 {
+    pub const fn fix_delay_minutes(&self) -> u8 {
         (self.outage.fix_delay.0 / Millis::minutes(1).0) as u8
     }
 
     /// Returns a link to this state.
     #[must_use]
-    pub fn link(&self) -> String {
+    pub fn permalink(&self) -> String {
         permalink::create(LESSON, self)
     }
 
@@ -52,10 +52,10 @@ impl Saved {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the time or guess is out of range.
-    pub fn read(body: &str) -> Result<Saved, LinkError> {
-        let state: Saved = permalink::read(body)?;
-        let valid_time = state.minute() <= LATEST
-            && state.outage.fix_delay == Millis::minutes(state.minute().into());
+    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
+        let state: LessonState = permalink::read(body)?;
+        let valid_time = state.fix_delay_minutes() <= MAX_FIX_DELAY_MINUTES
+            && state.outage.fix_delay == Millis::minutes(state.fix_delay_minutes().into());
         let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
         (valid_time && valid_guess)
             .then_some(state)
@@ -71,20 +71,23 @@ mod tests {
     fn every_state_round_trips() {
         for workload in Workload::ALL {
             for failure in Failure::ALL {
-                for remedy in Fix::ALL {
+                for fix in Fix::ALL {
                     for (minute, shared, guess) in
                         [(0, false, None), (10, true, Some(3)), (12, false, Some(0))]
                     {
-                        let acts = Millis::minutes(minute);
+                        let fix_delay = Millis::minutes(minute);
                         let outage = Outage {
                             shared,
-                            fix_delay: acts,
-                            ..Outage::new(workload, failure, remedy)
+                            fix_delay,
+                            ..Outage::new(workload, failure, fix)
                         };
-                        let saved = Saved { outage, guess };
-                        let link = saved.link();
+                        let state = LessonState { outage, guess };
+                        let link = state.permalink();
                         let (lesson, body) = permalink::decode(&link).expect("a valid link");
-                        assert_eq!((lesson, Saved::read(body)), (LESSON, Ok(saved)));
+                        assert_eq!(
+                            (lesson, LessonState::parse_permalink(body)),
+                            (LESSON, Ok(state))
+                        );
                     }
                 }
             }
@@ -93,29 +96,30 @@ mod tests {
 
     #[test]
     fn values_out_of_range_are_rejected() {
-        let read = |state: Saved| Saved::read(permalink::body(&state.link()));
-        let valid = Saved::default();
+        let read =
+            |state: LessonState| LessonState::parse_permalink(permalink::body(&state.permalink()));
+        let valid = LessonState::default();
         assert_eq!(
-            read(Saved {
+            read(LessonState {
                 guess: Some(GUESSES.len()),
                 ..valid
             }),
             Err(LinkError::InvalidState)
         );
-        for acts in [
+        for fix_delay in [
             Millis::minutes(13),
             Millis::minutes(256),
             Millis::secs(90),
             Millis(u64::MAX),
         ] {
-            let state = Saved {
+            let state = LessonState {
                 outage: Outage {
-                    fix_delay: acts,
+                    fix_delay,
                     ..valid.outage
                 },
                 ..valid
             };
-            assert_eq!(read(state), Err(LinkError::InvalidState), "{acts:?}");
+            assert_eq!(read(state), Err(LinkError::InvalidState), "{fix_delay:?}");
         }
     }
 }

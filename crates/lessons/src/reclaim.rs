@@ -174,7 +174,7 @@ impl DataLocation {
 
 /// Returns a link to the state after `actions` under this reclaim policy.
 #[must_use]
-pub fn permalink_for(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
+pub fn permalink(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
     permalink::create(LESSON, &(policy, actions))
 }
 
@@ -261,8 +261,8 @@ mod tests {
             UserAction::TogglePod,
             UserAction::ClearClaimRef,
         ];
-        let permalink_for = permalink_for(ReclaimPolicy::Retain, &actions);
-        let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
+        let link = permalink(ReclaimPolicy::Retain, &actions);
+        let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
         assert_eq!(
             (lesson, parse_permalink(body)),
             (LESSON, Ok((ReclaimPolicy::Retain, actions.into())))

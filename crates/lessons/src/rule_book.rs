@@ -67,7 +67,7 @@ impl UserAction {
 
 /// Returns a link to the state after `actions`.
 #[must_use]
-pub fn permalink_for(actions: &[UserAction]) -> String {
+pub fn permalink(actions: &[UserAction]) -> String {
     permalink::create(LESSON, &actions)
 }
 
@@ -91,24 +91,24 @@ mod tests {
 
     #[test]
     fn every_action_round_trips() {
-        let mut parse_actions = vec![
+        let mut actions = vec![
             UserAction::SetSize("1.5 Gi+繋".into()),
             UserAction::SetSize(String::new()),
         ];
-        parse_actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
-        parse_actions.extend((0..4).map(UserAction::SetAccessMode));
+        actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
+        actions.extend((0..4).map(UserAction::SetAccessMode));
         for field in Field::ALL {
-            parse_actions.extend(
+            actions.extend(
                 (0..field.options().len()).map(|index| UserAction::SelectOption(field, index)),
             );
         }
-        for count in 0..=parse_actions.len() {
-            let permalink_for = permalink_for(&parse_actions[..count]);
-            let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
+        for count in 0..=actions.len() {
+            let link = permalink(&actions[..count]);
+            let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!(
                 (lesson, parse_permalink(body)),
-                (LESSON, Ok(parse_actions[..count].to_vec())),
-                "{permalink_for}"
+                (LESSON, Ok(actions[..count].to_vec())),
+                "{link}"
             );
         }
     }
@@ -122,9 +122,9 @@ mod tests {
             UserAction::SelectOption(Field::Class, 4),
             too_long,
         ] {
-            let permalink_for = permalink_for(&[UserAction::Guess(0), action.clone()]);
+            let link = permalink(&[UserAction::Guess(0), action.clone()]);
             assert_eq!(
-                parse_permalink(permalink::body(&permalink_for)),
+                parse_permalink(permalink::body(&link)),
                 Err(LinkError::InvalidState),
                 "{action:?}"
             );

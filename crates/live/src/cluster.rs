@@ -69,7 +69,7 @@ impl Cluster {
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
         let source = Source {
             context,
-            chosen: explicit_context,
+            explicit_context,
             kubeconfig,
             ..Source::default()
         };

@@ -151,7 +151,7 @@ pub(crate) struct Object {
     pub(crate) key: Key,
     /// The retained fields as JSON.
     pub(crate) json: Box<str>,
-    pub(crate) facts: Resource,
+    pub(crate) resource: Resource,
 }
 
 impl Object {
@@ -169,7 +169,7 @@ impl Object {
         let json = value.to_string();
         Some(Object {
             key,
-            facts: Resource::read(&json)?,
+            resource: Resource::from_json(&json)?,
             json: json.into(),
         })
     }

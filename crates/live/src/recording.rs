@@ -26,7 +26,7 @@ pub struct Source {
     pub context: String,
     /// Whether the context was specified explicitly, and so may differ from the current context.
     #[serde(skip)]
-    pub(crate) chosen: bool,
+    pub(crate) explicit_context: bool,
     /// The path of the kubeconfig, if one was specified.
     #[serde(skip)]
     pub(crate) kubeconfig: Option<String>,
@@ -200,21 +200,21 @@ impl Recording {
             .as_ref()
             .unwrap_or(&self.current)
             .values()
-            .map(|object| &object.facts);
-        let in_scope = objects.filter(|facts| {
+            .map(|object| &object.resource);
+        let in_scope = objects.filter(|resource| {
             self.source()
                 .namespace
                 .as_ref()
-                .is_none_or(|namespace| facts.concerns(namespace))
+                .is_none_or(|namespace| resource.is_relevant_to(namespace))
         });
         let mut state = ObservedState::from_resources(
             in_scope,
-            removed.map(|change| (change.at / 1000, &change.object.facts)),
+            removed.map(|change| (change.at / 1000, &change.object.resource)),
             &listed,
             at / 1000,
         );
         (state.context, state.kubeconfig) = (
-            source.chosen.then(|| source.context.clone()),
+            source.explicit_context.then(|| source.context.clone()),
             source.kubeconfig.clone(),
         );
         state.scope.clone_from(&self.source().namespace);
@@ -229,7 +229,7 @@ impl Recording {
 
     /// Serializes the recording as JSON Lines, with one line per change.
     #[must_use]
-    pub fn save(&self) -> String {
+    pub fn to_jsonl(&self) -> String {
         let mut text = serde_json::json!(self.header).to_string() + "\n";
         let initial = self
             .initial
@@ -261,7 +261,7 @@ impl Recording {
     ///
     /// # Errors
     /// If a line is invalid. The error includes the line number.
-    pub fn open(text: &str) -> Result<Recording> {
+    pub fn parse(text: &str) -> Result<Recording> {
         ensure!(
             Recording::is_recording(text),
             "line 1: not a recording saved by `tsunagu watch` ({FORMAT})"
@@ -285,7 +285,7 @@ impl Recording {
             "line 1: invalid timestamps"
         );
         // Whoever opens the file may have a different current context.
-        header.source.chosen = true;
+        header.source.explicit_context = true;
         let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
             let Change { at, change, object } = serde_json::from_str::<Change<Value>>(line)
@@ -329,7 +329,7 @@ mod tests {
 
     fn stuck_objects(recording: &Recording, at: Time) -> Vec<String> {
         tsunagu_diagnose::diagnose_all(&recording.state_at(at), Lang::En)
-            .answers
+            .items
             .into_iter()
             .map(|diagnosis| diagnosis.object)
             .collect()
@@ -342,18 +342,18 @@ mod tests {
         recording.update(20, Update::Applied(pod("b", 0)));
         recording.update(30, Update::Deleted(pod("a", 0)));
         recording.update(40, Update::Listed(vec![pod("c", 0)]));
-        let text = recording.save();
+        let text = recording.to_jsonl();
         assert!(!text.contains("hunter2"), "{text}");
         for candidate in [
             recording,
-            Recording::open(&text).expect("a saved recording parses"),
+            Recording::parse(&text).expect("a saved recording parses"),
         ] {
             assert_eq!(
                 [19, 20, 39, 40].map(|at| stuck_objects(&candidate, at).join(" ")),
                 ["pod/a", "pod/a pod/b", "pod/b", "pod/c"]
             );
         }
-        let error = Recording::open(&text[..text.len() - 9]).expect_err("the file is truncated");
+        let error = Recording::parse(&text[..text.len() - 9]).expect_err("the file is truncated");
         assert_eq!(error.to_string(), "line 6");
     }
 
@@ -371,7 +371,7 @@ mod tests {
             0,
             objects.into_iter().filter_map(Object::new).collect(),
         )
-        .save();
+        .to_jsonl();
         assert!(
             !text.contains("hunter2") && text.matches("[REDACTED]").count() == 3,
             "{text}"

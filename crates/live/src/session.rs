@@ -114,12 +114,12 @@ impl Session {
     }
 
     /// Returns the snapshot at the given time, clamped to the span of the recording.
-    pub fn snapshot_at(&self, snapshot_at: Time) -> Arc<Snapshot> {
+    pub fn snapshot_at(&self, at: Time) -> Arc<Snapshot> {
         let recording = self.recording();
-        let snapshot_at = snapshot_at.clamp(recording.header.from, recording.header.to);
-        let state = recording.state_at(snapshot_at);
+        let at = at.clamp(recording.header.from, recording.header.to);
+        let state = recording.state_at(at);
         drop(recording);
-        Snapshot::new(snapshot_at, state, self.lang)
+        Snapshot::new(at, state, self.lang)
     }
 
     /// Records changes in the cluster indefinitely and calls `on_transition` whenever an object
@@ -196,11 +196,12 @@ impl Session {
                 .expect("diagnosis does not panic");
             let transitions = tracker.observe(snapshot.at, &snapshot.diagnoses);
             transitions.iter().for_each(&mut on_transition);
-            let head = &mut self.recording().header;
-            head.transitions.extend(transitions);
-            head.transitions
-                .retain(|transition| transition.at >= head.from);
-            head.transitions.sort_by_key(|transition| transition.at);
+            let header = &mut self.recording().header;
+            header.transitions.extend(transitions);
+            header
+                .transitions
+                .retain(|transition| transition.at >= header.from);
+            header.transitions.sort_by_key(|transition| transition.at);
             self.publish(|status| status.snapshot = snapshot);
         }
     }

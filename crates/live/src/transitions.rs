@@ -16,10 +16,10 @@ pub struct Transition {
     pub at: Time,
     /// When it had been stable long enough to be reported.
     #[serde(rename = "told")]
-    pub told: Time,
+    pub reported_at: Time,
     /// The kind of transition.
     #[serde(rename = "step")]
-    pub step: TransitionKind,
+    pub kind: TransitionKind,
     /// The namespace of the object; empty for a PV.
     pub namespace: String,
     /// The object as `kind/name`.
@@ -59,11 +59,11 @@ impl Tracker {
     ) -> Vec<Transition> {
         let mut before = std::mem::take(&mut self.0);
         let mut transitions = Vec::new();
-        let mut emit = |at, step, (namespace, object), sentence| {
+        let mut emit = |at, kind, (namespace, object), sentence| {
             transitions.push(Transition {
                 at,
-                told: now,
-                step,
+                reported_at: now,
+                kind,
                 namespace,
                 object,
                 sentence,
@@ -72,7 +72,7 @@ impl Tracker {
         for item in diagnoses {
             let (key, diagnosis) = (
                 (item.namespace.clone(), item.object.clone()),
-                (item.cause, item.ends),
+                (item.cause, item.resolution),
             );
             let mut tracked = before.remove(&key).unwrap_or(Tracked {
                 began: now,
@@ -84,14 +84,14 @@ impl Tracker {
                 (tracked.diagnosis, tracked.since) = (diagnosis, now);
             }
             if tracked.reported != Some(diagnosis) && now - tracked.since >= MIN_STABLE_TIME {
-                let (at, step) = if tracked.reported.is_none() {
+                let (at, kind) = if tracked.reported.is_none() {
                     (tracked.began, TransitionKind::Began)
                 } else {
                     (tracked.since, TransitionKind::Changed)
                 };
                 emit(
                     at,
-                    step,
+                    kind,
                     key.clone(),
                     format!("{} {}", item.sentence, item.outlook),
                 );
@@ -121,7 +121,7 @@ mod tests {
             &read("web-0   0/1   Pending   0   5m\n"),
             tsunagu_i18n::Lang::En,
         )
-        .answers;
+        .items;
         let mut tracker = Tracker::default();
         let samples = [
             (0, 1),
@@ -136,7 +136,7 @@ mod tests {
             .flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));
         assert_eq!(
             reported
-                .map(|item| (item.at, item.step))
+                .map(|item| (item.at, item.kind))
                 .collect::<Vec<_>>(),
             [
                 (2000, TransitionKind::Began),

@@ -63,9 +63,9 @@ pub use api::scheduling::{
 pub use api::selector::{NodeSelectorTerm, Operator, Requirement, terms_for_any_label};
 pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
 pub use api::spec::{
-    ClaimRef, ClaimSpec, CsiDriver, ExpansionSupport, HOSTNAME, Label, MultiNodeSupport,
-    NoExecuteToleration, NodeSpec, PodSpec, Source, StatefulSetPolicy, StorageClass, VolumeLimit,
-    VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    ClaimRef, ClaimSpec, CsiDriver, DataSource, ExpansionSupport, HOSTNAME, Label,
+    MultiNodeSupport, NoExecuteToleration, NodeSpec, PodSpec, StatefulSetPolicy, StorageClass,
+    VolumeLimit, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
 pub use api::timings::{EVENT_TTL, Timings};
 pub use controllers::csi;

@@ -10,7 +10,7 @@ macro_rules! ids {
 
         impl $name {
             /// An ID that matches no object, for commands that refer to a missing one.
-            pub const NOBODY: $name = $name(u32::MAX);
+            pub const UNKNOWN: $name = $name(u32::MAX);
 
             /// Returns the ID of the object at `index` in creation order, counting from 0.
             #[must_use]

@@ -42,7 +42,7 @@ pub enum Pace {
 impl Millis {
     /// Returns the number of seconds, rounded up.
     #[must_use]
-    pub const fn as_secs(self) -> u64 {
+    pub const fn as_secs_ceil(self) -> u64 {
         self.0.div_ceil(1000)
     }
 

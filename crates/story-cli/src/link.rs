@@ -28,7 +28,7 @@ pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, InputError
 /// Encodes a script as a URL fragment, and checks that it decodes to the same script.
 fn encode(script: &Script) -> Result<String, String> {
     let fragment = script.permalink();
-    match permalink::decode(&fragment).and_then(|(_, body)| Script::read(body)) {
+    match permalink::decode(&fragment).and_then(|(_, body)| Script::parse_permalink(body)) {
         Ok(decoded) if decoded == *script => Ok(fragment),
         Ok(_) => Err("the link would open a different story".to_owned()),
         Err(LinkError::TooLong) => Err(format!(

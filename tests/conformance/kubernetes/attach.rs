@@ -65,7 +65,7 @@ struct Harness<'t> {
     volumes: Vec<(&'t str, AccessModes)>,
     /// The name, namespace, node and volume of each pod. A pod's index is its ID.
     pods: Vec<(&'t str, Name, NodeId, VolumeId)>,
-    gone: BTreeSet<NodeId>,
+    deleted_nodes: BTreeSet<NodeId>,
     /// `status.volumesInUse` and `status.volumesAttached` as stored in the API server.
     in_use: BTreeMap<NodeId, Vec<VolumeId>>,
     attached: BTreeMap<NodeId, Vec<VolumeId>>,
@@ -85,7 +85,7 @@ fn run(row: &Value, order: &[usize]) -> Value {
             .map(|volume| (text(&volume["name"]), modes(&volume["modes"])))
             .collect(),
         pods: Vec::new(),
-        gone: BTreeSet::new(),
+        deleted_nodes: BTreeSet::new(),
         in_use: BTreeMap::new(),
         attached: BTreeMap::new(),
         disks: BTreeSet::new(),
@@ -120,9 +120,13 @@ impl<'t> Harness<'t> {
                 let namespace = Name::new(text(&step["ns"])).unwrap();
                 self.pods
                     .push((text(&step["pod"]), namespace.clone(), node, volume));
-                let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
-                self.controller
-                    .add_pod(node, volume, many, ScheduledPod { pod, namespace });
+                let multi_attach = self.volumes[volume.index()].1.is_multi_attach_allowed();
+                self.controller.add_pod(
+                    node,
+                    volume,
+                    multi_attach,
+                    ScheduledPod { pod, namespace },
+                );
             }
             "pod_remove" => {
                 let index = self
@@ -154,7 +158,7 @@ impl<'t> Harness<'t> {
             "node_delete" => {
                 let node = self.node(step);
                 self.controller.delete_node(node);
-                self.gone.insert(node);
+                self.deleted_nodes.insert(node);
                 self.attached.remove(&node);
             }
             "advance" => self.now += Millis(step["ms"].as_u64().unwrap()),
@@ -181,7 +185,7 @@ impl<'t> Harness<'t> {
             order.iter().map(|&index| NodeId::from_index(index as u32)),
         );
         for (node, volumes) in pass.status_updates {
-            if !self.gone.contains(&node) {
+            if !self.deleted_nodes.contains(&node) {
                 self.attached.insert(node, volumes);
             }
         }
@@ -220,12 +224,13 @@ impl<'t> Harness<'t> {
         attach.sort_by_key(Value::to_string);
         let entries = self.controller.actual().iter();
         let pairs = |confirmed| {
-            let of = self
+            let matching = self
                 .controller
                 .actual()
                 .iter()
                 .filter(move |entry| entry.confirmed == confirmed);
-            of.map(|entry| self.name(entry.volume, entry.node))
+            matching
+                .map(|entry| self.name(entry.volume, entry.node))
                 .collect::<BTreeSet<_>>()
         };
         let waiting: BTreeSet<_> = entries
@@ -266,14 +271,14 @@ impl<'t> Harness<'t> {
                 .in_use
                 .get(&node)
                 .is_some_and(|used| used.contains(&volume));
-            if used && !self.gone.contains(&node) {
+            if used && !self.deleted_nodes.contains(&node) {
                 self.controller.complete_operation(end, call, false);
                 return None;
             }
             end += CALL_LATENCY;
         }
         let fault = self.fault(call);
-        let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
+        let multi_attach = self.volumes[volume.index()].1.is_multi_attach_allowed();
         let elsewhere = self
             .disks
             .iter()
@@ -283,10 +288,10 @@ impl<'t> Harness<'t> {
                 self.disks.remove(&(volume, node));
                 true
             }
-            (OperationKind::Attach, None) if many || !elsewhere => {
+            (OperationKind::Attach, None) if multi_attach || !elsewhere => {
                 self.disks.insert((volume, node)) | true
             }
-            (OperationKind::Attach, Some("attach_fail_landed")) if many || !elsewhere => {
+            (OperationKind::Attach, Some("attach_fail_landed")) if multi_attach || !elsewhere => {
                 self.disks.insert((volume, node));
                 false
             }

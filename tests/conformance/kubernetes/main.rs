@@ -175,7 +175,7 @@ fn zone_steps() {
 
 #[test]
 fn sched_rwop() {
-    check_vectors("sched_rwop", scheduler::single_pod);
+    check_vectors("sched_rwop", scheduler::read_write_once_pod);
 }
 
 #[test]

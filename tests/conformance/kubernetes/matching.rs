@@ -144,7 +144,7 @@ fn result_name(result: Result<(), Rule>) -> &'static str {
 
 pub(crate) fn matching(row: &Value) -> Result<(), String> {
     let spec = claim(&row["claim"]);
-    let seeker = ClaimMatcher {
+    let matcher = ClaimMatcher {
         id: THIS_CLAIM,
         spec: &spec,
     };
@@ -156,12 +156,12 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
     let node = labels(&row["node"]["labels"]);
     let of_class = all().filter(|(_, volume)| volume.spec.class == spec.class);
     for (path, result) in [
-        ("immediate", seeker.find_best_match(all(), false)),
-        ("immediate_delayed", seeker.find_best_match(all(), true)),
-        ("scheduler", seeker.find_match_on_node(of_class, &node)),
+        ("immediate", matcher.find_best_match(all(), false)),
+        ("immediate_delayed", matcher.find_best_match(all(), true)),
+        ("scheduler", matcher.find_match_on_node(of_class, &node)),
         (
             "scheduler_all_classes",
-            seeker.find_match_on_node(all(), &node),
+            matcher.find_match_on_node(all(), &node),
         ),
     ] {
         let name = result.map(|id| volumes[id.index()].spec.name.to_string());
@@ -171,22 +171,22 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
         }
     }
     // The per-volume checks must agree with the search results.
-    let passes = |id: VolumeId, node| seeker.check_match(&volumes[id.index()], node).is_ok();
-    let found = seeker.find_best_match(all(), false);
+    let passes = |id: VolumeId, node| matcher.check_match(&volumes[id.index()], node).is_ok();
+    let found = matcher.find_best_match(all(), false);
     let any = all().any(|(id, _)| passes(id, None));
     check_eq(
         "the immediate search",
         found.map(|id| passes(id, None)),
         any.then_some(true),
     )?;
-    let found = seeker.find_match_on_node(
+    let found = matcher.find_match_on_node(
         all().filter(|(_, volume)| volume.spec.class == spec.class),
         &node,
     );
     // A pre-bound PV that the node cannot reach is not skipped in favor of another.
     let waits = all().any(|(_, volume)| {
-        volume.is_reserved_for(seeker)
-            && seeker.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
+        volume.is_reserved_for(matcher)
+            && matcher.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
     });
     let any = all().any(|(id, _)| passes(id, Some(&node)));
     if found.is_some() || !waits {
@@ -206,7 +206,7 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
         check_eq(
             name,
             text(&row["named"][name]),
-            result_name(seeker.check_prebound(volume)),
+            result_name(matcher.check_prebound(volume)),
         )?;
     }
     Ok(())

@@ -138,7 +138,7 @@ fn result_name(result: Result<(), Rule>) -> &'static str {
     }
 }
 
-pub(crate) fn single_pod(row: &Value) -> Result<(), String> {
+pub(crate) fn read_write_once_pod(row: &Value) -> Result<(), String> {
     let mut world = World::new(initial_state(row)).unwrap();
     for pod in array(&row["existing_pods"]) {
         create_pod(&mut world, pod, &pod["node"]);
@@ -149,16 +149,20 @@ pub(crate) fn single_pod(row: &Value) -> Result<(), String> {
     }
     create_pod(&mut world, &row["pod"], &Value::Null);
     let pod = last_pod(&world);
-    let single = world.volume_restrictions(pod);
+    let restrictions = world.volume_restrictions(pod);
     check_eq(
         "result",
         text(&row["result"]),
-        result_name(single.clone().and_then(|single| single.check())),
+        result_name(
+            restrictions
+                .clone()
+                .and_then(|restrictions| restrictions.check()),
+        ),
     )?;
     for (victim, expected) in row["after_removing"].as_object().into_iter().flatten() {
-        let without = single
+        let without = restrictions
             .clone()
-            .and_then(|single| single.without_pod(pod_named(&world, victim)).check());
+            .and_then(|restrictions| restrictions.without_pod(pod_named(&world, victim)).check());
         check_eq(victim, text(expected), result_name(without))?;
     }
     Ok(())

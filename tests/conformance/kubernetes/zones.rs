@@ -59,13 +59,13 @@ pub(crate) fn steps(row: &Value) -> Result<(), String> {
                 )
             })
             .collect();
-        let actual = zones.all().iter().map(|outlook| {
-            let zone = outlook.zone.as_ref().map_or("", Zone::as_str);
+        let actual = zones.all().iter().map(|status| {
+            let zone = status.zone.as_ref().map_or("", Zone::as_str);
             (
                 zone,
                 (
-                    outlook.state.map_or("", ZoneState::as_str),
-                    hertz(outlook.eviction_interval),
+                    status.state.map_or("", ZoneState::as_str),
+                    hertz(status.eviction_interval),
                 ),
             )
         });

@@ -98,12 +98,12 @@ fn chapter_controls_omit_undo_and_links() {
 #[test]
 fn invalid_link_shows_an_alert_and_resets_the_lesson() {
     let cases = [
-        ("volumes", "nonsense", "no link"),
+        ("volumes", "nonsense", "not a Tsunagu link"),
         ("volumes", "v7.volumes.x", "version 7"),
         (
             "volumes",
             "v1.volumes.AAAAAAABAAA.ffffff",
-            "cut off or changed",
+            "truncated or corrupted",
         ),
         (
             "volumes",

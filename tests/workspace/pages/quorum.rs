@@ -9,8 +9,8 @@ use tsunagu_model::quorum::{
 };
 
 /// Renders the lesson in English after these domains of a placement have failed.
-fn render_without(text: Preset, names: &[&str]) -> String {
-    let placement = text.placement();
+fn render_without(preset: Preset, names: &[&str]) -> String {
+    let placement = preset.placement();
     let lost = names.iter().map(|name| {
         Command::Fail(Domains::singleton(
             placement.domain_named(name).expect("known"),
@@ -18,7 +18,7 @@ fn render_without(text: Preset, names: &[&str]) -> String {
     });
     lesson(
         "quorum",
-        &Plan::text(text).link(&lost.collect::<Vec<_>>()),
+        &Plan::from_preset(preset).permalink(&lost.collect::<Vec<_>>()),
         Lang::En,
         true,
     )
@@ -53,19 +53,19 @@ fn renders_each_row_of_the_article_table() {
             Preset::TwoSites,
             "site-b",
             [2, 0, 1],
-            "Writes go on: 2 of 3 votes left, 2 needed.",
+            "Writes continue: 2 of 3 left, 2 needed.",
         ),
         (
             Preset::TwoSites,
             "site-a",
             [0, 1, 2],
-            "Writes stop: 1 of 3 votes left, 2 needed.",
+            "Writes stop: 1 of 3 left, 2 needed.",
         ),
         (
             Preset::SharedHypervisor,
             "host-1",
             [0, 1, 2],
-            "Writes stop: 1 of 3 votes left, 2 needed.",
+            "Writes stop: 1 of 3 left, 2 needed.",
         ),
         (
             Preset::TwoSites,
@@ -74,8 +74,8 @@ fn renders_each_row_of_the_article_table() {
             "Only m1 and m2 can write.",
         ),
     ];
-    for (text, lost, expected, verdict) in rows {
-        let html = render_without(text, &[lost]);
+    for (preset, lost, expected, verdict) in rows {
+        let html = render_without(preset, &[lost]);
         assert_eq!(member_counts(&html), expected, "{lost}");
         assert!(html.contains(verdict), "{lost}: {html}");
     }
@@ -89,14 +89,14 @@ fn four_members_are_no_better_than_three() {
     );
     let four = render_without(Preset::FourVoters, &["site-a"]);
     assert_eq!(member_counts(&four), [0, 2, 2]);
-    assert!(four.contains("2 of 4 votes left, 3 needed") && four.contains("stops without site-a"));
+    assert!(four.contains("2 of 4 left, 3 needed") && four.contains("stops without site-a"));
 }
 
 #[test]
 fn partitioned_members_do_not_form_a_quorum() {
     let html = render_without(Preset::ThreeSites, &["site-a", "line-bc"]);
     assert_eq!(member_counts(&html), [0, 2, 1]);
-    assert!(html.contains("2 votes run, but too few reach each other"));
+    assert!(html.contains("2 running, but too few reach each other"));
 }
 
 /// A link can hold states that the lesson has no buttons for, such as a custom placement.
@@ -137,34 +137,46 @@ fn links_open_with_any_placement_and_command() {
     let custom = Plan::new(placement, Settings::default(), None).expect("a valid plan");
 
     let cases = [
-        (Plan::text(Preset::TwoSites), vec![fail(2)], [2, 1, 0]),
         (
-            Plan::text(Preset::TwoSites),
+            Plan::from_preset(Preset::TwoSites),
+            vec![fail(2)],
+            [2, 1, 0],
+        ),
+        (
+            Plan::from_preset(Preset::TwoSites),
             vec![fail(2), write],
             [2, 1, 0],
         ),
-        (Plan::text(Preset::HubAndSpoke), vec![fail(0)], [0, 2, 1]),
         (
-            Plan::text(Preset::OneHypervisor),
+            Plan::from_preset(Preset::HubAndSpoke),
+            vec![fail(0)],
+            [0, 2, 1],
+        ),
+        (
+            Plan::from_preset(Preset::OneHypervisor),
             vec![fail(1), Command::Repair(Domains::singleton(domain(1)))],
             [3, 0, 0],
         ),
         (
-            Plan::text(Preset::ThreeSites),
+            Plan::from_preset(Preset::ThreeSites),
             vec![fail(0), fail(5)],
             [0, 2, 1],
         ),
         (
-            Plan::text(Preset::TwoSites),
+            Plan::from_preset(Preset::TwoSites),
             vec![add, Command::StartMember(MemberId::numbered(3))],
             [4, 0, 0],
         ),
-        (Plan::text(Preset::TwoSites), vec![fail(0)], [0, 1, 2]),
+        (
+            Plan::from_preset(Preset::TwoSites),
+            vec![fail(0)],
+            [0, 1, 2],
+        ),
         (custom, vec![], [2, 0, 1]),
     ];
     for (plan, commands, expected) in cases {
         for lang in Lang::ALL {
-            let html = lesson("quorum", &plan.link(&commands), lang, true);
+            let html = lesson("quorum", &plan.permalink(&commands), lang, true);
             assert_eq!(
                 (count(&html, "role", "alert"), member_counts(&html)),
                 (0, expected),

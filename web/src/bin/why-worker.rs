@@ -5,8 +5,8 @@ use wasm_bindgen::prelude::*;
 /// See [`tsunagu_web::why::respond`].
 #[wasm_bindgen]
 #[must_use]
-pub fn respond(question: &str, text: &str) -> Option<String> {
-    tsunagu_web::why::respond(question, text)
+pub fn respond(request: &str, text: &str) -> Option<String> {
+    tsunagu_web::why::respond(request, text)
 }
 
 fn main() {}

@@ -18,7 +18,7 @@ use plan::Plan;
 use reducer::{Action, Demo};
 use tsunagu_i18n::blackout::{self as messages, Label};
 use tsunagu_i18n::{Listing, Tone};
-use tsunagu_lessons::blackout::state::{self, Lasts, Press, Saved};
+use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, UserAction};
 use tsunagu_lessons::blackout::{Example, Rule};
 use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
 use yew::prelude::*;
@@ -28,7 +28,7 @@ pub const LESSON: Lesson = Lesson {
     slug: state::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <Blackout ..props /> },
-    read: |body| Saved::read(body).map(|_| ()),
+    validate: |body| LessonState::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -51,7 +51,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
     } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     use_change(
-        (demo.clicks().len(), demo.outcome(), demo.link()),
+        (demo.clicks().len(), demo.outcome(), demo.permalink()),
         move |&(step, outcome, _)| {
             on_event.emit(LessonEvent::Step {
                 lesson: LESSON.slug,
@@ -71,7 +71,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
     let scenario = demo.scenario();
     let next = next(&demo);
     let suggested_domain = match next {
-        Some(Press::Lose(name)) => Some(name),
+        Some(UserAction::ToggleFailure(name)) => Some(name),
         _ => None,
     };
     let examples = [Label::TwoSites, Label::ThreeSites]
@@ -83,7 +83,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
     });
     let durations = [Label::Minute, Label::Quarter, Label::Permanent]
         .into_iter()
-        .zip(Lasts::ALL);
+        .zip(OutageDuration::ALL);
     let durations = durations.map(|(label, option)| ChoiceOption {
         value: option.as_str().into(),
         label: label.text(lang).into(),
@@ -92,8 +92,8 @@ pub fn Blackout(props: &LessonProps) -> Html {
         tone,
         sentence,
         reason,
-    } = match demo.answer() {
-        Some(answer) => messages::verdict(demo.layout(), answer, lang),
+    } = match demo.report() {
+        Some(report) => messages::verdict(demo.layout(), report, lang),
         None => messages::healthy(suggested_domain.unwrap_or("site-a"), lang),
     };
     html! {
@@ -103,7 +103,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={demo.link()}
+                    code={demo.permalink()}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
@@ -115,20 +115,20 @@ pub fn Blackout(props: &LessonProps) -> Html {
                     legend={Label::Examples.text(lang)}
                     options={examples.collect::<Vec<_>>()}
                     chosen={scenario.example as usize}
-                    next={match next { Some(Press::Example(example)) => Some(example as usize), _ => None }}
-                    onchoose={click.reform(|index: usize| Press::Example(Example::ALL[index]))}
+                    next={match next { Some(UserAction::SelectExample(example)) => Some(example as usize), _ => None }}
+                    onchoose={click.reform(|index: usize| UserAction::SelectExample(Example::ALL[index]))}
                 />
                 <span class="until" aria-hidden="true">{ Label::Duration.text(lang) }</span>
                 <Choice
                     control="lasts"
                     legend={Label::Duration.text(lang)}
                     options={durations.collect::<Vec<_>>()}
-                    chosen={scenario.lasts as usize}
-                    next={match next { Some(Press::Lasts(lasts)) => Some(lasts as usize), _ => None }}
-                    onchoose={click.reform(|index: usize| Press::Lasts(Lasts::ALL[index]))}
+                    chosen={scenario.duration as usize}
+                    next={match next { Some(UserAction::SetDuration(duration)) => Some(duration as usize), _ => None }}
+                    onchoose={click.reform(|index: usize| UserAction::SetDuration(OutageDuration::ALL[index]))}
                 />
             </div>
-            <Plan {lang} demo={demo.clone()} next={suggested_domain} onlose={click.reform(Press::Lose)} />
+            <Plan {lang} demo={demo.clone()} next={suggested_domain} ontoggle={click.reform(UserAction::ToggleFailure)} />
             <Impact {lang} demo={demo.clone()} />
             <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
         </section>

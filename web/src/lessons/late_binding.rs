@@ -24,7 +24,7 @@ pub const LESSON: Lesson = Lesson {
     slug: late_binding::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <LateBinding ..props /> },
-    read: |body| Variation::parse(body).map(|_| ()),
+    validate: |body| Variation::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -64,14 +64,14 @@ pub fn LateBinding(props: &LessonProps) -> Html {
     let run = Rc::new(demo.run().clone());
     let next = demo.next();
     let steps = GuideStep::ALL.map(|step| {
-        let change = Variation::Skipped(step);
-        let enabled = run.variation != change;
+        let variation = Variation::Skipped(step);
+        let enabled = run.variation != variation;
         html! {
             <Button
                 action={step.as_str()}
                 pressed={enabled}
-                next={next == Some(change)}
-                onclick={dispatch(Action::Change(change))}
+                next={next == Some(variation)}
+                onclick={dispatch(Action::Toggle(variation))}
             >
                 <Icon shape={if enabled { Shape::Check } else { Shape::Cross }} />
                 { messages::step(step, lang) }
@@ -113,7 +113,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                     action="drain"
                     pressed={run.variation == Variation::Drained}
                     next={next == Some(Variation::Drained)}
-                    onclick={dispatch(Action::Change(Variation::Drained))}
+                    onclick={dispatch(Action::Toggle(Variation::Drained))}
                 >
                     { Label::Drain.text(lang) }
                 </Button>

@@ -16,7 +16,7 @@ use std::rc::Rc;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::node_death::history::WAIT_RULES;
-use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
+use tsunagu_lessons::node_death::{self, GUESSES, LessonState, MAX_FIX_DELAY_MINUTES};
 use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
@@ -29,7 +29,7 @@ pub const LESSON: Lesson = Lesson {
     slug: node_death::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <NodeDeath ..props /> },
-    read: |body| Saved::read(body).map(|_| ()),
+    validate: |body| LessonState::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -52,8 +52,8 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     let saved = demo.saved;
-    let answer = use_memo(saved, Simulation::new);
-    let outcome = answer.slug(&saved);
+    let simulation = use_memo(saved, Simulation::new);
+    let outcome = simulation.slug(&saved);
     use_change((demo.steps(), saved), move |&(step, _)| {
         on_event.emit(LessonEvent::Step {
             lesson: LESSON.slug,
@@ -71,21 +71,21 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     };
     let onmove = onset.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
-        let acts = Millis::minutes(slider.value_as_number() as u64);
-        Saved {
+        let fix_delay = Millis::minutes(slider.value_as_number() as u64);
+        LessonState {
             outage: Outage {
-                fix_delay: acts,
+                fix_delay,
                 ..saved.outage
             },
             ..saved
         }
     });
-    let [pod, recovering_pod] = &answer.names;
+    let [pod, recovering_pod] = &simulation.names;
     let question = match saved.outage.failure {
         Failure::Power => Label::AskPower,
         Failure::Network => Label::AskNetwork,
     };
-    let next = answer.next(&saved);
+    let next = simulation.next(&saved);
     html! {
         <section
             class="lesson node-death"
@@ -99,36 +99,36 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={saved.link()}
+                    code={saved.permalink()}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
             <div class="time">
-                { guesses(&saved, answer.correct, &onset, lang) }
-                <Picture {lang} outage={saved.outage} scenes={saved.guess.map(|_| answer.scenes.clone())} pod={recovering_pod.clone()} />
+                { guesses(&saved, simulation.correct, &onset, lang) }
+                <Picture {lang} outage={saved.outage} trace={saved.guess.map(|_| simulation.trace.clone())} pod={recovering_pod.clone()} />
                 if saved.guess.is_some() {
                     <input
                         type="range"
                         data-action="moment"
                         min="0"
-                        max={LATEST.to_string()}
-                        value={saved.minute().to_string()}
+                        max={MAX_FIX_DELAY_MINUTES.to_string()}
+                        value={saved.fix_delay_minutes().to_string()}
                         aria-label={Label::ActionTime.text(lang)}
                         aria-valuetext={messages::action_time(saved.outage.fix_delay, lang)}
                         oninput={onmove}
                     />
                 }
             </div>
-            { verdict(&saved, &answer, lang) }
+            { verdict(&saved, &simulation, lang) }
             if saved.guess.is_some() {
                 <Fixes
                     {lang}
                     {saved}
-                    answer={answer.clone()}
-                    next={next.map(|next| next.outage.fix).filter(|&remedy| remedy != saved.outage.fix)}
-                    onact={onset.clone()}
+                    simulation={simulation.clone()}
+                    next={next.map(|next| next.outage.fix).filter(|&fix| fix != saved.outage.fix)}
+                    onselect={onset.clone()}
                 />
                 <Command {lang} line={messages::command(saved.outage.fix, pod)} />
                 { settings(&saved, next, &onset, lang) }
@@ -138,7 +138,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
 }
 
 /// Renders the choices for guessing when the pod recovers.
-fn guesses(saved: &Saved, correct: bool, onset: &Callback<Saved>, lang: Lang) -> Html {
+fn guesses(saved: &LessonState, correct: bool, onset: &Callback<LessonState>, lang: Lang) -> Html {
     const VALUES: [&str; GUESSES.len()] = ["1", "6", "11", "never"];
     let saved = *saved;
     let option = |(index, &minutes): (usize, &Option<u64>)| {
@@ -163,20 +163,20 @@ fn guesses(saved: &Saved, correct: bool, onset: &Callback<Saved>, lang: Lang) ->
             legend={Label::Guess.text(lang)}
             options={GUESSES.iter().enumerate().map(option).collect::<Vec<_>>()}
             chosen={saved.guess.unwrap_or(GUESSES.len())}
-            onchoose={onset.reform(move |guess| Saved { guess: Some(guess), ..saved })}
+            onchoose={onset.reform(move |guess| LessonState { guess: Some(guess), ..saved })}
         />
     }
 }
 
-fn verdict(saved: &Saved, answer: &Rc<Simulation>, lang: Lang) -> Html {
+fn verdict(saved: &LessonState, simulation: &Rc<Simulation>, lang: Lang) -> Html {
     // The node on which the pod finally runs.
-    let runs = |course: &Vec<(Millis, bool)>| course.last().is_some_and(|last| last.1);
-    let node = if answer.scenes.running.get(1).is_some_and(runs) {
+    let runs = |series: &Vec<(Millis, bool)>| series.last().is_some_and(|last| last.1);
+    let node = if simulation.trace.running.get(1).is_some_and(runs) {
         "node-b"
     } else {
         "node-a"
     };
-    let outcome = answer.outcome(saved);
+    let outcome = simulation.outcome(saved);
     let messages::Verdict {
         tone,
         sentence,
@@ -184,15 +184,20 @@ fn verdict(saved: &Saved, answer: &Rc<Simulation>, lang: Lang) -> Html {
     } = messages::verdict(
         saved,
         outcome,
-        &answer.scenes,
-        [&answer.names[1], node],
+        &simulation.trace,
+        [&simulation.names[1], node],
         lang,
     );
     html! { <Verdict rejected={saved.guess.is_some() && (outcome.recovery.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
 }
 
 /// Renders the controls for the workload, volume and kind of failure.
-fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: Lang) -> Html {
+fn settings(
+    saved: &LessonState,
+    next: Option<LessonState>,
+    onset: &Callback<LessonState>,
+    lang: Lang,
+) -> Html {
     let outage = saved.outage;
     let saved = *saved;
     let next = next.map(|next| next.outage);
@@ -211,7 +216,7 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
                 legend={legend.text(lang)}
                 options={options.collect::<Vec<_>>()}
                 chosen={selected(&outage)}
-                onchoose={onset.reform(move |option| Saved { outage: set(outage, option), ..saved })}
+                onchoose={onset.reform(move |option| LessonState { outage: set(outage, option), ..saved })}
                 next={next.as_ref().map(selected).filter(|&option| option != selected(&outage))}
             />
         }

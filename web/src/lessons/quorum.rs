@@ -29,7 +29,7 @@ pub const LESSON: Lesson = Lesson {
     slug: SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <Quorum ..props /> },
-    read: |body| Plan::read(body).map(|_| ()),
+    validate: |body| Plan::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -52,7 +52,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
     } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     use_change(
-        (demo.timeline.past().len(), demo.outcome(), demo.picture()),
+        (demo.timeline.past().len(), demo.outcome(), demo.preset()),
         move |&(step, outcome, _)| {
             on_event.emit(LessonEvent::Step {
                 lesson: SLUG,
@@ -71,18 +71,18 @@ pub fn Quorum(props: &LessonProps) -> Html {
     };
     let (world, next) = (Rc::new(demo.world().clone()), demo.next());
     let suggested_domain = match next {
-        Some(Suggestion::Lose(domain)) => Some(domain),
+        Some(Suggestion::Fail(domain)) => Some(domain),
         _ => None,
     };
-    let position = |text| PLACEMENTS.iter().position(|&candidate| candidate == text);
-    let options = PLACEMENTS.iter().map(|&text| ChoiceOption {
-        value: text.as_str().into(),
-        label: messages::placement_name(text, lang).into(),
+    let position = |preset| PLACEMENTS.iter().position(|&candidate| candidate == preset);
+    let options = PLACEMENTS.iter().map(|&preset| ChoiceOption {
+        value: preset.as_str().into(),
+        label: messages::placement_name(preset, lang).into(),
     });
     let notes = PLACEMENTS
         .iter()
-        .map(|text| match demo.tried.contains(text) {
-            true => AttrValue::from(messages::weakness(&text.world(), lang)),
+        .map(|preset| match demo.tried.contains(preset) {
+            true => AttrValue::from(messages::weakness(&preset.world(), lang)),
             false => Label::Unknown.text(lang).into(),
         });
     let leader = world.leader().and_then(|id| world.placement().member(id));
@@ -105,7 +105,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={demo.link()}
+                    code={demo.permalink()}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
@@ -116,8 +116,8 @@ pub fn Quorum(props: &LessonProps) -> Html {
                 legend={Label::Placement.text(lang)}
                 options={options.collect::<Vec<_>>()}
                 notes={notes.collect::<Vec<_>>()}
-                chosen={demo.picture().and_then(position).unwrap_or(PLACEMENTS.len())}
-                next={match next { Some(Suggestion::Choose(text)) => position(text), _ => None }}
+                chosen={demo.preset().and_then(position).unwrap_or(PLACEMENTS.len())}
+                next={match next { Some(Suggestion::Choose(preset)) => position(preset), _ => None }}
                 onchoose={{
                     let demo = demo.dispatcher();
                     Callback::from(move |index: usize| demo.dispatch(Action::Choose(PLACEMENTS[index])))
@@ -149,11 +149,11 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
             reason: messages::rule(rejection.rule(), lang).into(),
         };
     }
-    if let Some((text, before)) = &demo.before {
-        return messages::changed((*text, before), world, lang);
+    if let Some((preset, before)) = &demo.before {
+        return messages::changed((*preset, before), world, lang);
     }
     let mut verdict = messages::verdict(world, lang);
-    if demo.tried.is_empty() && demo.picture() == Some(Preset::TwoSites) {
+    if demo.tried.is_empty() && demo.preset() == Some(Preset::TwoSites) {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
     verdict

@@ -9,7 +9,7 @@ use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use reducer::{Action, Demo, Suggestion};
 use tsunagu_i18n::reclaim::{self as messages, Label};
 use tsunagu_i18n::{Listing, Tone};
-use tsunagu_lessons::reclaim::{self as link, ORIGINAL_VOLUME, UserAction};
+use tsunagu_lessons::reclaim::{self, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
@@ -18,10 +18,10 @@ use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
-    slug: link::LESSON,
+    slug: reclaim::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <ReclaimLesson ..props /> },
-    read: |body| link::parse_permalink(body).map(|_| ()),
+    validate: |body| reclaim::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -73,8 +73,8 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         }
     };
     let world = &demo.world;
-    let claim = link::current_claim(world).and_then(|id| world.claim(id));
-    let pod = link::current_pod(world).and_then(|id| world.pod(id));
+    let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
+    let pod = reclaim::current_pod(world).and_then(|id| world.pod(id));
     let claim_phase = claim.map(|claim| match () {
         () if claim.deletion_timestamp.is_some() => (false, "Terminating"),
         () if claim.bound => (true, "Bound"),
@@ -127,7 +127,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={link::permalink_for(demo.reclaim, demo.clicks())}
+                    code={reclaim::permalink(demo.reclaim, demo.clicks())}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}

@@ -12,17 +12,17 @@ use reducer::{Action, Demo};
 use tsunagu_i18n::rule_book::{self as messages, Label, Later};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
-use tsunagu_lessons::rule_book::{self as link, UserAction};
+use tsunagu_lessons::rule_book::{self, UserAction};
 use tsunagu_ui::components::{Tools, Verdict};
 use volumes::VolumeList;
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
-    slug: link::LESSON,
+    slug: rule_book::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <RuleBook ..props /> },
-    read: |body| link::parse_permalink(body).map(|_| ()),
+    validate: |body| rule_book::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -81,7 +81,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |click: UserAction| demo.dispatch(Action::Click(click)))
     };
-    let (request, answer, next) = (demo.request(), demo.answer(), demo.next());
+    let (request, result, next) = (demo.request(), demo.result(), demo.next());
     let has_clicked = !demo.clicks().is_empty();
     let inspected = match demo.clicks().last() {
         Some(&UserAction::Guess(index)) => Some(index),
@@ -91,7 +91,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         tone,
         sentence,
         reason,
-    } = messages::verdict(&request, &answer, demo.clicks().last(), lang);
+    } = messages::verdict(&request, &result, demo.clicks().last(), lang);
     html! {
         <section
             class="lesson rule-book"
@@ -104,15 +104,15 @@ pub fn RuleBook(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={link::permalink_for(demo.clicks())}
+                    code={rule_book::permalink(demo.clicks())}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
             <div class="matching">
-                <ClaimCard {lang} request={request.clone()} answer={has_clicked.then_some(answer)} next={next.clone()} onclick={onclick.clone()} />
-                <VolumeList {lang} {request} answer={has_clicked.then_some(answer)} {inspected} {next} {onclick} />
+                <ClaimCard {lang} request={request.clone()} result={has_clicked.then_some(result)} next={next.clone()} onclick={onclick.clone()} />
+                <VolumeList {lang} {request} result={has_clicked.then_some(result)} {inspected} {next} {onclick} />
             </div>
             <Verdict rejected={demo.outcome() != "ok"} {tone} {sentence} {reason} />
         </section>

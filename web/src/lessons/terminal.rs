@@ -30,11 +30,14 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
         node_death::LESSON => node_death(body),
         rule_book::LESSON => rule_book(body),
         reclaim::LESSON => reclaim(body),
-        quorum::LESSON => quorum::Plan::read(body)
+        quorum::LESSON => quorum::Plan::parse_permalink(body)
             .map(|(plan, commands)| Some(etcdctl(plan.replay(commands).now()))),
         blackout::state::LESSON => blackout(body),
-        late_binding::LESSON => late_binding::Variation::parse(body)
-            .map(|change| Some(sandboxes(late_binding::GuideRun::new(change).final_state()))),
+        late_binding::LESSON => late_binding::Variation::parse_permalink(body).map(|variation| {
+            Some(sandboxes(
+                late_binding::GuideRun::new(variation).final_state(),
+            ))
+        }),
         _ => Ok(None),
     }
 }
@@ -113,7 +116,7 @@ fn apply_all(world: &mut World, commands: &[Command]) -> Vec<Event> {
 }
 
 fn volumes(body: &str) -> Result<Option<String>, LinkError> {
-    let timeline = match LinkState::read(body)? {
+    let timeline = match LinkState::parse_permalink(body)? {
         LinkState::Story(story) => {
             let mut timeline = Timeline::from_start(story.initial_state);
             for command in story.steps {
@@ -129,7 +132,7 @@ fn volumes(body: &str) -> Result<Option<String>, LinkError> {
 
 /// Renders the state at the time of the fix, before the fix is applied.
 fn node_death(body: &str) -> Result<Option<String>, LinkError> {
-    let saved = node_death::Saved::read(body)?;
+    let saved = node_death::LessonState::parse_permalink(body)?;
     let outage = Outage {
         fix: Fix::Wait,
         ..saved.outage
@@ -171,20 +174,20 @@ fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
 /// Renders the state just before the outage ends. Without a leader, `kubectl` gets no response, so
 /// only etcd can be queried.
 fn blackout(body: &str) -> Result<Option<String>, LinkError> {
-    let saved = blackout::state::Saved::read(body)?;
-    let world = crate::lessons::blackout::world(saved.asked(saved.presses.len()));
-    let Some(answer) = world.report() else {
+    let saved = blackout::state::LessonState::parse_permalink(body)?;
+    let world = crate::lessons::blackout::world(saved.scenario(saved.actions.len()));
+    let Some(report) = world.report() else {
         return Ok(kubectl(&world.healthy_checkpoint().cluster, &[]));
     };
-    let during_outage = &answer.during_outage;
+    let during_outage = &report.during_outage;
     if during_outage.quorum.leader().is_none() {
         return Ok(Some(etcdctl(&during_outage.quorum)));
     }
-    let history = answer
+    let history = report
         .events
         .iter()
-        .filter_map(|moment| match &moment.event {
-            blackout::ModelEvent::Cluster(event) if moment.at < during_outage.at => {
+        .filter_map(|timed_event| match &timed_event.event {
+            blackout::ModelEvent::Cluster(event) if timed_event.at < during_outage.at => {
                 Some(event.clone())
             }
             _ => None,
@@ -292,9 +295,9 @@ fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
 #[cfg(test)]
 pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
     let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
-    let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
-    assert_eq!(answers.unread, [], "{code}");
-    answers.answers.first().map(|answer| answer.cause)
+    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    assert_eq!(diagnostics.unparsed_lines, [], "{code}");
+    diagnostics.items.first().map(|diagnostic| diagnostic.cause)
 }
 
 #[cfg(test)]
@@ -347,7 +350,7 @@ mod tests {
                 rule_book::UserAction::SelectOption(field, option),
             ];
             assert_eq!(
-                cause(&rule_book::permalink_for(&actions)),
+                cause(&rule_book::permalink(&actions)),
                 Some(Cause::NoMatchingVolume),
                 "{actions:?}"
             );
@@ -358,7 +361,7 @@ mod tests {
             reclaim::UserAction::TogglePod,
         ];
         assert_eq!(
-            cause(&reclaim::permalink_for(ReclaimPolicy::Delete, &actions)),
+            cause(&reclaim::permalink(ReclaimPolicy::Delete, &actions)),
             Some(Cause::ClaimMissing)
         );
     }
@@ -366,13 +369,13 @@ mod tests {
     #[test]
     fn outage_and_sandbox_diagnoses_match_their_lessons() {
         let outage = |example, domain| {
-            let clicks = vec![blackout::state::Press::Lose(domain)];
+            let clicks = vec![blackout::state::UserAction::ToggleFailure(domain)];
             cause(
-                &blackout::state::Saved {
+                &blackout::state::LessonState {
                     example,
-                    presses: clicks,
+                    actions: clicks,
                 }
-                .link(1),
+                .permalink(1),
             )
         };
         assert_eq!(
@@ -383,16 +386,16 @@ mod tests {
             outage(blackout::Example::ThreeSites, "site-a"),
             Some(Cause::NodeDead)
         );
-        for change in late_binding::Variation::all() {
+        for variation in late_binding::Variation::all() {
             // A table does not show why a pod is terminating.
-            let terminating = output(&change.permalink())
+            let terminating = output(&variation.permalink())
                 .expect("the permalink should be valid")
                 .expect("there should be output")
                 .contains("Terminating");
             assert!(
-                cause(&change.permalink())
+                cause(&variation.permalink())
                     .is_some_and(|cause| cause != Cause::Unknown || terminating),
-                "{change:?}"
+                "{variation:?}"
             );
         }
         let stuck =
@@ -421,25 +424,25 @@ mod tests {
                 .expect("the permalink should be valid")
                 .expect("there should be output"),
         );
-        let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
-        assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
+        let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+        assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
     }
 
     #[test]
     fn states_with_nothing_to_show_have_no_output() {
         assert_eq!(
-            output(&node_death::Saved::default().link()),
+            output(&node_death::LessonState::default().permalink()),
             Ok(None),
             "the reader has not guessed yet"
         );
         assert_eq!(
-            output(&rule_book::permalink_for(&[
-                rule_book::UserAction::SetSize("0".into())
-            ])),
+            output(&rule_book::permalink(&[rule_book::UserAction::SetSize(
+                "0".into()
+            )])),
             Ok(None),
             "the PVC is rejected"
         );
-        let deleted = reclaim::permalink_for(
+        let deleted = reclaim::permalink(
             ReclaimPolicy::Delete,
             &[
                 reclaim::UserAction::ToggleClaim,
@@ -448,7 +451,7 @@ mod tests {
         );
         assert_eq!(output(&deleted), Ok(None), "the PVC and pod are deleted");
         assert_eq!(
-            output(&rule_book::permalink_for(&[
+            output(&rule_book::permalink(&[
                 rule_book::UserAction::SetAccessMode(9)
             ])),
             Err(LinkError::InvalidState)

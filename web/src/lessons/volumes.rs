@@ -29,7 +29,7 @@ pub const LESSON: Lesson = Lesson {
     slug: volumes::LESSON,
     title: |lang| Label::Title.text(lang),
     view,
-    read: |body| volumes::LinkState::read(body).map(|_| ()),
+    validate: |body| volumes::LinkState::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -48,7 +48,7 @@ pub const ARTICLE: Article = Article {
 
 /// Renders the demo or, if the link contains a story with its own nodes and PVCs, that story.
 fn view(props: LessonProps) -> Html {
-    match Script::read(&props.state) {
+    match Script::parse_permalink(&props.state) {
         Ok(_) => html! { <Story ..props /> },
         Err(_) => html! { <Volumes ..props /> },
     }
@@ -118,7 +118,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={demo.link()}
+                    code={demo.permalink()}
                     next={next == Some(Suggestion::Reset)}
                     {onundo}
                     {onredo}

@@ -16,7 +16,7 @@ pub(crate) struct DiagnosisViewProps {
     /// The display language.
     pub(crate) lang: Lang,
     /// The diagnosis to show.
-    pub(crate) answer: LocalizedDiagnostic,
+    pub(crate) diagnostic: LocalizedDiagnostic,
     /// The diagrams of the diagnosis, if it can be drawn.
     #[prop_or_default]
     pub(crate) pictures: Option<Pictures>,
@@ -28,7 +28,7 @@ pub(crate) struct DiagnosisViewProps {
     pub(crate) children: Html,
     /// The missing information, each with the command that would provide it.
     #[prop_or_default]
-    pub(crate) ask: Vec<LocalizedNextStep>,
+    pub(crate) next_steps: Vec<LocalizedNextStep>,
     /// The index of the highlighted cause.
     #[prop_or_default]
     pub(crate) highlighted: Option<usize>,
@@ -42,11 +42,11 @@ pub(crate) struct DiagnosisViewProps {
 pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
     let DiagnosisViewProps {
         lang,
-        answer,
+        diagnostic,
         pictures,
         figure,
         children,
-        ask,
+        next_steps: ask,
         highlighted,
         onhighlight,
     } = props;
@@ -69,12 +69,12 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
     };
     let frames = pictures
         .iter()
-        .flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
+        .flat_map(|all| all.fixes.iter().flatten().chain(&all.without_action));
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
     let fix = |(index, fix): (usize, &LocalizedFix)| {
         let preview = pictures.as_ref().and_then(|all| {
             let frames = all
-                .ways
+                .fixes
                 .get(index)
                 .filter(|frames| !frames.is_empty())?
                 .clone();
@@ -83,26 +83,26 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
         html! { <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} /> }
     };
     html! {
-        <article class="answer" data-object={answer.object.clone()} data-ends={slug(answer.ends)} data-cause={slug(answer.cause)}>
-            { headline(answer) }
-            <ol class="causes">{ for answer.because.iter().enumerate().map(cause) }</ol>
+        <article class="answer" data-object={diagnostic.object.clone()} data-ends={slug(diagnostic.resolution)} data-cause={slug(diagnostic.cause)}>
+            { headline(diagnostic) }
+            <ol class="causes">{ for diagnostic.because.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
-                <TimelineView {lang} now={pictures.now.clone()} frames={pictures.itself.clone()} never={answer.ends == Resolution::Never} {span} />
+                <TimelineView {lang} now={pictures.now.clone()} frames={pictures.without_action.clone()} never={diagnostic.resolution == Resolution::Never} {span} />
             }
             { figure.clone() }
-            if !answer.ways.is_empty() {
+            if !diagnostic.fixes.is_empty() {
                 <h3>{ Label::Fixes.text(lang) }</h3>
-                <ul class="ways">{ for answer.ways.iter().enumerate().map(fix) }</ul>
+                <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(fix) }</ul>
             }
             if !ask.is_empty() {
                 <h3>{ Label::NextStep.text(lang) }</h3>
                 <ul class="asks">
-                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.settles }<Command {lang} line={ask.command.clone()} /></li> }) }
+                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.shows }<Command {lang} line={ask.command.clone()} /></li> }) }
                 </ul>
                 <p>{ Label::PasteNext.text(lang) }</p>
             }
             <div class="share">
-                <CopyButton {lang} action="ticket" label={Label::Ticket} text={markdown::markdown(answer, ask, lang)} />
+                <CopyButton {lang} action="ticket" label={Label::Ticket} text={markdown::markdown(diagnostic, ask, lang)} />
                 { children.clone() }
             </div>
         </article>

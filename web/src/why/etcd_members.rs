@@ -16,13 +16,20 @@ pub(super) struct MembersProps {
     /// A permalink code for the `quorum` lesson.
     pub(super) code: AttrValue,
     /// How the diagnosis says that the problem resolves.
-    pub(super) ends: Resolution,
+    pub(super) resolution: Resolution,
 }
 
 /// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
 #[component]
-pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html {
-    let Ok((plan, commands)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body))
+pub(super) fn Members(
+    MembersProps {
+        lang,
+        code,
+        resolution,
+    }: &MembersProps,
+) -> Html {
+    let Ok((plan, commands)) =
+        permalink::decode(code).and_then(|(_, body)| Plan::parse_permalink(body))
     else {
         return Html::default();
     };
@@ -32,12 +39,12 @@ pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html 
         let command = crate::lessons::quorum::toggle(domain, &needs, failed);
         let _ = window()
             .location()
-            .set_hash(&plan.link(commands.iter().chain([&command])));
+            .set_hash(&plan.permalink(commands.iter().chain([&command])));
     };
     html! {
         <div class="shown members">
             <div class="lesson quorum">
-                if *ends == Resolution::Unknown {
+                if *resolution == Resolution::Unknown {
                     <p>{ Label::IfAllRun.text(*lang) }</p>
                 }
                 <Picture lang={*lang} {world} {onclick} />

@@ -3,7 +3,7 @@
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use tsunagu_lessons::blackout::Example;
-use tsunagu_lessons::blackout::state::{Press, Saved};
+use tsunagu_lessons::blackout::state::{LessonState, UserAction};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(Label, &str); 7] = [
@@ -50,11 +50,11 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 
 /// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
 fn site_outage() -> String {
-    let code = Saved {
+    let code = LessonState {
         example: Example::ThreeSites,
-        presses: vec![Press::Lose("site-a")],
+        actions: vec![UserAction::ToggleFailure("site-a")],
     }
-    .link(1);
+    .permalink(1);
     crate::lessons::terminal::output(&code)
         .ok()
         .flatten()

@@ -14,8 +14,8 @@ pub(super) const PADDING: i32 = 12;
 pub(super) struct Marks(Vec<(usize, i32, i32)>);
 
 impl Marks {
-    pub(super) fn new(answer: &LocalizedDiagnostic) -> Marks {
-        let all = answer
+    pub(super) fn new(diagnostic: &LocalizedDiagnostic) -> Marks {
+        let all = diagnostic
             .because
             .iter()
             .enumerate()

@@ -72,10 +72,10 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
                 // checked.
                 link_text.set(None);
                 let stale = Rc::new(Cell::new(false));
-                if let Some((input, question)) = request.clone() {
+                if let Some((input, request)) = request.clone() {
                     let stale = stale.clone();
                     spawn_local(async move {
-                        let text = worker::send(&input, &question).await;
+                        let text = worker::send(&input, &request).await;
                         if !stale.get() {
                             link_text.set(Some(text));
                         }

@@ -6,19 +6,19 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
 
 pub(super) fn markdown(
-    answer: &LocalizedDiagnostic,
+    diagnostic: &LocalizedDiagnostic,
     ask: &[LocalizedNextStep],
     lang: Lang,
 ) -> String {
-    let mut text = format!("**{}** {}\n\n", answer.sentence, answer.outlook);
+    let mut text = format!("**{}** {}\n\n", diagnostic.sentence, diagnostic.outlook);
     // Writing to a `String` cannot fail.
-    for (index, reason) in answer.because.iter().enumerate() {
+    for (index, reason) in diagnostic.because.iter().enumerate() {
         let _ = writeln!(text, "{}. {}", index + 1, reason.sentence);
     }
-    if !answer.ways.is_empty() {
+    if !diagnostic.fixes.is_empty() {
         let _ = writeln!(text, "\n{}:\n", Label::Fixes.text(lang));
     }
-    for fix in &answer.ways {
+    for fix in &diagnostic.fixes {
         let after = fix
             .after
             .map(|[_, latest]| format!(" ({})", within(latest, lang)))
@@ -37,7 +37,7 @@ pub(super) fn markdown(
         let _ = writeln!(text, "\n{}:\n", Label::NextStep.text(lang));
     }
     for ask in ask {
-        let _ = writeln!(text, "- {} `{}`", ask.settles, ask.command);
+        let _ = writeln!(text, "- {} `{}`", ask.shows, ask.command);
     }
     text
 }
@@ -56,7 +56,7 @@ mod tests {
             answers, quotes, ..
         } = serde_json::from_str(&reply).expect("JSON");
         for text in [
-            markdown(&answers.answers[0], &answers.ask, Lang::En),
+            markdown(&answers.items[0], &answers.next_steps, Lang::En),
             quotes.concat().concat(),
         ] {
             assert!(

@@ -1,6 +1,6 @@
 //! Parses and diagnoses the input in a web worker, so that a long input does not block typing.
 
-use super::quorum::quorum_link;
+use super::quorum::quorum_permalink;
 use serde::{Deserialize, Serialize};
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Names, Pictures};
 use tsunagu_i18n::Lang;
@@ -33,8 +33,8 @@ pub(super) struct Analysis {
 }
 
 impl Analysis {
-    pub(super) fn answer(&self) -> Option<&LocalizedDiagnostic> {
-        self.answers.answers.get(self.shown)
+    pub(super) fn diagnostic(&self) -> Option<&LocalizedDiagnostic> {
+        self.answers.items.get(self.shown)
     }
 }
 
@@ -45,20 +45,21 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
     match serde_json::from_str(request).ok()? {
         WorkerRequest::Answer { lang, shown } => {
             let answers = tsunagu_diagnose::diagnose_all(&state, Lang::from_tag(&lang));
-            let answer = answers.answers.get(shown);
+            let diagnostic = answers.items.get(shown);
             serde_json::to_string(&Analysis {
                 understood: !state.is_empty(),
                 shown,
-                pictures: answer.and_then(|answer| tsunagu_diagnose::pictures(&state, answer)),
-                quorum: answer.and_then(|answer| quorum_link(&state, answer)),
-                quotes: answer
-                    .map(|answer| quotes(text, answer))
+                pictures: diagnostic
+                    .and_then(|diagnostic| tsunagu_diagnose::pictures(&state, diagnostic)),
+                quorum: diagnostic.and_then(|diagnostic| quorum_permalink(&state, diagnostic)),
+                quotes: diagnostic
+                    .map(|diagnostic| quotes(text, diagnostic))
                     .unwrap_or_default(),
                 answers,
             })
         }
         WorkerRequest::Link { shown, replace } => {
-            let answers = tsunagu_diagnose::diagnose_all(&state, Lang::En).answers;
+            let answers = tsunagu_diagnose::diagnose_all(&state, Lang::En).items;
             let names = if replace {
                 Names::Replaced
             } else {
@@ -74,7 +75,7 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
     .ok()
 }
 
-fn quotes(text: &str, answer: &LocalizedDiagnostic) -> Vec<Vec<String>> {
+fn quotes(text: &str, diagnostic: &LocalizedDiagnostic) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         let line = lines.get((number as usize).checked_sub(1)?)?;
@@ -85,7 +86,7 @@ fn quotes(text: &str, answer: &LocalizedDiagnostic) -> Vec<Vec<String>> {
                 .collect(),
         )
     };
-    let causes = answer.because.iter().map(|reason| {
+    let causes = diagnostic.because.iter().map(|reason| {
         let mut numbers: Vec<u32> = reason
             .lines
             .iter()

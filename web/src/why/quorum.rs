@@ -12,7 +12,7 @@ use tsunagu_model::time::Millis;
 /// Returns the permalink code for the user's etcd cluster, with each member on its own host and the
 /// unreachable ones failed. If there is only a member list, every started member is assumed to be
 /// running. Returns `None` if the members in the input do not reproduce the diagnostic.
-pub(super) fn quorum_link(
+pub(super) fn quorum_permalink(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
 ) -> Option<String> {
@@ -32,14 +32,14 @@ pub(super) fn quorum_link(
             Member::voter
         })(name, Dependencies::all([host(index)]))
     };
-    let (mut members, mut lost) = (Vec::new(), Domains::EMPTY);
+    let (mut members, mut failed) = (Vec::new(), Domains::EMPTY);
     for (index, item) in etcd.endpoints.iter().enumerate() {
         let name = item.address.rsplit("//").next()?.trim_end_matches(":2379");
         members.push(member(index, name, item.learner));
-        lost = if item.up {
-            lost
+        failed = if item.up {
+            failed
         } else {
-            lost.with(host(index))
+            failed.with(host(index))
         };
     }
     // An unstarted member has no endpoint.
@@ -105,7 +105,7 @@ pub(super) fn quorum_link(
             name: "network".into(),
             kind: DomainKind::Link,
         });
-        lost = lost.with(host(count));
+        failed = failed.with(host(count));
     }
     let leader = etcd
         .endpoints
@@ -118,20 +118,20 @@ pub(super) fn quorum_link(
         leader,
     )
     .ok()?;
-    let failure = (!lost.is_empty()).then_some(Command::Fail(lost));
-    let code = plan.link(&failure);
+    let failure = (!failed.is_empty()).then_some(Command::Fail(failed));
+    let code = plan.permalink(&failure);
     let writes = plan.replay(failure).now().leader().is_some();
     let agrees = if writes {
         diagnostic.cause != Cause::QuorumLost
     } else {
-        diagnostic.ends == Resolution::Never
+        diagnostic.resolution == Resolution::Never
     };
     agrees.then_some(code)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::quorum_link;
+    use super::quorum_permalink;
     use tsunagu_diagnose::diagnose_all;
     use tsunagu_i18n::Lang;
     use tsunagu_kubectl::read;
@@ -140,10 +140,11 @@ mod tests {
     fn etcd_members_are_drawn_only_if_they_match_the_diagnostic() {
         let votes = |text: &str| {
             let observed = read(text);
-            let code = quorum_link(&observed, &diagnose_all(&observed, Lang::En).answers[0])?;
+            let code = quorum_permalink(&observed, &diagnose_all(&observed, Lang::En).items[0])?;
             let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("a valid link");
-            let (plan, done) = tsunagu_lessons::quorum::Plan::read(body).expect("a valid link");
-            let votes = plan.replay(done).now().votes();
+            let (plan, commands) =
+                tsunagu_lessons::quorum::Plan::parse_permalink(body).expect("a valid link");
+            let votes = plan.replay(commands).now().votes();
             Some((votes.connected.len(), votes.total))
         };
         let down = |name| {

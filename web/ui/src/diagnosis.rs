@@ -12,21 +12,21 @@ use yew::prelude::*;
 
 /// Returns the icon for how a wait resolves.
 #[must_use]
-pub fn shape(ends: Resolution) -> Shape {
-    match ends {
+pub fn shape(resolution: Resolution) -> Shape {
+    match resolution {
         Resolution::Never => Shape::Cross,
-        Resolution::Itself => Shape::Clock,
+        Resolution::Automatic => Shape::Clock,
         Resolution::Healthy => Shape::Check,
         Resolution::Unknown => Shape::Question,
     }
 }
 
 /// Renders the headline: what is waiting for what, and whether it will recover.
-pub fn headline(answer: &LocalizedDiagnostic) -> Html {
+pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
     html! {
         <h2 data-role="verdict">
-            <Icon shape={if answer.deletes.is_empty() { shape(answer.ends) } else { Shape::Cross }} />
-            <span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span>
+            <Icon shape={if diagnostic.deletes.is_empty() { shape(diagnostic.resolution) } else { Shape::Cross }} />
+            <span>{ &diagnostic.sentence }{ " " }<em>{ &diagnostic.outlook }</em></span>
         </h2>
     }
 }

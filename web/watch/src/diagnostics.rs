@@ -11,8 +11,8 @@ use yew::prelude::*;
 /// The number of objects listed per page.
 const PAGE_SIZE: usize = 8;
 
-fn id(answer: &LocalizedDiagnostic) -> String {
-    format!("{}/{}", answer.namespace, answer.object)
+fn id(diagnostic: &LocalizedDiagnostic) -> String {
+    format!("{}/{}", diagnostic.namespace, diagnostic.object)
 }
 
 #[component]
@@ -28,9 +28,9 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
     };
     let row = |item: &LocalizedDiagnostic| {
         html! {
-            <li id={id(item)} data-ends={slug(item.ends)}>
-                <a href={route.with(|target| (target.wait, target.way) = (Some(id(item)), None))} aria-current={(id(item) == id(open)).then_some("true")}>
-                    <Icon shape={shape(item.ends)} />
+            <li id={id(item)} data-ends={slug(item.resolution)}>
+                <a href={route.with(|target| (target.wait, target.fix) = (Some(id(item)), None))} aria-current={(id(item) == id(open)).then_some("true")}>
+                    <Icon shape={shape(item.resolution)} />
                     <span><b>{ &item.object }</b><small>{ &item.namespace }</small></span>
                     { countdown(item, lang) }
                 </a>
@@ -45,35 +45,35 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
                 { (skip > 0).then(|| page(skip.saturating_sub(PAGE_SIZE), skip, "↑ ")) }
                 { (skip + PAGE_SIZE < waits.len()).then(|| page(skip + PAGE_SIZE, waits.len() - skip - PAGE_SIZE, "↓ ")) }
             </nav>
-            { answer(view, open) }
+            { diagnostic(view, open) }
         </section>
     }
 }
 
 /// Renders the maximum time until a wait resolves. `watch.js` counts it down.
-fn countdown(answer: &LocalizedDiagnostic, lang: Lang) -> Html {
-    let (value, label) = match (answer.ends, answer.within) {
+fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
+    let (value, label) = match (diagnostic.resolution, diagnostic.within) {
         (Resolution::Never, _) => ("∞".into(), Label::Never),
         (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
         _ => ("?".into(), Label::Unknown),
     };
-    let seconds = answer.within.map(|[_, latest]| latest.to_string());
+    let seconds = diagnostic.within.map(|[_, latest]| latest.to_string());
     html! { <span class="countdown"><strong data-seconds={seconds}>{ value }</strong><small>{ label.text(lang) }</small></span> }
 }
 
-fn answer(view: &View, answer: &LocalizedDiagnostic) -> Html {
+fn diagnostic(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
-    let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, answer);
+    let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, diagnostic);
     html! {
-        <article class="answer" data-ends={slug(answer.ends)}>
-            { headline(answer) }
-            <ol class="chain">{ for answer.because.iter().map(|reason| html! { <li>{ &reason.sentence }</li> }) }</ol>
+        <article class="answer" data-ends={slug(diagnostic.resolution)}>
+            { headline(diagnostic) }
+            <ol class="chain">{ for diagnostic.because.iter().map(|reason| html! { <li>{ &reason.sentence }</li> }) }</ol>
             if let Some(pictures) = &pictures {
                 <TimelineView {lang} now={pictures.now.clone()} />
             }
-            if !answer.ways.is_empty() {
+            if !diagnostic.fixes.is_empty() {
                 <h3>{ why::Label::Fixes.text(lang) }</h3>
-                <ul class="ways">{ for answer.ways.iter().enumerate().map(|fix| fix_item(view, answer, fix, pictures.as_ref())) }</ul>
+                <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(|fix| fix_item(view, diagnostic, fix, pictures.as_ref())) }</ul>
             }
         </article>
     }
@@ -81,17 +81,17 @@ fn answer(view: &View, answer: &LocalizedDiagnostic) -> Html {
 
 fn fix_item(
     view: &View,
-    answer: &LocalizedDiagnostic,
+    diagnostic: &LocalizedDiagnostic,
     (index, fix): (usize, &LocalizedFix),
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);
-    let previewed = route.way == Some(index) && route.wait == Some(id(answer));
+    let previewed = route.fix == Some(index) && route.wait == Some(id(diagnostic));
     html! {
         <li>
             { instructions(fix, lang) }
-            if let Some(end) = pictures.and_then(|all| all.ways.get(index)?.last()) {
-                <a class="pill" data-action="try" aria-current={previewed.then_some("true")} href={route.with(|target| (target.wait, target.way) = (Some(id(answer)), (!previewed).then_some(index)))}>
+            if let Some(end) = pictures.and_then(|all| all.fixes.get(index)?.last()) {
+                <a class="pill" data-action="try" aria-current={previewed.then_some("true")} href={route.with(|target| (target.wait, target.fix) = (Some(id(diagnostic)), (!previewed).then_some(index)))}>
                     <Icon shape={Shape::Play} />{ why::Label::SeeIt.text(lang) }
                 </a>
                 if previewed {

@@ -30,7 +30,7 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
         .filter(|node| nodes.len() <= MAX_NODES_TO_DRAW_ALL || node.needs_attention())
         .collect();
     if nodes.len() > MAX_NODES_TO_DRAW_ALL {
-        drawn.sort_by_key(|node| node.state == NodeState::Well);
+        drawn.sort_by_key(|node| node.state == NodeState::Healthy);
         drawn.truncate(MAX_TROUBLED_NODES);
     }
     drawn.retain(|node| Some(*node) != open);
@@ -68,7 +68,7 @@ fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
             .route
             .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), None));
         html! {
-            <a class={classes!(node.needs_attention().then_some("troubled"), (node.state != NodeState::Well).then_some("silent"))} title={node.name.clone()} aria-label={format!("{}: {}", node.name, attached_count(node))} {href}>
+            <a class={classes!(node.needs_attention().then_some("troubled"), (node.state != NodeState::Healthy).then_some("silent"))} title={node.name.clone()} aria-label={format!("{}: {}", node.name, attached_count(node))} {href}>
                 { attached_count(node) }
             </a>
         }
@@ -84,8 +84,8 @@ fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
 fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     let lang = view.lang;
     let trouble = match node.state {
-        NodeState::Silent => Some(why::Label::Unreachable.text(lang)),
-        NodeState::Gone => Some(why::Label::Gone.text(lang)),
+        NodeState::Unreachable => Some(why::Label::Unreachable.text(lang)),
+        NodeState::Deleted => Some(why::Label::Gone.text(lang)),
         _ => node.cordoned.then_some(Label::Cordoned.text(lang)),
     };
     let shown = if open {
@@ -96,11 +96,11 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     let toggle = view
         .route
         .with(|route| (route.node, route.what_if) = ((!open).then(|| node.name.clone()), None));
-    let trial = |(trial, label): (WhatIfAction, Label)| {
+    let action = |(action, label): (WhatIfAction, Label)| {
         let href = view
             .route
-            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), Some(trial)));
-        html! { <a class="pill" aria-current={(open && view.route.what_if == Some(trial)).then_some("true")} {href}>{ label.text(lang) }</a> }
+            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), Some(action)));
+        html! { <a class="pill" aria-current={(open && view.route.what_if == Some(action)).then_some("true")} {href}>{ label.text(lang) }</a> }
     };
     let zone = node
         .zone
@@ -116,15 +116,15 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
                 }
             </div>
             <div class="trials">
-                if node.state == NodeState::Well && !node.volumes.is_empty() && view.source.forbidden.is_empty() {
+                if node.state == NodeState::Healthy && !node.volumes.is_empty() && view.source.forbidden.is_empty() {
                     <span>{ Label::WhatIf.text(lang) }</span>
-                    { for [(WhatIfAction::Drain, Label::IfDrained), (WhatIfAction::Lose, Label::IfLost)].into_iter().chain(zone).map(trial) }
+                    { for [(WhatIfAction::Drain, Label::IfDrained), (WhatIfAction::Lose, Label::IfLost)].into_iter().chain(zone).map(action) }
                 }
                 if open || shown < node.volumes.len() {
                     <a class="pill toggle" href={toggle}>{ if open { Label::Close.text(lang).into() } else { messages::more(node.volumes.len() - shown, lang) } }</a>
                 }
             </div>
-            { view.route.what_if.filter(|_| open).map(|trial| what_if(view, node, trial)) }
+            { view.route.what_if.filter(|_| open).map(|action| what_if(view, node, action)) }
         </div>
     }
 }
@@ -141,9 +141,9 @@ fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
     }
 }
 
-fn what_if(view: &View, node: &NodeOverview, trial: WhatIfAction) -> Html {
+fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
     let lang = view.lang;
-    let action = match trial {
+    let action = match kind {
         WhatIfAction::Drain => Action::Drain(node.name.clone(), Default::default()),
         WhatIfAction::Lose => Action::LoseNode(node.name.clone()),
         WhatIfAction::LoseZone => Action::LoseZone(node.zone.clone().unwrap_or_default()),
@@ -153,22 +153,22 @@ fn what_if(view: &View, node: &NodeOverview, trial: WhatIfAction) -> Html {
         Err(error) => return html! { <p class="notice">{ error }</p> },
     };
     let row = |pod: &PodOutcome| {
-        let ends = match pod.runs {
+        let resolution = match pod.runs {
             Runs::Yes => "itself",
             Runs::Unknown => "unknown",
             Runs::Perhaps | Runs::Never => "never",
         };
         html! {
-            <li data-ends={ends}>
+            <li data-ends={resolution}>
                 <strong>{ pod.when(lang) }</strong>
                 <span><b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>{ " " }{ pod.because.join(" ") }</span>
             </li>
         }
     };
-    let finding = |ends: &'static str, label: Label, sentences: &[String]| {
+    let finding = |resolution: &'static str, label: Label, sentences: &[String]| {
         html! {
             for sentence in sentences.iter().take(MAX_LISTED_PODS) {
-                <li data-ends={ends}><strong>{ label.text(lang) }</strong><span>{ sentence }</span></li>
+                <li data-ends={resolution}><strong>{ label.text(lang) }</strong><span>{ sentence }</span></li>
             }
         }
     };

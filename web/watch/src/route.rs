@@ -11,7 +11,7 @@ pub(crate) struct Route {
     pub(crate) wait: Option<String>,
     /// The index of the fix being previewed.
     #[serde(rename = "way")]
-    pub(crate) way: Option<usize>,
+    pub(crate) fix: Option<usize>,
     /// The number of waiting objects skipped at the top of the list.
     pub(crate) skip: Option<usize>,
     /// The expanded node.

@@ -147,7 +147,7 @@ async fn page(
 }
 
 async fn recording(State(session): State<Arc<Session>>) -> impl IntoResponse {
-    let saved = spawn_blocking(move || session.recording().save()).await;
+    let saved = spawn_blocking(move || session.recording().to_jsonl()).await;
     (
         [(header::CONTENT_TYPE, "application/jsonl")],
         saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR),

@@ -31,7 +31,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let started = view
         .transitions
         .iter()
-        .filter(|transition| transition.step == TransitionKind::Began);
+        .filter(|transition| transition.kind == TransitionKind::Began);
     let marks: BTreeSet<Time> = started
         .map(|transition| (transition.at - from) * 200 / (to - from).max(1))
         .collect();
@@ -58,7 +58,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
                 />
             </div>
             <time class="shown-at">{ format_time(at) }</time>
-            <a class="pill" data-action="live" aria-current={view.route.follows_cluster().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.way) = (None, None, None))}>
+            <a class="pill" data-action="live" aria-current={view.route.follows_cluster().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.fix) = (None, None, None))}>
                 { if view.route.follows_cluster() { state } else { back }.text(lang) }
             </a>
         </div>
@@ -85,15 +85,15 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
                 )
             })
         };
-        let (shape, label, at) = match transition.step {
-            TransitionKind::Began => (Shape::Clock, Label::StartedWaiting, transition.told),
-            TransitionKind::Changed => (Shape::Redo, Label::Changed, transition.told),
+        let (shape, label, at) = match transition.kind {
+            TransitionKind::Began => (Shape::Clock, Label::StartedWaiting, transition.reported_at),
+            TransitionKind::Changed => (Shape::Redo, Label::Changed, transition.reported_at),
             TransitionKind::Ceased => (Shape::Check, Label::StoppedWaiting, transition.at),
         };
         html! {
             <li>
                 <a href={to(at)} data-top=""><time>{ format_time(transition.at) }</time><Icon {shape} /><span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span></a>
-                if transition.step == TransitionKind::Began && transition.at > view.span.0 {
+                if transition.kind == TransitionKind::Began && transition.at > view.span.0 {
                     <a class="pill" data-action="before" data-top="" href={to(transition.at - 2000)}>{ Label::Before.text(lang) }</a>
                 }
             </li>

@@ -6,7 +6,7 @@
 #![allow(clippy::unwrap_used)]
 
 #[allow(dead_code)]
-#[path = "../support/mod.rs"]
+#[path = "../commands/support.rs"]
 mod support;
 mod watch;
 mod what_if;

@@ -95,9 +95,9 @@ fn recovery_during_a_disconnect_is_reported_and_saved() {
         })
     };
 
-    wait_for_output("Nothing waits");
+    wait_for_output("Nothing is waiting");
     env.kubectl("set image deployment/web app=app:2");
-    wait_for_output("This does not end by itself");
+    wait_for_output("This will not recover without action");
     connections
         .lock()
         .unwrap()
@@ -109,7 +109,7 @@ fn recovery_during_a_disconnect_is_reported_and_saved() {
     env.kubectl("delete deployment web --cascade=foreground");
     *connections.lock().unwrap() = Some(Vec::new());
     wait_for_output("Connected");
-    let printed = wait_for_output("waits no longer");
+    let printed = wait_for_output("stopped waiting");
 
     Command::new("sh")
         .args(["-c", &format!("kill {}", watch.0.id())])

@@ -153,7 +153,7 @@ fn scale() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn lose_a_node() {
+fn slow_lose_a_node() {
     let env = TestEnv::new("lose");
     env.on_a(|| {
         env.workload("Deployment", "web", Null, Null);
@@ -169,7 +169,7 @@ fn lose_a_node() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn lose_a_zone() {
+fn slow_lose_a_zone() {
     let env = TestEnv::new("east");
     env.kubectl("label node east-a east-b pool=wide");
     let wide = || json!({"nodeSelector": {"pool": "wide"}});

@@ -30,14 +30,15 @@ impl TestEnv {
         // With fewer permissions the result may be unknown, with a suggested next step, but it must
         // never be different.
         let (json, output) = self.tsunagu(&developer, &line);
-        let ends = &json["answers"][0]["ends"];
+        let resolution = &json["answers"][0]["ends"];
         assert!(
-            *ends == admin["answers"][0]["ends"] || ends == "unknown" && json["ask"][0].is_object(),
+            *resolution == admin["answers"][0]["ends"]
+                || resolution == "unknown" && json["ask"][0].is_object(),
             "{line}: {expected}, not {json:#}"
         );
         assert!(
             support::err(&output)
-                .contains("Not allowed to see: nodes, persistentvolumes, volumeattachments")
+                .contains("No permission to list: nodes, persistentvolumes, volumeattachments")
         );
         println!(
             "{}: {line}: {expected}; in the namespace: {}",
@@ -107,7 +108,7 @@ fn access_modes() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn node_shutdown() {
+fn slow_node_shutdown() {
     let env = TestEnv::new("dead");
     env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
     LAB.set_power(&env.a, Power::Off).unwrap();
@@ -125,7 +126,7 @@ fn node_shutdown() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn node_deletion() {
+fn slow_node_deletion() {
     let env = TestEnv::new("gone");
     env.on_a(|| env.workload("Deployment", "web", Null, Null));
     LAB.set_power(&env.a, Power::Off).unwrap();
@@ -242,7 +243,7 @@ fn driver_errors() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn detach_and_unmount_failures() {
+fn slow_detach_and_unmount_failures() {
     let env = TestEnv::new("kept");
     let cases = [("detach", Call::Detach), ("unmount", Call::Unmount)];
     cases

@@ -118,8 +118,8 @@ impl<'s> Index<'s> {
                 .get(&event.namespace, &event.name)
                 .and_then(Pod::node_name)
             {
-                let last = index.not_ready_since.entry(node).or_insert(event.last);
-                *last = std::cmp::min_by_key(*last, event.last, |when| when.ago);
+                let last = index.not_ready_since.entry(node).or_insert(event.last_seen);
+                *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.ago);
             }
         }
         index

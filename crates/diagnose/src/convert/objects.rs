@@ -222,8 +222,8 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
         true => Node::ready(name),
         false => Node::unreachable(
             name,
-            model_time(if node.since.ago.is_some() {
-                node.since
+            model_time(if node.last_transition.ago.is_some() {
+                node.last_transition
             } else {
                 not_ready_since
             }),
@@ -279,7 +279,10 @@ pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Optio
         status if ready || status == Some(&PodStatus::Running) || pod.running == Some(true) => {
             PodPhase::Running
         }
-        _ if node_ready && converted.deletion_requested_at.is_some() && pod.ended.is_some() => {
+        _ if node_ready
+            && converted.deletion_requested_at.is_some()
+            && pod.finished_at.is_some() =>
+        {
             PodPhase::Stopped
         }
         _ => PodPhase::Pending,

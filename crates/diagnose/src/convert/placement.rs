@@ -13,14 +13,14 @@ use tsunagu_model::cluster::{
 use tsunagu_model::time::Millis;
 
 /// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
-pub(crate) struct Neighbourhood<'a> {
+pub(crate) struct Neighborhood<'a> {
     /// The namespace and constraints of each simulated pod and template.
     pods: Vec<(&'a str, &'a Scheduling)>,
     selectors: Vec<&'a PodSelector>,
 }
 
-impl<'a> Neighbourhood<'a> {
-    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> Neighbourhood<'a> {
+impl<'a> Neighborhood<'a> {
+    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> Neighborhood<'a> {
         let mut selectors = std::collections::HashSet::new();
         for (_, pod) in &pods {
             selectors.extend(
@@ -31,7 +31,7 @@ impl<'a> Neighbourhood<'a> {
             );
             selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
         }
-        Neighbourhood {
+        Neighborhood {
             pods,
             selectors: selectors.into_iter().collect(),
         }
@@ -59,7 +59,7 @@ impl<'s> Index<'s> {
         &self,
         node: &Node,
         simulated: impl Fn(&Pod) -> bool,
-        neighbourhood: &Neighbourhood<'_>,
+        neighborhood: &Neighborhood<'_>,
     ) -> Background {
         let mut background = node.background.clone();
         for pod in self
@@ -69,7 +69,7 @@ impl<'s> Index<'s> {
         {
             let scheduling = pod.constraints.scheduling.clone();
             background.requests.add(&scheduling.requests);
-            if neighbourhood.includes(pod)
+            if neighborhood.includes(pod)
                 && let Some(namespace) = namespace(*pod)
             {
                 background.pods.push(BackgroundPod {
@@ -83,13 +83,17 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the nodes of a slice whose pods and workloads are already in `snapshot`.
-    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<observed::Node> {
-        let templates = world
+    pub(super) fn nodes(
+        &self,
+        slice: &Slice<'s>,
+        snapshot: &ClusterSnapshot,
+    ) -> Vec<observed::Node> {
+        let templates = snapshot
             .workloads
             .iter()
             .map(|workload| &workload.spec.template);
-        let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
-        let neighbourhood = Neighbourhood::new(
+        let specs = snapshot.pods.iter().map(|pod| &pod.spec).chain(templates);
+        let neighborhood = Neighborhood::new(
             specs
                 .map(|spec| (spec.namespace.as_str(), &*spec.scheduling))
                 .collect(),
@@ -112,7 +116,7 @@ impl<'s> Index<'s> {
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
-            spec.background = self.background(node, &simulated, &neighbourhood).into();
+            spec.background = self.background(node, &simulated, &neighborhood).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
                 let ours = attachments.iter().filter(|attachment| {
                     text(&attachment.node) == Some(node_name)
@@ -135,7 +139,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the quotas for a `snapshot` that already has its pods and PVCs.
-    pub(super) fn quotas(&self, world: &ClusterSnapshot) -> Vec<ResourceQuota> {
+    pub(super) fn quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
                 namespace: namespace(quota)?,
@@ -144,13 +148,13 @@ impl<'s> Index<'s> {
                 hard: quota.hard.clone(),
                 background: quota.used.clone(),
             };
-            let pods = world
+            let pods = snapshot
                 .pods
                 .iter()
                 .filter(|pod| !matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed));
             let simulated = converted.usage(
                 pods.map(|pod| &pod.spec),
-                world.claims.iter().map(|claim| &claim.spec),
+                snapshot.claims.iter().map(|claim| &claim.spec),
             );
             converted.background.subtract(&simulated);
             Some(converted)
@@ -169,8 +173,8 @@ impl<'s> Index<'s> {
                 .map(|fact| Label::new(&fact.value.0, &fact.value.1))
                 .collect(),
             priority: constraints.priority,
-            unreachable_toleration: constraints.tolerates(),
-            termination_grace: Millis::secs(constraints.grace.into()),
+            unreachable_toleration: constraints.unreachable_toleration(),
+            termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
             scheduling: constraints.scheduling.clone(),
             quota_usage: constraints.quota_usage().into(),
             ..PodSpec::new(

@@ -60,7 +60,7 @@ impl Index<'_> {
     pub(crate) fn new_pod(&self, owner: &Workload, sibling: Option<&Pod>) -> Pod {
         let mut new = owner.template.clone();
         let sibling = sibling.filter(|pod| pod.constraints.from_manifest);
-        let twin = sibling.filter(|pod| owner.created(pod));
+        let twin = sibling.filter(|pod| owner.is_source_of(pod));
         if let Some(sibling) = sibling {
             inherit_tolerations(&mut new, sibling, twin.is_some());
         }

@@ -76,7 +76,7 @@ impl<'s> Index<'s> {
             &self.replacement(pod),
             &Vec::from_iter(self.drivers_of(pod)),
         )?;
-        Some(new(kind, 1, template, Vec::new()))
+        Some(new_workload(kind, 1, template, Vec::new()))
     }
 
     /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is
@@ -247,7 +247,7 @@ impl<'s> Index<'s> {
         let (kind, replicas) = self
             .strategy(key, revisions)
             .filter(|(_, replicas)| *replicas <= MAX_REPLICAS)?;
-        let mut workload = new(
+        let mut workload = new_workload(
             kind,
             replicas,
             template(latest, true)?,
@@ -332,7 +332,12 @@ pub(super) fn add<'s>(
     Some(slice.pods.iter().map(owner).collect())
 }
 
-fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSpec>) -> Workload {
+fn new_workload(
+    kind: WorkloadKind,
+    replicas: u32,
+    template: PodSpec,
+    claims: Vec<ClaimSpec>,
+) -> Workload {
     let spec = WorkloadSpec {
         kind,
         replicas,

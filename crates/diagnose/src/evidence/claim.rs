@@ -80,9 +80,10 @@ impl Evidence<'_> {
         // volume was provisioned.
         self.latest_event(claim, &[ExternalProvisioning])
             .is_none_or(|request_event| {
-                request_event.last.ago.is_none_or(|ago| {
+                request_event.last_seen.ago.is_none_or(|ago| {
                     ago < BINDER_QUIET_SECS
-                        || ago < THROTTLED_INTERVAL_SECS && request_event.first.ago > Some(ago + 60)
+                        || ago < THROTTLED_INTERVAL_SECS
+                            && request_event.first_seen.ago > Some(ago + 60)
                 })
             })
     }
@@ -91,7 +92,7 @@ impl Evidence<'_> {
         let done = self.latest_event(claim, &[MessageKind::Resized]);
         let event = |kind| {
             self.latest_event(claim, &[kind])
-                .filter(|event| done.is_none_or(|done| done.older_than(event)))
+                .filter(|event| done.is_none_or(|done| done.is_older_than(event)))
         };
         let condition = |name| {
             claim
@@ -135,7 +136,7 @@ impl Evidence<'_> {
         }
         let since = event(MessageKind::ResizeOnNode)
             .or(event(MessageKind::Resizing))
-            .and_then(|event| event.first.ago);
+            .and_then(|event| event.first_seen.ago);
         Some(Expansion {
             controller_expanded: expanded.is_some(),
             failed,
@@ -164,7 +165,7 @@ impl Evidence<'_> {
     /// reveals.
     pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
         let uses = |handle: &str, node: &Node| {
-            node.in_use.as_ref().is_none_or(|in_use| {
+            node.volumes_in_use.as_ref().is_none_or(|in_use| {
                 in_use
                     .iter()
                     .any(|fact| fact.value.ends_with(&format!("^{handle}")))

@@ -98,7 +98,7 @@ impl Evidence<'_> {
                 let not_ready =
                     self.latest_event(pod, &[MessageKind::NodeNotReady, MessageKind::Evicting])?;
                 self.latest_event(pod, &[MessageKind::Started])
-                    .is_none_or(|started| !not_ready.older_than(started))
+                    .is_none_or(|started| !not_ready.is_older_than(started))
                     .then_some(not_ready.lines)
             }
             Some(_) => None,
@@ -111,7 +111,7 @@ impl Evidence<'_> {
     pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
         let marked = self
             .latest_event(pod, &[MessageKind::Evicting])
-            .and_then(|event| event.last.ago);
+            .and_then(|event| event.last_seen.ago);
         let deleted = marked
             .or(pod
                 .meta
@@ -124,7 +124,7 @@ impl Evidence<'_> {
         else {
             return false;
         };
-        let NoExecuteToleration::For(tolerated) = pod.constraints.tolerates() else {
+        let NoExecuteToleration::For(tolerated) = pod.constraints.unreachable_toleration() else {
             return true;
         };
         // The toleration period starts when the node is marked NotReady, and restarts with each new
@@ -136,7 +136,7 @@ impl Evidence<'_> {
             )
         });
         !starts
-            .filter_map(|event| event.last.ago?.checked_sub(deleted))
-            .any(|stayed| stayed.abs_diff(tolerated.as_secs()) <= 30)
+            .filter_map(|event| event.last_seen.ago?.checked_sub(deleted))
+            .any(|stayed| stayed.abs_diff(tolerated.as_secs_ceil()) <= 30)
     }
 }

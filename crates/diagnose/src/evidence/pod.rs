@@ -77,7 +77,7 @@ impl<'s> Evidence<'s> {
                 PodLifecycle::Unscheduled
             }
             (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), Some(scheduled)) => {
-                let last = last.filter(|last| scheduled.older_than(last));
+                let last = last.filter(|last| scheduled.is_older_than(last));
                 if last.is_some() {
                     PodLifecycle::Unscheduled
                 } else {
@@ -136,7 +136,7 @@ impl<'s> Evidence<'s> {
         // The scheduler keeps reporting failures while a new node starts.
         let scaling = self
             .latest_event(pod, &[ScaleUp])
-            .filter(|event| event.first.ago <= Some(NODE_PROVISION_SECS));
+            .filter(|event| event.first_seen.ago <= Some(NODE_PROVISION_SECS));
         let from_event = |event: &Event| (event.message.clone(), event.lines);
         let event = self.latest_event(
             pod,
@@ -151,7 +151,7 @@ impl<'s> Evidence<'s> {
         let condition = pod
             .message
             .as_ref()
-            .map(|fact| (Message::read(&fact.value), (fact.line, fact.line)));
+            .map(|fact| (Message::parse(&fact.value), (fact.line, fact.line)));
         let condition = condition.filter(|(message, _)| message.kind != MessageKind::Other);
         scaling
             .map(from_event)
@@ -180,7 +180,7 @@ impl<'s> Evidence<'s> {
                     MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
                 );
             if kind == MessageKind::ConfigMissing
-                || about_volume && mounted.is_none_or(|mounted| !event.older_than(mounted))
+                || about_volume && mounted.is_none_or(|mounted| !event.is_older_than(mounted))
             {
                 // On a tie, prefer the event of the later step.
                 let step = |event: &Event| {
@@ -189,7 +189,8 @@ impl<'s> Evidence<'s> {
                         .position(|kind| *kind == event.message.kind)
                 };
                 let known = last.entry(event.message.get("volume")).or_insert(event);
-                if known.older_than(event) || !event.older_than(known) && step(event) >= step(known)
+                if known.is_older_than(event)
+                    || !event.is_older_than(known) && step(event) >= step(known)
                 {
                     *known = event;
                 }
@@ -206,11 +207,11 @@ impl<'s> Evidence<'s> {
             event.message.kind != MessageKind::Attached && !attached
         });
         let mut errors: Vec<&Event> = last.into_values().collect();
-        if errors.iter().any(|event| !event.outdated()) {
+        if errors.iter().any(|event| !event.is_outdated()) {
             // Multi-Attach is reported only once, whereas other errors repeat while they last.
-            errors.retain(|event| !event.outdated() || event.message.kind.is_multi_attach());
+            errors.retain(|event| !event.is_outdated() || event.message.kind.is_multi_attach());
         }
-        errors.sort_by_key(|event| (event.last.ago, Reverse(event.lines)));
+        errors.sort_by_key(|event| (event.last_seen.ago, Reverse(event.lines)));
         errors
     }
 
@@ -365,12 +366,12 @@ pub(crate) fn owner(pod: &str) -> Option<Owner> {
 /// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or
 /// `replicaset/web-5d7`. For a pod whose owner is not in the input, this is inferred from its name.
 pub(crate) fn workload_of(
-    seen: &ObservedState,
+    observed: &ObservedState,
     namespace: &str,
     object: &str,
 ) -> Option<(Kind, String)> {
     let controller = match object.strip_prefix("pod/") {
-        Some(name) => match seen
+        Some(name) => match observed
             .pods
             .get(namespace, name)
             .and_then(|pod| pod.owner.value())

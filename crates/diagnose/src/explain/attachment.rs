@@ -348,7 +348,7 @@ impl DiagnosticBuilder<'_> {
         if terminating && !has_no_claims && self.kind == Kind::Pod {
             self.still_terminating(objects);
         }
-        if self.diagnostic.resolution == Resolution::Itself && has_no_claims {
+        if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
             self.set_cause(
                 Cause::NodeDead,
                 localized!(
@@ -356,7 +356,7 @@ impl DiagnosticBuilder<'_> {
                     "{name} is waiting to be removed from {node}."
                 ),
             );
-        } else if self.diagnostic.resolution == Resolution::Itself
+        } else if self.diagnostic.resolution == Resolution::Automatic
             || blocker.rule == Rule::StillInUse
         {
             self.set_cause(
@@ -396,7 +396,7 @@ impl DiagnosticBuilder<'_> {
                 let source_lines = [lines(&objects.pod.node), self.attachment_lines(&objects.volume.meta.name, node)];
                 self.add_reason(localized!("{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。", "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."), &involved, &source_lines);
             }
-            Some(taint) if self.diagnostic.resolution == Resolution::Itself => {
+            Some(taint) if self.diagnostic.resolution == Resolution::Automatic => {
                 self.add_reason(
                     localized!(
                         "{node} には out-of-service taint があるため、ボリュームは待機なしでデタッチされます。",

@@ -152,7 +152,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     let single_object = objects.len() == 1 && !name.is_empty() && is_safe(name);
     objects.dedup_by_key(|(kind, _)| *kind);
     let has = |wanted| objects.iter().any(|(kind, _)| *kind == wanted);
-    let kinds: Vec<&str> = objects.iter().map(|(kind, _)| kind.short()).collect();
+    let kinds: Vec<&str> = objects.iter().map(|(kind, _)| kind.short_name()).collect();
     let mut command = format!("kubectl {verb} {}", kinds.join(","));
     if single_object {
         command = format!("{command} {name}");
@@ -174,7 +174,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
         .unzip();
     is_safe(&command).then(|| NextStep {
         command,
-        settles: Text {
+        shows: Text {
             ja: ja.join("、"),
             en: en.join(", and "),
         },

@@ -133,7 +133,7 @@ impl<'a> Context<'a> {
                 .volumes
                 .iter()
                 .filter(|volume| text(&volume.class) == Some(&class.meta.name));
-            driver(class).is_some_and(|driver| driver.attaches == Some(false))
+            driver(class).is_some_and(|driver| driver.attach_required == Some(false))
                 && !has_delayed_binding(class)
                 || volumes.any(|volume| {
                     is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block)

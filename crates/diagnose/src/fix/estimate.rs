@@ -28,7 +28,7 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
 /// Turns "resolves on its own" into "unknown" if a manifest has something unmodeled that could
 /// prevent recovery. What the input omits is already covered by the hypotheses.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
-    if diagnostic.resolution != Resolution::Itself {
+    if diagnostic.resolution != Resolution::Automatic {
         return;
     }
     let Some(gap) = gaps(index, outcome, &[])

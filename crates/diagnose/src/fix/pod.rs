@@ -284,13 +284,10 @@ impl Context<'_> {
         let pod = self.pod(blocker.refs.pod.filter(|_| self.outcome.within.is_none())?)?;
         let name = pod.name();
         let mut sentence = localized!("{name} を強制削除する。", "Force delete {name}.");
-        if self
-            .outcome
-            .world
-            .attachments()
-            .iter()
-            .any(|attachment| attachment.node == id)
-        {
+        let world = &self.outcome.world;
+        let volumes = world.pod(blocker.refs.pod?)?.volumes.iter().flatten();
+        let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
+        if attachments.any(|attachment| attachment.node == id) {
             sentence = sentence.and(&localized!(
                 "ボリュームは 6 分後に強制デタッチされます。",
                 "Its volume is force-detached 6 minutes later."

@@ -72,7 +72,7 @@ impl Context<'_> {
     pub(super) fn deleted_volumes(&self, end: &World) -> Vec<(VolumeId, Loss)> {
         let losses = losses_between(self.outcome.forecast.world(), end).into_iter();
         let losses = losses
-            .filter(|loss| loss.kind.deletes())
+            .filter(|loss| loss.kind.is_deletion())
             .filter_map(|loss| Some((loss.volume, self.loss(loss)?)));
         losses.filter(|(_, loss)| !loss.ephemeral).collect()
     }

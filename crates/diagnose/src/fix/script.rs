@@ -261,7 +261,7 @@ impl Kubectl<'_> {
     fn object(&self, object: &ObjectRef) -> Option<String> {
         Some(format!(
             "{} {}{}",
-            object.kind.short(),
+            object.kind.short_name(),
             name(&object.name)?,
             self.namespace(object)?
         ))
@@ -454,7 +454,7 @@ pub(super) fn file(object: &ObjectRef) -> String {
     let parts = [
         "tsunagu",
         &object.namespace,
-        object.kind.short(),
+        object.kind.short_name(),
         &object.name,
         "yaml",
     ];

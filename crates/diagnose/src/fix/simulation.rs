@@ -95,10 +95,12 @@ impl Trial {
 /// Returns the data lost between two states, including volumes whose deletion was already pending
 /// and still is.
 pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
-    let doomed = before.volumes().filter(|(id, _)| after.is_doomed(*id));
+    let doomed = before
+        .volumes()
+        .filter(|(id, _)| after.is_pending_deletion(*id));
     let doomed = doomed.map(|(volume, _)| DataLoss {
         volume,
-        kind: LossKind::Doomed,
+        kind: LossKind::PendingDeletion,
     });
     doomed.chain(after.data_loss_since(before)).collect()
 }

@@ -63,18 +63,18 @@ impl HypothesisBuilder<'_> {
             }
         };
         self.attach(volume, &node);
-        let held_by_other_node = HeldVolume {
+        let held = HeldVolume {
             pod,
             volume,
             node,
             event,
         };
         let Some((holder, mut state)) = holder else {
-            return self.released(&held_by_other_node, None);
+            return self.released(&held, None);
         };
         let in_doubt =
             state != PodLifecycle::Running || evidence.node_lost_evidence(&holder).is_some();
-        let reachable = self.node_reachable(&held_by_other_node.node, Some(&holder), in_doubt);
+        let reachable = self.node_reachable(&held.node, Some(&holder), in_doubt);
         let finishes = reachable
             && state == PodLifecycle::Running
             && may_finish(&holder)
@@ -82,15 +82,13 @@ impl HypothesisBuilder<'_> {
         if finishes {
             state = PodLifecycle::Finished;
         }
-        let holder_id = self.add_pod(&holder, state, &held_by_other_node.node);
+        let holder_id = self.add_pod(&holder, state, &held.node);
         self.mount(holder_id, &claim);
         let others = evidence
             .index
             .consumers(self.namespace, &claim)
             .filter(|other| {
-                other.node_name() == Some(&held_by_other_node.node)
-                    && other.status.is_some()
-                    && !other.finished()
+                other.node_name() == Some(&held.node) && other.status.is_some() && !other.finished()
             });
         for other in others.take(MAX_NEIGHBORS) {
             let other = self.add_neighbor(other);
@@ -102,13 +100,13 @@ impl HypothesisBuilder<'_> {
                     .meta
                     .creation_timestamp
                     .max_age()
-                    .or(event.and_then(|event| event.first.max_age()));
-                self.maybe_out_of_service(&holder, &held_by_other_node.node, replaced);
+                    .or(event.and_then(|event| event.first_seen.max_age()));
+                self.maybe_out_of_service(&holder, &held.node, replaced);
             }
             PodLifecycle::Terminating | PodLifecycle::Finished | PodLifecycle::Stopped
                 if !finishes =>
             {
-                self.released(&held_by_other_node, Some((&holder, holder_id)))
+                self.released(&held, Some((&holder, holder_id)))
             }
             _ => {}
         }
@@ -209,14 +207,11 @@ impl HypothesisBuilder<'_> {
 
     /// Handles a volume that no pod on the other node needs any more, or soon will not. The elapsed
     /// time shows whether the detach is progressing.
-    fn released(&mut self, held_by_other_node: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
+    fn released(&mut self, held: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
         let &HeldVolume {
             pod, volume, event, ..
-        } = held_by_other_node;
-        let key = (
-            self.volume(volume).meta.name.clone(),
-            held_by_other_node.node.clone(),
-        );
+        } = held;
+        let key = (self.volume(volume).meta.name.clone(), held.node.clone());
         let watched = self.observed.released.get(&key).copied();
         // The pod that the event names was deleted at some point since, possibly just now.
         let was_in_use = event.is_some_and(|event| {
@@ -235,11 +230,11 @@ impl HypothesisBuilder<'_> {
         }) {
             self.fails(Operation::Detach(volume), Symptom::State);
         }
-        if !self.node_reachable(&held_by_other_node.node, holder.map(|(pod, _)| pod), true) {
+        if !self.node_reachable(&held.node, holder.map(|(pod, _)| pod), true) {
             let since = event
-                .and_then(|event| event.last.max_age())
+                .and_then(|event| event.last_seen.max_age())
                 .or(pod.meta.creation_timestamp.max_age());
-            let forced = MAX_WAIT_FOR_UNMOUNT.as_secs();
+            let forced = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
             if watched.is_none() {
                 self.hypothesis.head_start += since.unwrap_or(forced).min(forced);
             }
@@ -286,11 +281,11 @@ impl HypothesisBuilder<'_> {
             self.evidence
                 .events_of(pod)
                 .filter(unwanted)
-                .map(|event| event.first)
+                .map(|event| event.first_seen)
                 .max_by_key(|first| first.ago),
             holder
                 .and_then(|(holder, _)| self.evidence.latest_event(holder, &[MessageKind::Killing]))
-                .map(|event| event.last),
+                .map(|event| event.last_seen),
             Some(pod.meta.creation_timestamp)
                 .filter(|created| !was_in_use || created.ago <= Some(limit)),
         ];
@@ -317,10 +312,10 @@ impl HypothesisBuilder<'_> {
         let operation =
             terminating.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
         if let Some((_, id)) = terminating {
-            self.pod(id).ended.get_or_insert_default();
+            self.pod(id).finished_at.get_or_insert_default();
         }
         // Elapsed time is evidence only if both the node and the pod are in the input.
-        let confirmed = self.evidence.node_health(&held_by_other_node.node) == NodeHealth::Ready
+        let confirmed = self.evidence.node_health(&held.node) == NodeHealth::Ready
             && !self
                 .hypothesis
                 .assumed

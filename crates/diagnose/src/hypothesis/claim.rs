@@ -62,7 +62,7 @@ impl HypothesisBuilder<'_> {
         let outdated = claim.status.is_none()
             && (self.observed.truncated
                 || !claim.meta.name.is_empty()
-                    && event.is_some_and(|event| event.first.ago <= event.last.ago));
+                    && event.is_some_and(|event| event.first_seen.ago <= event.last_seen.ago));
         let consumer = self
             .consumers(name)
             .into_iter()

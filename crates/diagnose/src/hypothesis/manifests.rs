@@ -56,7 +56,7 @@ impl Hypothesis {
         });
         // It would also let a pod terminate whose unmount is long overdue.
         let limit = (self.timings.unmount.latest + self.timings.node_status_update.latest)
-            .as_secs()
+            .as_secs_ceil()
             + SLOW_CALL_SECS;
         let unmounting = (0..).zip(&slice.pods).filter(|(_, pod)| {
             unmounting_since(pod).is_some_and(|since| since.ago > Some(limit))
@@ -86,7 +86,7 @@ impl Hypothesis {
             head_start: self.head_start,
             ..Hypothesis::default()
         };
-        Some((hypothesis, index.world(&slice)?))
+        Some((hypothesis, index.snapshot(&slice)?))
     }
 
     fn slice<'s>(&self, index: &Index<'s>) -> Option<Slice<'s>> {

@@ -3,7 +3,7 @@
 
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
-use crate::convert::{Neighbourhood, affinity, is_accessible, ordinal, workload_key};
+use crate::convert::{Neighborhood, affinity, is_accessible, ordinal, workload_key};
 use crate::evidence::{NodeHealth, PodLifecycle};
 use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, is_multi_node, text};
 use tsunagu_kubectl::placeholder;
@@ -62,7 +62,7 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter_map(|pod| Some(&self.observed.controller_of(pod)?.template));
         let pods = cluster.pods.iter().chain(templates);
-        let neighbourhood = Neighbourhood::new(
+        let neighborhood = Neighborhood::new(
             pods.map(|pod| {
                 (
                     pod.meta.namespace_or_default(),
@@ -73,7 +73,7 @@ impl HypothesisBuilder<'_> {
         );
         let simulated = |pod: &Pod| cluster.pods.get(&pod.meta.namespace, pod.name()).is_some();
         for node in cluster.nodes.iter_mut() {
-            node.background = index.background(node, simulated, &neighbourhood);
+            node.background = index.background(node, simulated, &neighborhood);
         }
     }
 
@@ -255,7 +255,7 @@ impl HypothesisBuilder<'_> {
         };
         let fits = |node: &&Node| next.allows(node) && index.has_room(node, &next);
         // Topology domains cannot be sampled: any node may change the result.
-        let neighbourhood = Neighbourhood::new(vec![(
+        let neighborhood = Neighborhood::new(vec![(
             next.meta.namespace_or_default(),
             &next.constraints.scheduling,
         )]);
@@ -264,7 +264,7 @@ impl HypothesisBuilder<'_> {
                 && observed
                     .pods
                     .iter()
-                    .any(|other| neighbourhood.includes(other))
+                    .any(|other| neighborhood.includes(other))
         {
             observed
                 .nodes

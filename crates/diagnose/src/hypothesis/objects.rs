@@ -47,7 +47,7 @@ pub(super) fn observed_or_default<T: Object>(table: &Table<T>, namespace: &str, 
 
 /// Converts an error in the status of an object into a symptom.
 pub(super) fn reported(error: &Fact<String>) -> Symptom {
-    Symptom::Message(Message::read(&error.value), (error.line, error.line))
+    Symptom::Message(Message::parse(&error.value), (error.line, error.line))
 }
 
 impl HypothesisBuilder<'_> {

@@ -71,8 +71,12 @@ impl HypothesisBuilder<'_> {
     /// to be, unless it is `in_doubt`.
     pub(super) fn node_reachable(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
         let Some(id) = self.add_node(name) else {
-            self.hypothesis.head_start +=
-                self.hypothesis.timings.orphaned_pod_gc.earliest.as_secs();
+            self.hypothesis.head_start += self
+                .hypothesis
+                .timings
+                .orphaned_pod_gc
+                .earliest
+                .as_secs_ceil();
             return false;
         };
         let lost = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
@@ -93,7 +97,7 @@ impl HypothesisBuilder<'_> {
                 node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
             }
             // Do not evict pods unless the input shows their eviction.
-            node.since.ago.get_or_insert(0);
+            node.last_transition.ago.get_or_insert(0);
         }
         reachable
     }
@@ -132,7 +136,7 @@ impl HypothesisBuilder<'_> {
         {
             self.fails(Operation::Unmount(id), event.into());
         } else if let Some(since) = unmounting_since(pod)
-            .filter(|since| since.ago > Some(self.hypothesis.timings.unmount.latest.as_secs()))
+            .filter(|since| since.ago > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil()))
         {
             if since.ago > Some(self.release_secs() + SLOW_CALL_SECS)
                 || self.assume_likely(Question::UnmountFails(pod.name().into()))
@@ -152,20 +156,20 @@ impl HypothesisBuilder<'_> {
 
     /// Returns how many seconds the containers of a terminating pod may take to stop.
     pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
-        let grace = Millis::secs(pod.constraints.grace.into());
+        let grace = Millis::secs(pod.constraints.grace_period_seconds.into());
         if grace > MAX_GRACE_PERIOD {
-            self.hypothesis.untried = Some(Question::PodRuns(pod.name().into()));
+            self.hypothesis.unexplored = Some(Question::PodRuns(pod.name().into()));
         }
         let stop = &mut self.hypothesis.timings.container_stop.latest;
         *stop = (*stop).max(grace.min(MAX_GRACE_PERIOD));
-        stop.as_secs()
+        stop.as_secs_ceil()
     }
 
     /// Returns the seconds from the exit of a pod's last container until its node reports the
     /// volume as no longer in use.
     pub(super) fn release_secs(&self) -> u64 {
         (self.hypothesis.timings.unmount.latest + self.hypothesis.timings.node_status_update.latest)
-            .as_secs()
+            .as_secs_ceil()
     }
 
     fn container_failure(&mut self, pod: &Pod, id: PodId) {
@@ -263,15 +267,17 @@ impl HypothesisBuilder<'_> {
                     self.held_by_other_node(pod, id, Some(name), None)
                 }
                 Some(attachment) if let Some(error) = &attachment.attach_error => {
-                    let (message, lines) =
-                        (Message::read(&error.value), lines(&attachment.attach_error));
+                    let (message, lines) = (
+                        Message::parse(&error.value),
+                        lines(&attachment.attach_error),
+                    );
                     let (_, volume) = self.referenced_volume(id, Some(name));
                     self.error(
                         Operation::Attach(volume, node),
                         &Event {
                             message,
                             lines,
-                            first: attachment.meta.creation_timestamp,
+                            first_seen: attachment.meta.creation_timestamp,
                             ..Event::default()
                         },
                     );
@@ -361,7 +367,7 @@ impl HypothesisBuilder<'_> {
         {
             self.assume_attached(id);
             // The kubelet reports its progress every minute while it is changing ownership.
-            let stalled = event.outdated()
+            let stalled = event.is_outdated()
                 && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
             return self.failure(
                 Operation::Mount(id),
@@ -385,19 +391,21 @@ impl HypothesisBuilder<'_> {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
         let timings = &mut self.hypothesis.timings;
-        let (slow, patience) = if attaching {
+        let (slow, slow_after_secs) = if attaching {
             (&mut timings.attach, SLOW_CALL_SECS)
         } else {
             (&mut timings.container_start, SLOW_START_SECS)
         };
-        (slow.typical, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
+        (slow.typical, slow.latest) =
+            (Millis::secs(slow_after_secs), Millis::secs(slow_after_secs));
         let since = scheduled
-            .and_then(|event| event.last.max_age())
+            .and_then(|event| event.last_seen.max_age())
             .or(pod.meta.creation_timestamp.max_age());
         let warning = evidence.newest(pod, |event| {
-            event.unrecognized_failure() && event.reason != "FailedScheduling"
+            event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
-        let recent = timeout.or(warning).is_none() && since.is_some_and(|since| since < patience);
+        let recent =
+            timeout.or(warning).is_none() && since.is_some_and(|since| since < slow_after_secs);
         if let Some(event) = scheduled.filter(|_| recent) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
@@ -448,7 +456,7 @@ impl HypothesisBuilder<'_> {
 /// pkg/kubelet/kubelet.go).
 pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
     pod.claim_names().next()?;
-    [pod.ended?, pod.meta.deleted.as_ref()?.value]
+    [pod.finished_at?, pod.meta.deleted.as_ref()?.value]
         .into_iter()
         .min_by_key(|when| when.ago)
 }

@@ -60,12 +60,14 @@ impl HypothesisBuilder<'_> {
             !provisioner
                 .into_iter()
                 .chain(first_consumer)
-                .any(|other| event.older_than(other))
+                .any(|other| event.is_older_than(other))
         });
         // The PV controller's error stays in the event list for an hour after the PVC is bound.
         let outdated = claim.status.is_none()
             && !placeholder::is(name)
-            && classless.is_some_and(|event| event.last.ago.is_some() && event.first == event.last);
+            && classless.is_some_and(|event| {
+                event.last_seen.ago.is_some() && event.first_seen == event.last_seen
+            });
         if outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
         }
@@ -141,7 +143,7 @@ impl HypothesisBuilder<'_> {
             !observed
                 .commands
                 .iter()
-                .any(|command| KubectlArgs::read(command).name == class.meta.name)
+                .any(|command| KubectlArgs::parse(command).name == class.meta.name)
                 && binding
                     .zip(class.binding.value())
                     .is_none_or(|(wanted, actual)| *actual == wanted)
@@ -168,7 +170,7 @@ impl HypothesisBuilder<'_> {
                 .as_ref()
                 .is_some_and(|selector| !selector.value.is_empty())
         {
-            self.hypothesis.untried = Some(Question::DefaultClass);
+            self.hypothesis.unexplored = Some(Question::DefaultClass);
         }
         let name = name
             .or(only.map(|class| class.meta.name.as_str()))
@@ -297,7 +299,7 @@ impl HypothesisBuilder<'_> {
             && claim.meta.creation_timestamp.ago < Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)
         {
-            self.hypothesis.untried = Some(Question::ClaimPending(claim.name().into()));
+            self.hypothesis.unexplored = Some(Question::ClaimPending(claim.name().into()));
         }
         // A matching PV would have been bound by now, so the PVC has a requirement that the input
         // does not show.
@@ -373,7 +375,7 @@ impl HypothesisBuilder<'_> {
                         .get(self.namespace, placeholder::observed_name(pod.name()))
                 })?)
                 .filter(|event| event.message.kind == MessageKind::Unschedulable)
-                .filter_map(|event| event.first.ago)
+                .filter_map(|event| event.first_seen.ago)
                 .max()
         };
         let (own, before): (Vec<_>, Vec<_>) = evidence.events_of(claim).partition(|event| {
@@ -384,23 +386,27 @@ impl HypothesisBuilder<'_> {
         });
         // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
         let at_once = before.is_empty() && claim.selected_node.is_none();
-        let since = own.iter().filter_map(|event| event.first.ago).max().max(
-            claim
-                .meta
-                .creation_timestamp
-                .ago
-                .or_else(unbound)
-                .filter(|_| at_once),
-        );
+        let since = own
+            .iter()
+            .filter_map(|event| event.first_seen.ago)
+            .max()
+            .max(
+                claim
+                    .meta
+                    .creation_timestamp
+                    .ago
+                    .or_else(unbound)
+                    .filter(|_| at_once),
+            );
         let all_events = (claim.status.is_some() || placeholder::is(claim.name()))
             && self
                 .observed
                 .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
         let repeated = requested
-            .last
+            .last_seen
             .ago
-            .is_none_or(|last| requested.first.ago > Some(last.saturating_add(60)));
+            .is_none_or(|last| requested.first_seen.ago > Some(last.saturating_add(60)));
         let works = match since {
             _ if started.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)

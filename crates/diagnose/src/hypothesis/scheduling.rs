@@ -126,13 +126,13 @@ impl HypothesisBuilder<'_> {
                 .blocked_since(Subject::Pod(pod))
                 .and_then(When::max_age)
                 .is_some_and(|age| age < AUTOSCALER_SCAN_SECS);
-        if pod.status.is_none() && event.outdated() {
-            self.hypothesis.untried = Some(Question::Blocked(Kind::Pod, pod.name().into()));
+        if pod.status.is_none() && event.is_outdated() {
+            self.hypothesis.unexplored = Some(Question::Blocked(Kind::Pod, pod.name().into()));
         } else if fresh
             && event.message.text.contains("Insufficient")
             && !self.observed.lists(Kind::Node)
         {
-            self.hypothesis.untried = Some(Question::NodeJoins);
+            self.hypothesis.unexplored = Some(Question::NodeJoins);
         }
     }
 
@@ -153,7 +153,7 @@ impl HypothesisBuilder<'_> {
         gated
             || pod.meta.creation_timestamp.ago > Some(SCHEDULER_LATENCY_SECS)
                 && (pod.other_scheduler().is_some()
-                    || pod.considered == Some(false) && claims_known)
+                    || pod.seen_by_scheduler == Some(false) && claims_known)
     }
 
     /// Adds the PVCs of a pod and returns whether any is Pending. The observed status of a PVC
@@ -478,14 +478,14 @@ impl HypothesisBuilder<'_> {
     /// labels show which.
     fn infer_volume_topology(&mut self, id: PodId, volumes: &[VolumeId], reasons: &[FilterReason]) {
         let (cluster, evidence) = (&self.hypothesis.cluster, self.evidence);
-        let labelled = cluster
+        let labeled = cluster
             .nodes
             .iter()
             .all(|node| !node.labels.is_empty() || node.meta.name == placeholder::SPARE_NODE);
-        let topology_known = |object_id: &VolumeId| {
-            labelled
+        let topology_known = |id: &VolumeId| {
+            labeled
                 && self.observed.lists(Kind::Node)
-                && affinity(&cluster.volumes[object_id.index()]).is_some()
+                && affinity(&cluster.volumes[id.index()]).is_some()
         };
         let Some(&volume) = volumes
             .last()
@@ -530,7 +530,7 @@ impl HypothesisBuilder<'_> {
             match hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown) {
                 Some(node) => self
                     .add_node(&node)
-                    .is_some_and(|object_id| !self.node(object_id).is_schedulable())
+                    .is_some_and(|id| !self.node(id).is_schedulable())
                     .then_some(node),
                 None => unavailable
                     .into_iter()

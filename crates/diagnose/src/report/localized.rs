@@ -34,40 +34,40 @@ pub fn diagnose_objects<'o>(
 /// action come first.
 #[must_use]
 pub fn storage_diagnostics(observed: &ObservedState, lang: Lang) -> Vec<LocalizedDiagnostic> {
-    Diagnostics::new(&triage::storage_diagnostics(observed), observed, lang).answers
+    Diagnostics::new(&triage::storage_diagnostics(observed), observed, lang).items
 }
 
 impl Diagnostics {
-    fn new(answers: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
-        let mut ask: Vec<LocalizedNextStep> = Vec::new();
-        for step in answers
+    fn new(items: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
+        let mut steps: Vec<LocalizedNextStep> = Vec::new();
+        for step in items
             .iter()
             .flat_map(|diagnostic| next_steps(diagnostic, observed))
         {
             let localized_step = LocalizedNextStep {
                 command: step.command.clone(),
-                settles: step.settles.get(lang).into(),
+                shows: step.shows.get(lang).into(),
             };
-            if !ask
+            if !steps
                 .iter()
                 .any(|known| known.command == localized_step.command)
             {
-                ask.push(localized_step);
+                steps.push(localized_step);
             }
         }
-        let answers: Vec<LocalizedDiagnostic> = answers
+        let items: Vec<LocalizedDiagnostic> = items
             .iter()
             .map(|diagnostic| diagnostic.localized(lang))
             .collect();
         let cluster = cluster_options(observed);
-        let commands = ask.iter_mut().map(|ask| &mut ask.command);
+        let commands = steps.iter_mut().map(|steps| &mut steps.command);
         commands
             .filter(|command| command.starts_with("kubectl"))
             .for_each(|command| *command += &cluster);
         Diagnostics {
-            answers,
-            ask,
-            unread: observed.unread.clone(),
+            items,
+            next_steps: steps,
+            unparsed_lines: observed.unparsed_lines.clone(),
         }
     }
 }

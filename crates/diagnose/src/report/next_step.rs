@@ -12,13 +12,13 @@ use tsunagu_kubectl::parse::KubectlArgs;
 pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<NextStep> {
     let is_new = |step: &NextStep| !has_output(observed, &step.command);
     let new: Vec<NextStep> = diagnostic
-        .ask
+        .next_steps
         .iter()
         .filter(|step| is_new(step))
         .cloned()
         .collect();
     let Some(first) = diagnostic
-        .ask
+        .next_steps
         .first()
         .filter(|_| new.is_empty() && diagnostic.resolution == Resolution::Unknown)
     else {
@@ -27,7 +27,7 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
     let namespace = in_namespace(&diagnostic.namespace);
     let dump = NextStep::new(
         &format!("kubectl get pod,pvc,pv,node,volumeattachment,event{namespace} -o yaml"),
-        first.settles.clone(),
+        first.shows.clone(),
     );
     let watch = NextStep::new(
         &format!("kubectl get event{namespace} -w"),
@@ -45,7 +45,7 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
 
 /// Whether the input has everything that a kubectl command would print.
 fn has_output(observed: &ObservedState, command: &str) -> bool {
-    let wanted = KubectlArgs::read(command);
+    let wanted = KubectlArgs::parse(command);
     // Events and nodes together come from a dump, in which a kind without objects leaves no trace.
     let dump = observed.lists(Kind::Event) && observed.lists(Kind::Node) && wanted.kinds.len() > 1;
     let has_kind = |&kind: &Kind| {
@@ -64,7 +64,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
         .commands
         .iter()
         .filter(|command| !command.contains('|'))
-        .map(|command| KubectlArgs::read(command))
+        .map(|command| KubectlArgs::parse(command))
         .any(|run| {
             let scope = !namespaced
                 || run.all_namespaces
@@ -127,8 +127,8 @@ fn shows<T: Object>(
 ) -> Option<bool> {
     let has_events = observed.all_events_complete || !matches!(T::KIND, Kind::Pod | Kind::Pvc);
     let shown = |object: &T| match (wanted.verb, wanted.output) {
-        ("describe", _) => object.meta().described || object.meta().dumped && has_events,
-        (_, "yaml") => object.meta().dumped && has_row(object),
+        ("describe", _) => object.meta().described || object.meta().has_manifest && has_events,
+        (_, "yaml") => object.meta().has_manifest && has_row(object),
         _ => has_row(object),
     };
     if !wanted.name.is_empty() {

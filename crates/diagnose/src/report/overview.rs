@@ -44,7 +44,7 @@ impl VolumeOverview {
     /// Returns whether any pod is waiting for the volume.
     #[must_use]
     pub fn is_awaited(&self) -> bool {
-        self.wanted_elsewhere || self.pods.iter().any(|pod| pod.state == PodState::Waits)
+        self.wanted_elsewhere || self.pods.iter().any(|pod| pod.state == PodState::Waiting)
     }
 }
 
@@ -53,7 +53,7 @@ impl NodeOverview {
     /// for.
     #[must_use]
     pub fn needs_attention(&self) -> bool {
-        self.state != NodeState::Well
+        self.state != NodeState::Healthy
             || self.cordoned
             || self.volumes.iter().any(VolumeOverview::is_awaited)
     }
@@ -64,9 +64,9 @@ impl NodeOverview {
 pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
     let index = Index::new(observed);
     let state = |name: &str| match observed.nodes.get("", name) {
-        Some(node) if !node.ready() => NodeState::Silent,
-        None if observed.lists(Kind::Node) => NodeState::Gone,
-        _ => NodeState::Well,
+        Some(node) if !node.ready() => NodeState::Unreachable,
+        None if observed.lists(Kind::Node) => NodeState::Deleted,
+        _ => NodeState::Healthy,
     };
     let mut nodes: BTreeMap<&str, Vec<VolumeOverview>> = observed
         .nodes
@@ -91,7 +91,7 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             };
             let state = pod_state(pod, state(node));
             let volume = by_node.entry(node).or_default();
-            volume.attached_here |= attachments.is_empty() && state != PodState::Waits;
+            volume.attached_here |= attachments.is_empty() && state != PodState::Waiting;
             volume.pods.push(PodPicture {
                 name: pod.meta.name.clone(),
                 state,
@@ -132,8 +132,8 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
 fn pod_state(pod: &Pod, node: NodeState) -> PodState {
     let starting = pod.status.value().is_some_and(PodStatus::is_starting);
     match node {
-        _ if starting && pod.running != Some(true) => PodState::Waits,
-        NodeState::Well => PodState::Uses,
+        _ if starting && pod.running != Some(true) => PodState::Waiting,
+        NodeState::Healthy => PodState::Using,
         _ => PodState::Unconfirmed,
     }
 }

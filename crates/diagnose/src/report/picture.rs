@@ -31,7 +31,7 @@ pub struct NodePicture {
     pub state: NodeState,
     /// The attached volume: the name of its PVC, or of the PV if the PVC is unknown.
     #[serde(rename = "disk")]
-    pub disk: Option<String>,
+    pub volume: Option<String>,
     /// The pods on the node.
     pub pods: Vec<PodPicture>,
 }
@@ -41,13 +41,13 @@ pub struct NodePicture {
 pub enum NodeState {
     /// There is no evidence that the node is unhealthy.
     #[serde(rename = "Well")]
-    Well,
+    Healthy,
     /// The node is unreachable.
     #[serde(rename = "Silent")]
-    Silent,
+    Unreachable,
     /// The node is no longer in the cluster.
     #[serde(rename = "Gone")]
-    Gone,
+    Deleted,
     /// Not a node, but a placeholder for an unscheduled pod.
     Unscheduled,
     /// Not a node, but the storage backend, which holds the volumes that are not attached.
@@ -69,10 +69,10 @@ pub struct PodPicture {
 pub enum PodState {
     /// The pod is using the volume.
     #[serde(rename = "Uses")]
-    Uses,
+    Using,
     /// The pod is waiting for the volume.
     #[serde(rename = "Waits")]
-    Waits,
+    Waiting,
     /// The pod's node is unreachable, so whether it still uses the volume is unknown.
     Unconfirmed,
 }
@@ -84,10 +84,10 @@ pub struct Pictures {
     pub now: Picture,
     /// What happens if no action is taken. Empty if it will not recover or the outcome is unknown.
     #[serde(rename = "itself")]
-    pub itself: Vec<Frame>,
+    pub without_action: Vec<Frame>,
     /// What happens after each of the diagnostic's fixes.
     #[serde(rename = "ways")]
-    pub ways: Vec<Vec<Frame>>,
+    pub fixes: Vec<Vec<Frame>>,
 }
 
 /// The state from a given time onward. In the last frame of a sequence, the problem is resolved.
@@ -134,13 +134,13 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
     if diagnosis.resolution() == Resolution::Unknown {
         // Do not draw an assumption as a fact.
         for node in &mut now.nodes {
-            if node.state == NodeState::Silent
+            if node.state == NodeState::Unreachable
                 && !observed
                     .nodes
                     .get("", &node.name)
                     .is_some_and(|node| node.is_not_ready())
             {
-                node.state = NodeState::Well;
+                node.state = NodeState::Healthy;
             }
             let unconfirmed = |name: &str| {
                 observed
@@ -150,13 +150,13 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
             };
             node.pods
                 .iter_mut()
-                .filter(|pod| pod.state == PodState::Uses && unconfirmed(&pod.name))
+                .filter(|pod| pod.state == PodState::Using && unconfirmed(&pod.name))
                 .for_each(|pod| pod.state = PodState::Unconfirmed);
         }
         return Some(Pictures {
             now,
-            itself: Vec::new(),
-            ways: Vec::new(),
+            without_action: Vec::new(),
+            fixes: Vec::new(),
         });
     }
     let fixes = fix::fixes(&evidence.index, outcome);
@@ -166,15 +166,15 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
             .find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
         scene.frames(&fix::Simulation::run(world, &fix.actions)?.commands)
     };
-    let ways = diagnostic
-        .ways
+    let fixes = diagnostic
+        .fixes
         .iter()
         .map(|localized_fix| frames(localized_fix).unwrap_or_default())
         .collect();
     Some(Pictures {
         now,
-        itself: scene.frames(&[]).unwrap_or_default(),
-        ways,
+        without_action: scene.frames(&[]).unwrap_or_default(),
+        fixes,
     })
 }
 
@@ -192,7 +192,7 @@ impl Scene<'_> {
             .forecast
             .world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
-        let last = (end.now() - world.now()).as_secs().max(1);
+        let last = (end.now() - world.now()).as_secs_ceil().max(1);
         commands
             .iter()
             .try_for_each(|command| world.apply(command).map(drop))
@@ -258,24 +258,24 @@ impl Scene<'_> {
         }
         let nodes = [first].into_iter().chain(ids).filter_map(|id| {
             let state = match world.node(id)? {
-                node if node.ready() => NodeState::Well,
-                node if node.removed_at.is_some() => NodeState::Gone,
-                _ => NodeState::Silent,
+                node if node.ready() => NodeState::Healthy,
+                node if node.removed_at.is_some() => NodeState::Deleted,
+                _ => NodeState::Unreachable,
             };
             let pods: Vec<_> = consumers(world, id)
                 .into_iter()
                 .filter_map(|pod| self.pod(world, pod, state))
                 .collect();
-            let disk = world
+            let volume = world
                 .attachments_of(self.volume)
                 .any(|item| item.node == id && item.attached)
                 .then(|| label.into());
             let name = placeholder::observed_name(&self.outcome.node(id).meta.name).into();
-            (state != NodeState::Gone || disk.is_some() || !pods.is_empty()).then_some(
+            (state != NodeState::Deleted || volume.is_some() || !pods.is_empty()).then_some(
                 NodePicture {
                     name,
                     state,
-                    disk,
+                    volume,
                     pods,
                 },
             )
@@ -310,9 +310,9 @@ impl Scene<'_> {
             }
         };
         let state = match pod.phase {
-            _ if node != NodeState::Well => PodState::Unconfirmed,
-            PodPhase::Pending => PodState::Waits,
-            _ => PodState::Uses,
+            _ if node != NodeState::Healthy => PodState::Unconfirmed,
+            PodPhase::Pending => PodState::Waiting,
+            _ => PodState::Using,
         };
         Some(PodPicture { name, state })
     }

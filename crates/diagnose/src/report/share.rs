@@ -30,7 +30,7 @@ pub fn minimize(
     };
     let diagnose = |items: &[Item], prompt| {
         let diagnostics =
-            localized::diagnose_all(&read(&print(observed, items, prompt)), Lang::En).answers;
+            localized::diagnose_all(&read(&print(observed, items, prompt)), Lang::En).items;
         let mut found = diagnostics
             .into_iter()
             .find(|candidate| candidate.object == object)?;
@@ -42,7 +42,7 @@ pub fn minimize(
     };
     let mut items = items(observed, diagnostic, &names);
     let same = |other: &LocalizedDiagnostic| {
-        (other.cause, other.ends) == (diagnostic.cause, diagnostic.ends)
+        (other.cause, other.resolution) == (diagnostic.cause, diagnostic.resolution)
     };
     let (prompt, expected) = [true, false]
         .into_iter()

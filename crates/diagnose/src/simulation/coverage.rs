@@ -98,7 +98,7 @@ impl Gap {
     pub(crate) fn sentence(&self) -> Text {
         match self {
             Gap::MissingKind(kind) => {
-                let kind = kind.short();
+                let kind = kind.short_name();
                 localized!(
                     "入力に {kind} の完全な一覧がありません。",
                     "The input has no complete list of the resource kind {kind}."
@@ -334,7 +334,7 @@ impl<'a, 's> Coverage<'a, 's> {
                 observed
                     .drivers
                     .get("", driver)
-                    .is_none_or(|driver| driver.attaches != Some(false))
+                    .is_none_or(|driver| driver.attach_required != Some(false))
             };
             if pod.is_ready()
                 && text(&volume.driver).is_some_and(attaches)

@@ -45,7 +45,9 @@ impl Loss {
 
     /// `pv/NAME` if the PV is deleted, now or later; `pv/?` if the input does not name it.
     pub(crate) fn deletes(&self) -> Option<String> {
-        self.kind.deletes().then(|| Kind::Pv.object(&self.volume))
+        self.kind
+            .is_deletion()
+            .then(|| Kind::Pv.object(&self.volume))
     }
 
     /// What is lost, followed by the policies that had to be assumed.
@@ -56,7 +58,7 @@ impl Loss {
                 "{ja} はデータごと削除されます。",
                 "Deletes {en} and its data."
             ),
-            LossKind::Doomed => localized!(
+            LossKind::PendingDeletion => localized!(
                 "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
                 "Deletes {en} and its data as soon as no pod uses the PVC."
             ),
@@ -114,7 +116,7 @@ impl Loss {
         reclaim
             .into_iter()
             .chain(retention)
-            .filter(|_| self.kind.deletes())
+            .filter(|_| self.kind.is_deletion())
     }
 }
 

@@ -14,10 +14,10 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         return Vec::new();
     }
     let object = || "etcd".to_owned();
-    let found = |complaint: Symptom| {
+    let found = |symptom: Symptom| {
         etcd.symptoms
             .iter()
-            .find(|(known, _)| *known == complaint)
+            .find(|(known, _)| *known == symptom)
             .map(|(_, line)| (*line, *line))
     };
     let names = if etcd.mentioned_members.is_empty() {
@@ -71,8 +71,8 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ),
         ),
     ];
-    for (complaint, sentence, reason) in mismatch {
-        let Some(source_lines) = found(complaint) else {
+    for (symptom, sentence, reason) in mismatch {
+        let Some(source_lines) = found(symptom) else {
             continue;
         };
         return vec![
@@ -86,7 +86,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                         &["etcdctl member list".into(), "etcdctl endpoint status --cluster -w table".into()],
                         Some(localized!("空にする側を間違えると、データが失われます。先にスナップショットを取得してください。", "Emptying the wrong side loses the data. Take a snapshot first.")),
                     )
-                    .ask("etcdctl endpoint status --cluster -w json".into(), localized!("各メンバーのクラスター ID とリビジョン", "the cluster ID and revision of each member")),
+                    .next_steps("etcdctl endpoint status --cluster -w json".into(), localized!("各メンバーのクラスター ID とリビジョン", "the cluster ID and revision of each member")),
             ];
     }
     if let Some(diagnostic) = stale_member(evidence, etcd) {
@@ -146,7 +146,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                         &[],
                         None,
                     )
-                    .ask(
+                    .next_steps(
                         "etcdctl member list".into(),
                         localized!(
                             "メンバーの数と、到達できないメンバー",
@@ -258,7 +258,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     &[],
                     &[source_lines],
                 )
-                .ask(
+                .next_steps(
                     "etcdctl member list".into(),
                     localized!(
                         "unstarted のメンバーがあるか。あれば、先に起動するか削除します",
@@ -316,7 +316,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                         &[line],
                     )
                     .advice(fix, &commands, None)
-                    .ask(
+                    .next_steps(
                         "etcdctl endpoint health --cluster".into(),
                         localized!(
                             "ほかのメンバーが応答しているか",
@@ -341,7 +341,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     &[],
                     &[source_lines],
                 )
-                .ask(
+                .next_steps(
                     "etcdctl endpoint health --cluster".into(),
                     localized!(
                         "いくつのメンバーが応答しているか",
@@ -365,7 +365,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     &[],
                     &source_lines,
                 )
-                .ask(
+                .next_steps(
                     "etcdctl endpoint health --cluster".into(),
                     localized!(
                         "いくつのメンバーが応答しているか",
@@ -387,7 +387,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 "現在応答しているかどうかは、入力からは分かりません。",
                 "The input does not show whether they are reachable."
             ))
-            .ask(
+            .next_steps(
                 "etcdctl endpoint health --cluster".into(),
                 localized!(
                     "いくつのメンバーが応答しているか",

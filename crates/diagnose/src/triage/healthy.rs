@@ -103,7 +103,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 &[],
                 &[(line, line)],
             )
-            .ask(
+            .next_steps(
                 format!("kubectl get pvc {name}{namespace_flag}"),
                 localized!("PVC {name} のステータス", "the status of PVC {name}"),
             ),
@@ -131,7 +131,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     ] = &mut diagnostics[..]
         && !complete
     {
-        only.ask.extend(NextStep::new(
+        only.next_steps.extend(NextStep::new(
             "kubectl get node,pv,volumeattachment",
             localized!(
                 "ノードと PV にも問題がないか",
@@ -162,7 +162,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
-            .ask(command, localized!("最新のイベント", "its latest events"));
+            .next_steps(command, localized!("最新のイベント", "its latest events"));
     }
     let warning = evidence.newest(pod, |event| {
         use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
@@ -173,7 +173,10 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     });
     let moved = warning.filter(|event| {
         event.message.kind == MessageKind::AttachedElsewhere
-            && event.last.ago.is_some_and(|ago| ago < RECENT_MOVE_SECS)
+            && event
+                .last_seen
+                .ago
+                .is_some_and(|ago| ago < RECENT_MOVE_SECS)
     });
     let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
     if let Some(event) =
@@ -193,7 +196,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[],
                 &[event.lines],
             )
-            .ask(
+            .next_steps(
                 "kubectl get volumeattachments".into(),
                 localized!(
                     "ボリュームが以前のノードにもアタッチされたままか",
@@ -223,7 +226,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[],
                 &[source_lines],
             )
-            .ask(
+            .next_steps(
                 format!(
                     "kubectl get pod{} -o wide",
                     in_namespace(&pod.meta.namespace)
@@ -253,7 +256,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[],
                 &[(line, line)],
             )
-            .ask(
+            .next_steps(
                 format!(
                     "kubectl get pod {name}{} -o wide",
                     in_namespace(&pod.meta.namespace)

@@ -191,8 +191,8 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 ),
                 pod.lines(),
             )?;
-            found.ask.clear();
-            Some(found.ask(
+            found.next_steps.clear();
+            Some(found.next_steps(
                 format!(
                     "kubectl get pod {name}{} -o yaml",
                     in_namespace(&pod.meta.namespace)
@@ -290,13 +290,13 @@ fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Diagnostic
     let started = evidence.latest_event(object, &[MessageKind::Started]);
     let remount_failed = |event: &Event| {
         (event.message.kind == MessageKind::MountFailed || event.reason == "FailedMount")
-            && started.is_some_and(|started| started.older_than(event))
+            && started.is_some_and(|started| started.is_older_than(event))
     };
     let event = evidence.newest(object, |event| {
         event.reason.starts_with("VolumeCondition") || remount_failed(event)
     })?;
     let (name, message) = (T::KIND.object(&object.meta().name), &event.message.text);
-    (event.reason != "VolumeConditionNormal" && !event.outdated()).then(|| {
+    (event.reason != "VolumeConditionNormal" && !event.is_outdated()).then(|| {
         inconclusive(
             T::KIND,
             object.meta(),
@@ -336,7 +336,7 @@ fn inconclusive(
 ) -> Diagnostic {
     let command = format!(
         "kubectl describe {} {}{}",
-        kind.short(),
+        kind.short_name(),
         meta.name,
         in_namespace(&meta.namespace)
     );
@@ -351,7 +351,7 @@ fn inconclusive(
     )
     .outlook(Text::default())
     .because(reason, &[], &[source_lines])
-    .ask(
+    .next_steps(
         command,
         localized!("現在の状態とイベント", "its current status and events"),
     )

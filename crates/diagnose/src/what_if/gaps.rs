@@ -314,7 +314,7 @@ fn quota_contenders(
 fn is_being_scheduled(pod: &Pod) -> bool {
     pod.node_name().is_none()
         && (pod.nominated.is_some()
-            || pod.considered == Some(false) && pod.other_scheduler().is_none())
+            || pod.seen_by_scheduler == Some(false) && pod.other_scheduler().is_none())
 }
 
 /// Whether a pod on a Ready node is still Terminating after its grace period.
@@ -327,7 +327,7 @@ fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
     pod.node_name()
         .and_then(|node| observed.nodes.get("", node))
         .is_some_and(|node| node.ready())
-        && age.is_none_or(|age| age > pod.constraints.grace.into())
+        && age.is_none_or(|age| age > pod.constraints.grace_period_seconds.into())
 }
 
 /// Returns the namespaces to which the input is known to be limited, judging by its command lines
@@ -341,7 +341,7 @@ fn limited_scope(observed: &ObservedState) -> Option<String> {
     let commands = observed
         .commands
         .iter()
-        .map(|command| KubectlArgs::read(command));
+        .map(|command| KubectlArgs::parse(command));
     let listings =
         Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
     let namespaced = !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces);

@@ -226,7 +226,7 @@ impl Report<'_, '_> {
             runs,
             within: within
                 .filter(|_| timed)
-                .map(|range| range.map(Millis::as_secs)),
+                .map(|range| range.map(Millis::as_secs_ceil)),
             because: self
                 .reasons(explained)
                 .iter()
@@ -277,8 +277,8 @@ impl Report<'_, '_> {
     }
 
     /// Returns one sentence per blocker, starting with volume node affinity.
-    fn explain(&self, world: &World, why: &[Blocker]) -> Vec<Text> {
-        let mut blockers = Vec::from_iter(why);
+    fn explain(&self, world: &World, blockers: &[Blocker]) -> Vec<Text> {
+        let mut blockers = Vec::from_iter(blockers);
         blockers.sort_by_key(|blocker| blocker.rule != Rule::VolumeNodeAffinityConflict);
         blockers
             .into_iter()
@@ -408,7 +408,7 @@ impl Report<'_, '_> {
             .incomplete_scale
             .as_ref()
             .filter(|_| pods.iter().all(|pod| pod.runs > Runs::Perhaps));
-        let Some((world, why)) = incomplete else {
+        let Some((world, blockers)) = incomplete else {
             return Vec::new();
         };
         let object = self.action.object();
@@ -416,7 +416,7 @@ impl Report<'_, '_> {
             "{object} は指定したレプリカ数になりません。",
             "{object} does not reach the requested number of replicas."
         );
-        vec![self.explain(world, why).iter().fold(first, Text::and)]
+        vec![self.explain(world, blockers).iter().fold(first, Text::and)]
     }
 
     /// Describes the worst consequence, or returns `None` if there is none.
@@ -525,7 +525,7 @@ impl Report<'_, '_> {
             let kinds = Vec::from_iter(
                 gaps::unlisted_policies(observed, self.action)
                     .into_iter()
-                    .map(Kind::short),
+                    .map(Kind::short_name),
             )
             .join(", ");
             if !observed.request_known && !kinds.is_empty() {

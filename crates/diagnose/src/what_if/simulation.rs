@@ -132,7 +132,7 @@ fn initial_state<'s>(
     slice: &Slice<'s>,
     target: &Target<'s>,
 ) -> Option<ClusterSnapshot> {
-    let mut state = index.world(slice)?;
+    let mut state = index.snapshot(slice)?;
     for (pod, converted) in slice.pods.iter().zip(&mut state.pods) {
         // The eviction API goes by the phase and the Ready condition, not by the containers.
         converted.ready &= pod.is_ready();

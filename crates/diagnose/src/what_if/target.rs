@@ -80,7 +80,7 @@ fn find<'s, T: Object>(
     let mut found = objects.filter(|object| {
         object.meta().name == name && (namespace.is_empty() || object.meta().namespace == namespace)
     });
-    let kind = kind.short();
+    let kind = kind.short_name();
     match (found.next(), found.next()) {
         (Some(object), None) => Ok(object),
         (Some(_), Some(_)) => Err(localized!(

@@ -20,12 +20,17 @@ Warning  FailedAttachVolume  16m  attachdetach-controller  Multi-Attach error fo
 /// Returns the commands of the first diagnostic's fixes, followed by the next steps.
 fn commands(text: &str) -> String {
     let diagnostics = diagnose_all(&read(text), Lang::En);
-    let fixes = diagnostics.answers[0]
-        .ways
+    let fixes = diagnostics.items[0]
+        .fixes
         .iter()
         .flat_map(|fix| fix.commands.clone());
     fixes
-        .chain(diagnostics.ask.iter().map(|ask| ask.command.clone()))
+        .chain(
+            diagnostics
+                .next_steps
+                .iter()
+                .map(|step| step.command.clone()),
+        )
         .collect::<Vec<_>>()
         .join("\n")
 }

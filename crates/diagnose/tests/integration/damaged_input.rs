@@ -1,6 +1,6 @@
 //! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
 
-use crate::support::{Verdict, all_cases, cases, is_full_run, judge};
+use crate::support::{Verdict, all_cases, cases, grade, is_full_run};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
 use tsunagu_i18n::Lang;
@@ -19,7 +19,7 @@ impl Rng {
     }
 }
 
-fn char_at(text: &str, mut index: usize) -> usize {
+fn floor_char_boundary(text: &str, mut index: usize) -> usize {
     while !text.is_char_boundary(index) {
         index -= 1;
     }
@@ -54,7 +54,7 @@ fn truncation_never_makes_a_diagnostic_wrong() {
             for round in 0..rounds() {
                 // Users truncate at the end of a line, and buffers truncate anywhere.
                 let mut cut = || {
-                    let index = char_at(&text, rng.below(text.len()));
+                    let index = floor_char_boundary(&text, rng.below(text.len()));
                     if round % 2 == 0 {
                         index
                     } else {
@@ -69,9 +69,9 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                         continue;
                     };
                     let excused = may_look_healthy
-                        && subject.ends == Resolution::Healthy
-                        && !diagnostics.ask.is_empty();
-                    if judge(&case.want, &diagnostics, complete) == Verdict::Wrong && !excused {
+                        && subject.resolution == Resolution::Healthy
+                        && !diagnostics.next_steps.is_empty();
+                    if grade(&case.expected, &diagnostics, complete) == Verdict::Wrong && !excused {
                         let lines =
                             [range.start, range.end].map(|index| text[..index].lines().count());
                         wrong.insert(
@@ -99,8 +99,8 @@ fn corrupted_input_does_not_panic() {
         let mut text = match round % 4 {
             0 => format!(
                 "{}{}",
-                &first[..char_at(first, rng.below(first.len()))],
-                &other[char_at(other, rng.below(other.len()))..]
+                &first[..floor_char_boundary(first, rng.below(first.len()))],
+                &other[floor_char_boundary(other, rng.below(other.len()))..]
             ),
             1 => {
                 let mut lines: Vec<&str> = first.lines().collect();
@@ -173,11 +173,11 @@ fn inconsistent_states_can_be_diagnosed() {
         for _ in 0..12 {
             let words = INTERCHANGEABLE[rng.below(INTERCHANGEABLE.len())];
             let (old, new) = (words[rng.below(words.len())], words[rng.below(words.len())]);
-            let (head, tail) = text.split_at(char_at(&text, rng.below(text.len())));
+            let (head, tail) = text.split_at(floor_char_boundary(&text, rng.below(text.len())));
             text = head.to_owned() + &tail.replacen(old, new, 1 + rng.below(2));
         }
         let observed = read(&text);
-        for diagnostic in diagnose_all(&observed, Lang::En).answers {
+        for diagnostic in diagnose_all(&observed, Lang::En).items {
             let all = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
             assert!(!all.contains("\\u{"), "a placeholder name leaked: {all}");
         }

@@ -11,7 +11,7 @@ const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  
 /// Returns the only diagnostic for an input.
 #[track_caller]
 fn diagnose(input: &str) -> LocalizedDiagnostic {
-    let mut diagnostics = diagnose_all(&read(input), Lang::En).answers;
+    let mut diagnostics = diagnose_all(&read(input), Lang::En).items;
     assert_eq!(diagnostics.len(), 1, "{diagnostics:#?}");
     diagnostics.remove(0)
 }
@@ -21,13 +21,13 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
     assert_eq!(
-        (early.object.as_str(), early.ends),
+        (early.object.as_str(), early.resolution),
         ("pod/db-0", Resolution::Unknown)
     );
     assert_eq!(
         diagnose_objects(&read(dump), &["pod/db-0"], Lang::En)
             .expect("the pod should be in the input")
-            .answers,
+            .items,
         [early]
     );
     let later = diagnose(&dump.replace(
@@ -35,7 +35,7 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
         "lastHeartbeatTime: '2026-12-25T11:44",
     ));
     assert_eq!(
-        (later.ends, later.cause),
+        (later.resolution, later.cause),
         (Resolution::Never, Cause::DetachFailed)
     );
 }
@@ -43,7 +43,7 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
 #[test]
 fn a_failed_creation_counts_only_while_it_is_current() {
     assert_eq!(
-        diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends,
+        diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).resolution,
         Resolution::Healthy
     );
     let event = |age| {
@@ -52,14 +52,14 @@ fn a_failed_creation_counts_only_while_it_is_current() {
         )
     };
     assert_eq!(
-        ["2m", "50m"].map(|age| diagnose(&event(age)).ends),
+        ["2m", "50m"].map(|age| diagnose(&event(age)).resolution),
         [Resolution::Never, Resolution::Unknown]
     );
     let recovered = format!(
         "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
         event("50m")
     );
-    assert_eq!(diagnose(&recovered).ends, Resolution::Healthy);
+    assert_eq!(diagnose(&recovered).resolution, Resolution::Healthy);
 }
 
 #[test]
@@ -79,9 +79,9 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 "
         )
     };
-    assert_eq!(diagnose(&event("cnfk2")).ends, Resolution::Unknown);
+    assert_eq!(diagnose(&event("cnfk2")).resolution, Resolution::Unknown);
     assert_eq!(
-        diagnose(&(event("cnfk2") + &event("f95lf"))).ends,
+        diagnose(&(event("cnfk2") + &event("f95lf"))).resolution,
         Resolution::Never
     );
 }
@@ -90,11 +90,11 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
-        (found.ends, found.cause),
+        (found.resolution, found.cause),
         (Resolution::Never, Cause::ClassUnknown)
     );
     assert!(
-        !format!("{} {:?}", found.sentence, found.ways).contains("other-team"),
+        !format!("{} {:?}", found.sentence, found.fixes).contains("other-team"),
         "{found:#?}"
     );
 }
@@ -105,7 +105,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
         diagnose(&format!(
             "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
         ))
-        .ends,
+        .resolution,
         Resolution::Healthy
     );
     for (more, object) in [
@@ -142,7 +142,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
     ] {
         let found = diagnose(&format!("{RUNNING}{more}\n"));
         assert_eq!(
-            (found.object.as_str(), found.ends),
+            (found.object.as_str(), found.resolution),
             (object, Resolution::Unknown),
             "{more}"
         );
@@ -197,7 +197,7 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
                 "Warning  FailedMount  {age}  kubelet  MountVolume.SetUp failed for volume \"v\" : {error}\n"
             )
         };
-        diagnose(&ages.iter().map(event).collect::<String>()).ends
+        diagnose(&ages.iter().map(event).collect::<String>()).resolution
     };
     for error in [
         "mount failed: exit status 32",
@@ -238,12 +238,12 @@ fn a_slow_detach_is_not_yet_a_failed_one() {
              {age}  Warning  FailedAttachVolume  pod/db-0  Multi-Attach error for volume \"v\" \
              Volume is already exclusively attached to one node and can't be attached to another\n"
         ))
-        .ends
+        .resolution
     };
     assert_eq!(
         ["5s", "40s", "4m", "20m"].map(resolution),
         [
-            Resolution::Itself,
+            Resolution::Automatic,
             Resolution::Unknown,
             Resolution::Unknown,
             Resolution::Never
@@ -280,7 +280,7 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
     for age in ["5s", "57m"] {
         let found = diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
         assert_eq!(
-            (found.ends, found.cause),
+            (found.resolution, found.cause),
             (Resolution::Never, Cause::MountFailed)
         );
     }
@@ -289,7 +289,7 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
 #[test]
 fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
     let resolution = |age| {
-        diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).ends
+        diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).resolution
     };
     assert_eq!(
         ["1s", "1s (x9 over 40m)", "55m"].map(resolution),
@@ -300,10 +300,10 @@ fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
 #[test]
 fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
     let resolution = |more| {
-        diagnose(&format!("LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n")).ends
+        diagnose(&format!("LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n")).resolution
     };
     assert_eq!(
         ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(resolution),
-        [Resolution::Itself, Resolution::Unknown]
+        [Resolution::Automatic, Resolution::Unknown]
     );
 }

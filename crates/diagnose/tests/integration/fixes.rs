@@ -12,7 +12,7 @@ use tsunagu_kubectl::read;
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
 
 fn diagnose(input: &str) -> LocalizedDiagnostic {
-    diagnose_all(&read(input), Lang::En).answers.remove(0)
+    diagnose_all(&read(input), Lang::En).items.remove(0)
 }
 
 fn lines(fix: &LocalizedFix) -> Vec<&str> {
@@ -31,7 +31,7 @@ fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
 #[track_caller]
 fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
     let found = diagnostic
-        .ways
+        .fixes
         .iter()
         .find(|fix| fix.commands.concat().contains(command));
     assert!(found.is_some(), "no {command} in {diagnostic:#?}");
@@ -52,7 +52,7 @@ fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
 #[test]
 fn a_class_typo_is_corrected_in_the_volume_claim_template() {
     assert_commands(
-        &diagnose(&recorded_dump("statefulset-storage-class-typo")).ways[0],
+        &diagnose(&recorded_dump("statefulset-storage-class-typo")).fixes[0],
         &[
             "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
             r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
@@ -96,14 +96,14 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
     );
     assert!(
         diagnostic
-            .ways
+            .fixes
             .iter()
             .all(|fix| fix.manual && fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
     assert!(
         diagnostic
-            .ways
+            .fixes
             .iter()
             .any(|fix| fix.sentence.contains("volumeClaimTemplates")),
         "{diagnostic:#?}"
@@ -124,11 +124,11 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
     );
     assert!(
         diagnostic
-            .ways
+            .fixes
             .iter()
             .all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
     );
-    assert_eq!(diagnostic.ways[0].manual_steps, [ManualStep::StartNode]);
+    assert_eq!(diagnostic.fixes[0].manual_steps, [ManualStep::StartNode]);
     let taint = fix_with(&diagnostic, "taint");
     assert_commands(
         taint,
@@ -139,7 +139,7 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
             "taint nodes node-a",
         ],
     );
-    assert!(warns(taint, "two pods write") && !warns(&diagnostic.ways[0], "two pods write"));
+    assert!(warns(taint, "two pods write") && !warns(&diagnostic.fixes[0], "two pods write"));
 }
 
 #[test]
@@ -165,14 +165,14 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
     let input = read(&recorded_dump("what-if-pvc-terminating"));
     let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
     assert_eq!(
         diagnostic.deletes,
         ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]
     );
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &[
             RETAIN,
             "deletionTimestamp",
@@ -180,7 +180,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
             "delete pod db-0",
         ],
     );
-    let last = diagnostic.ways.last().unwrap();
+    let last = diagnostic.fixes.last().unwrap();
     assert_eq!(last.deletes, diagnostic.deletes);
     assert!(warns(last, "new, empty volume"));
 }
@@ -189,7 +189,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
 fn a_rollback_goes_to_the_revision_that_works() {
     let input = recorded_dump("two-stuck-rollouts");
     assert_commands(
-        &diagnose(&input).ways[0],
+        &diagnose(&input).fixes[0],
         &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
     );
     let set = "---
@@ -205,7 +205,7 @@ metadata:
     name: web
 ";
     assert_eq!(
-        diagnose(&(input + set)).ways[0].commands,
+        diagnose(&(input + set)).fixes[0].commands,
         ["kubectl rollout undo deployment/web -n rollout-twice-undo --to-revision=1"]
     );
 }
@@ -236,12 +236,12 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
 fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
     let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="],
     );
     assert!(
         diagnostic
-            .ways
+            .fixes
             .iter()
             .flat_map(lines)
             .all(|line| !line.contains("delete")),
@@ -255,10 +255,10 @@ fn a_paused_deployment_gets_no_rollout_commands() {
         &recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"),
     );
     assert!(
-        diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+        diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
-    assert!(warns(&diagnostic.ways[0], "paused"), "{diagnostic:#?}");
+    assert!(warns(&diagnostic.fixes[0], "paused"), "{diagnostic:#?}");
 }
 
 #[test]
@@ -279,8 +279,8 @@ status:
     let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
     let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En)
         .unwrap()
-        .answers[0]
-        .ways[0];
+        .items[0]
+        .fixes[0];
     assert_commands(fix, &[RETAIN]);
     assert!(
         fix.manual && fix.sentence.contains("ResourceQuota (team)"),
@@ -301,7 +301,7 @@ persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO           
     let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
     let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En)
         .unwrap()
-        .answers[0];
+        .items[0];
     assert_commands(
         fix_with(diagnostic, "taint"),
         &[
@@ -317,7 +317,7 @@ persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO           
 #[test]
 fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
     assert_commands(
-        &diagnose(&recorded_dump("deployment-pvc-terminating")).ways[0],
+        &diagnose(&recorded_dump("deployment-pvc-terminating")).fixes[0],
         &[
             RETAIN,
             "patch pvc data",
@@ -336,7 +336,7 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
 fn a_missing_pvc_is_rebound_to_its_retained_pv() {
     let diagnostic = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &[
             "=Released",
             "| kubectl create -f - -n released",
@@ -349,14 +349,14 @@ fn a_missing_pvc_is_rebound_to_its_retained_pv() {
 fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     let diagnostic = diagnose(&recorded_dump("statefulset-wrong-zone"));
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &["rollout undo statefulset/w", "delete pod w-1"],
     );
     assert_commands(
-        &diagnostic.ways[1],
+        &diagnostic.fixes[1],
         &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"],
     );
-    let last = diagnostic.ways.last().unwrap();
+    let last = diagnostic.fixes.last().unwrap();
     assert!(
         !last.sentence.contains("nodeSelector"),
         "that alone would keep the data"
@@ -380,7 +380,7 @@ fn an_unsupported_access_mode_needs_another_class() {
 fn the_default_namespace_is_spelled_out() {
     let diagnostic =
         diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
-    assert_commands(&diagnostic.ways[0], &["deployment/web -n default "]);
+    assert_commands(&diagnostic.fixes[0], &["deployment/web -n default "]);
 }
 
 #[test]
@@ -395,7 +395,7 @@ fn hostile_names_suppress_the_whole_sequence() {
         ] {
             let diagnostic = diagnose(&recorded_dump(case).replace(name, hostile));
             assert!(
-                diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+                diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
                 "{diagnostic:#?}"
             );
         }
@@ -493,7 +493,7 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
 fn every_fix_of_every_case_is_safe_to_paste() {
     let cases = all_cases().into_iter();
     let inputs = cases
-        .filter(|case| case.want["object"] != "etcd")
+        .filter(|case| case.expected["object"] != "etcd")
         .flat_map(|case| case.forms())
         .map(|(_, text, _)| text);
     let dumps = fixture_files("dumps")
@@ -503,18 +503,18 @@ fn every_fix_of_every_case_is_safe_to_paste() {
     for text in inputs.chain(dumps) {
         let mut input = read(&text);
         input.context = Some("prod".into());
-        for diagnostic in diagnose_all(&input, Lang::En).answers {
+        for diagnostic in diagnose_all(&input, Lang::En).items {
             assert!(
                 diagnostic
-                    .ways
+                    .fixes
                     .is_sorted_by_key(|fix| !fix.deletes.is_empty()),
                 "{diagnostic:#?}"
             );
             assert!(
-                diagnostic.deletes.is_empty() || diagnostic.ways[0].deletes.is_empty(),
+                diagnostic.deletes.is_empty() || diagnostic.fixes[0].deletes.is_empty(),
                 "{diagnostic:#?}"
             );
-            for fix in diagnostic.ways {
+            for fix in diagnostic.fixes {
                 assert_eq!(violation(&fix), None, "{fix:#?}");
                 scripts.extend(fix.commands);
             }
@@ -540,8 +540,8 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
         "rwop-holder-cannot-unmount",
         "terminating-pvc-cannot-unmount",
     ] {
-        for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).answers {
-            let fix = &found.ways[0];
+        for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
+            let fix = &found.fixes[0];
             assert!(
                 fix.manual_steps.contains(&ManualStep::RepairDriver),
                 "{found:#?}"
@@ -553,7 +553,7 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 
 #[test]
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
-    let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).ways[0];
+    let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).fixes[0];
     assert!(
         fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"),
         "{fix:#?}"
@@ -568,10 +568,10 @@ fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
     );
     let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"],
     );
 }
@@ -603,8 +603,8 @@ fn a_workload_that_an_operator_owns_is_not_edited() {
         &recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner),
     );
     assert!(
-        warns(&diagnostic.ways[0], "managed by main")
-            && diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+        warns(&diagnostic.fixes[0], "managed by main")
+            && diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
         "{diagnostic:#?}"
     );
 }
@@ -641,7 +641,7 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
     let input = read(&[HELD_BY_STATEFULSET, claims].concat());
     let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
     let scale = fix_with(&diagnostic, "--replicas=0");
     assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
@@ -649,7 +649,7 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 
 #[test]
 fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
-    let first_fix = |input: &str| diagnose(input).ways.remove(0);
+    let first_fix = |input: &str| diagnose(input).fixes.remove(0);
     let retained = |fix: &LocalizedFix| {
         lines(fix)
             .iter()
@@ -703,7 +703,7 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
     let finalizer = "- kubernetes.io/pvc-protection";
     let input = recorded_dump("deployment-pvc-terminating")
         .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
-    let fix = &diagnose(&input).ways[0];
+    let fix = &diagnose(&input).fixes[0];
     assert_commands(fix, &[RETAIN]);
     assert!(
         fix.after.is_none() && warns(fix, "example.com/backup"),
@@ -715,7 +715,7 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
 fn an_interrupted_rebinding_is_resumed() {
     let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &[
             "=Available",
             "| kubectl create -f - -n limitrange",
@@ -728,7 +728,7 @@ fn an_interrupted_rebinding_is_resumed() {
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
     let input = recorded_dump("pvc-deleted-pv-retained")
         .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
-    assert_commands(&diagnose(&input).ways[0], &[RETAIN]);
+    assert_commands(&diagnose(&input).fixes[0], &[RETAIN]);
 }
 
 #[test]
@@ -737,7 +737,7 @@ fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
     for claim in ["data", "aaa"] {
         let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En)
             .unwrap()
-            .answers
+            .items
             .remove(0);
         fix_with(
             &diagnostic,
@@ -749,10 +749,10 @@ fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
 #[test]
 fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
     let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
-    assert_commands(&diagnostic.ways[0], &[RETAIN]);
-    assert_commands(&diagnostic.ways[1], &[RETAIN, "delete pod db-0"]);
+    assert_commands(&diagnostic.fixes[0], &[RETAIN]);
+    assert_commands(&diagnostic.fixes[1], &[RETAIN, "delete pod db-0"]);
     assert!(
-        warns(&diagnostic.ways[1], "empty volume"),
+        warns(&diagnostic.fixes[1], "empty volume"),
         "{diagnostic:#?}"
     );
 }
@@ -764,7 +764,7 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
         name,
         &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
     );
-    let diagnostics = diagnose_all(&read(&input), Lang::En).answers;
+    let diagnostics = diagnose_all(&read(&input), Lang::En).items;
     assert!(
         diagnostics
             .iter()
@@ -777,7 +777,7 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
 fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
     let diagnostic = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
     assert_commands(
-        &diagnostic.ways[0],
+        &diagnostic.fixes[0],
         &[RETAIN, "deletionTimestamp", r#""uid":null"#],
     );
 }
@@ -799,7 +799,7 @@ fn any_pod_of_a_job_can_make_it_fail() {
         1,
     ));
     assert_eq!(
-        lines(&diagnostic.ways[0])
+        lines(&diagnostic.fixes[0])
             .iter()
             .filter(|line| line.contains(RETAIN))
             .count(),
@@ -812,7 +812,7 @@ fn any_pod_of_a_job_can_make_it_fail() {
 #[test]
 fn the_admission_check_fails_only_if_the_copy_is_rejected() {
     let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
-    let check = lines(&diagnostic.ways[0])
+    let check = lines(&diagnostic.fixes[0])
         .into_iter()
         .find(|line| line.contains("--dry-run=server"))
         .unwrap();
@@ -836,7 +836,7 @@ fn the_admission_check_fails_only_if_the_copy_is_rejected() {
 
 #[test]
 fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
-    let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).ways[0];
+    let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).fixes[0];
     assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
     assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
 }
@@ -846,9 +846,9 @@ fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
     let input = read(&recorded_dump("second-replica-unschedulable"));
     let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
-    assert_commands(&diagnostic.ways[0], &["--replicas=1"]);
+    assert_commands(&diagnostic.fixes[0], &["--replicas=1"]);
 }
 
 #[test]
@@ -863,7 +863,7 @@ status: {phase: Pending}
     let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
     let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
     assert!(
         diagnostic
@@ -883,7 +883,7 @@ fn a_fix_that_leaves_a_pvc_terminating_says_so() {
     );
     let diagnostic = diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En)
         .unwrap()
-        .answers
+        .items
         .remove(0);
     assert!(
         warns(fix_with(&diagnostic, "rollout undo"), "stays Terminating"),

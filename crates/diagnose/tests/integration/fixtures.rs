@@ -8,7 +8,7 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
     let mut wrong = Vec::new();
     for case in cases() {
         for (form, text, complete) in case.forms() {
-            let verdict = case.judge(&text, complete);
+            let verdict = case.grade(&text, complete);
             if complete && verdict != Verdict::Correct {
                 inconclusive.push(format!("{}/{form}", case.name));
             }
@@ -43,7 +43,7 @@ fn independently_written_inputs_are_diagnosed() {
     let cases = cases_in("synthetic");
     let verdicts = cases
         .iter()
-        .map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
+        .map(|case| (case.name.as_str(), case.grade(&case.forms()[0].1, true)));
     let others: Vec<_> = verdicts
         .filter(|(_, verdict)| *verdict != Verdict::Correct)
         .collect();
@@ -74,7 +74,7 @@ fn message_after_describe_output_is_parsed_separately() {
     let claim = case("reported/bound-pvc-description");
     let message = case("reported/multi-attach-message-in-table-cell");
     assert_eq!(
-        message.judge(
+        message.grade(
             &format!("{}{}", claim.forms()[0].1, message.forms()[0].1),
             true
         ),
@@ -85,7 +85,7 @@ fn message_after_describe_output_is_parsed_separately() {
 #[test]
 fn regression_cases_are_diagnosed_correctly() {
     let mut cases = cases_in("regressions");
-    cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Correct);
+    cases.retain(|case| case.grade(&case.forms()[0].1, true) != Verdict::Correct);
     assert_eq!(
         Vec::from_iter(cases.iter().map(|case| case.name.as_str())),
         [""; 0]

@@ -11,7 +11,7 @@ use tsunagu_kubectl::read;
 fn pictures_of(text: &str) -> Vec<Pictures> {
     let observed = read(text);
     diagnose_all(&observed, Lang::En)
-        .answers
+        .items
         .iter()
         .filter_map(|diagnostic| pictures(&observed, diagnostic))
         .collect()
@@ -21,21 +21,21 @@ fn pictures_of(text: &str) -> Vec<Pictures> {
 fn render(picture: &Picture) -> Vec<String> {
     let node = |node: &NodePicture| {
         let pods = node.pods.iter().map(|pod| match pod.state {
-            PodState::Uses => format!(" {}", pod.name),
-            PodState::Waits => format!(" {} waits", pod.name),
+            PodState::Using => format!(" {}", pod.name),
+            PodState::Waiting => format!(" {} waits", pod.name),
             PodState::Unconfirmed => format!(" {}?", pod.name),
         });
         format!(
             "{} [{}]{}",
             node.name,
-            node.disk.as_deref().unwrap_or_default(),
+            node.volume.as_deref().unwrap_or_default(),
             pods.collect::<String>()
         )
     };
     picture.nodes.iter().map(node).collect()
 }
 
-const DEAD: &str = "\
+const NODE_DOWN: &str = "\
 NAME                      READY   STATUS              RESTARTS   AGE   IP           NODE
 pod/web-bcd557559-9fbjc   0/1     ContainerCreating   0          10m   <none>       node-a
 pod/web-bcd557559-l9pxq   1/1     Terminating         0          16m   10.244.3.2   node-d
@@ -53,7 +53,7 @@ Events:
 
 #[test]
 fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
-    let all = pictures_of(DEAD);
+    let all = pictures_of(NODE_DOWN);
     assert_eq!(
         render(&all[0].now),
         [
@@ -62,7 +62,7 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
         ]
     );
     let after: Vec<_> = all[0]
-        .ways
+        .fixes
         .iter()
         .map(|frames| render(&frames.last().unwrap().picture))
         .collect();
@@ -80,16 +80,16 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
         ]
     );
     // After a force deletion, the volume stays attached for six minutes.
-    let leaves = all[0].ways[2]
+    let detached = all[0].fixes[2]
         .iter()
-        .find(|frame| frame.picture.nodes[0].disk.is_none())
+        .find(|frame| frame.picture.nodes[0].volume.is_none())
         .unwrap();
-    assert!((360..420).contains(&leaves.at), "{}", leaves.at);
+    assert!((360..420).contains(&detached.at), "{}", detached.at);
 }
 
 #[test]
 fn node_known_only_from_an_event_has_no_name() {
-    let events = &DEAD[DEAD.find("Events:").unwrap()..];
+    let events = &NODE_DOWN[NODE_DOWN.find("Events:").unwrap()..];
     let all = pictures_of(events);
     assert_eq!(
         render(&all[0].now),
@@ -98,7 +98,7 @@ fn node_known_only_from_an_event_has_no_name() {
             "node-a [] web-bcd557559-9fbjc waits"
         ]
     );
-    assert!(all[0].ways.iter().all(Vec::is_empty));
+    assert!(all[0].fixes.iter().all(Vec::is_empty));
 }
 
 #[test]
@@ -110,25 +110,30 @@ fn pictures_use_only_names_from_the_input() {
                 let context = format!("{}/{form}: {pictures:?}", case.name);
                 let now = &pictures.now.nodes;
                 assert!(
-                    now.iter().filter(|node| node.disk.is_some()).count() <= 1,
+                    now.iter().filter(|node| node.volume.is_some()).count() <= 1,
                     "{context}"
                 );
-                let ends = || {
+                let final_pictures = || {
                     pictures
-                        .ways
+                        .fixes
                         .iter()
                         .filter_map(|frames| Some(&frames.last()?.picture))
                 };
-                for node in ends().chain([&pictures.now]).flat_map(|item| &item.nodes) {
+                for node in final_pictures()
+                    .chain([&pictures.now])
+                    .flat_map(|item| &item.nodes)
+                {
                     let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
-                    let names = pods.chain(node.disk.as_deref()).chain([node.name.as_str()]);
+                    let names = pods
+                        .chain(node.volume.as_deref())
+                        .chain([node.name.as_str()]);
                     names.for_each(|name| assert!(text.contains(name), "{name} in {context}"));
                 }
                 // After every suggested fix, some pod uses the volume.
-                for after in ends() {
+                for after in final_pictures() {
                     let uses = |node: &NodePicture| {
-                        node.disk.is_some()
-                            && node.pods.iter().any(|pod| pod.state == PodState::Uses)
+                        node.volume.is_some()
+                            && node.pods.iter().any(|pod| pod.state == PodState::Using)
                     };
                     assert!(after.nodes.iter().any(uses), "{context}");
                     moved += 1;
@@ -153,7 +158,7 @@ fn each_cause_shows_the_volume_in_the_right_place() {
             .now
             .nodes
             .iter()
-            .map(|node| (node.state, node.disk.is_some()))
+            .map(|node| (node.state, node.volume.is_some()))
             .collect::<Vec<_>>()
     };
     assert_eq!(
@@ -166,16 +171,16 @@ fn each_cause_shows_the_volume_in_the_right_place() {
     );
     assert_eq!(
         now("attach-fails"),
-        [(NodeState::Storage, true), (NodeState::Well, false)]
+        [(NodeState::Storage, true), (NodeState::Healthy, false)]
     );
-    assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Well, true)]);
+    assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Healthy, true)]);
     assert_eq!(
         now("node-dead-statefulset-terminating"),
-        [(NodeState::Silent, true), (NodeState::Well, false)]
+        [(NodeState::Unreachable, true), (NodeState::Healthy, false)]
     );
     assert!(
         first_pictures("node-dead-statefulset-terminating")
-            .ways
+            .fixes
             .iter()
             .all(|frames| !frames.is_empty())
     );
@@ -185,16 +190,16 @@ fn each_cause_shows_the_volume_in_the_right_place() {
 fn share_link_has_the_evidence_but_no_input_text() {
     let mount_error = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
     for input in [
-        format!("{DEAD}\npassword: hunter2\n"),
+        format!("{NODE_DOWN}\npassword: hunter2\n"),
         mount_error.to_owned(),
     ] {
         let observed = read(&input);
         let all = diagnose_all(&observed, Lang::En);
-        let text = minimize(&observed, &all.answers[0], Names::Kept).unwrap();
+        let text = minimize(&observed, &all.items[0], Names::Kept).unwrap();
         assert!(!text.contains("hunter2"), "{text}");
         assert_eq!(
-            diagnose_all(&read(&text), Lang::En).answers[0].ways,
-            all.answers[0].ways,
+            diagnose_all(&read(&text), Lang::En).items[0].fixes,
+            all.items[0].fixes,
             "{text}"
         );
     }
@@ -214,7 +219,7 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
                 text.replace(name, &format!("qy{}", &name[2..]))
             });
             let observed = read(&text);
-            let diagnostics = diagnose_all(&observed, Lang::Ja).answers;
+            let diagnostics = diagnose_all(&observed, Lang::Ja).items;
             let Some(first) = diagnostics
                 .first()
                 .filter(|item| item.cause != Cause::Unknown)
@@ -242,11 +247,11 @@ fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
     let observed = read(&format!(
         "9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"
     ));
-    let first = &diagnose_all(&observed, Lang::En).answers[0];
+    let first = &diagnose_all(&observed, Lang::En).items[0];
     assert_eq!(first.cause, Cause::ProvisioningFailed);
     let link = minimize(&observed, first, Names::Kept).expect("the input should be reducible");
     assert_eq!(
-        diagnose_all(&read(&link), Lang::En).answers[0].cause,
+        diagnose_all(&read(&link), Lang::En).items[0].cause,
         first.cause
     );
 }

@@ -22,7 +22,7 @@ fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
 /// Returns every Kubernetes case in every format, with a label.
 fn inputs() -> Vec<(String, String)> {
     let all = all_cases().into_iter();
-    all.filter(|case| case.want["object"] != "etcd")
+    all.filter(|case| case.expected["object"] != "etcd")
         .flat_map(|case| {
             case.forms()
                 .into_iter()
@@ -40,7 +40,7 @@ fn session(outputs: &[&str]) -> String {
 }
 
 fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
-    let mut diagnostics = diagnose_all(&read(&session(outputs)), Lang::En).answers;
+    let mut diagnostics = diagnose_all(&read(&session(outputs)), Lang::En).items;
     // The note that a PVC is missing from the input is not a diagnosis.
     diagnostics.retain(|diagnostic| !diagnostic.sentence.ends_with("is not in the input."));
     diagnostics
@@ -50,7 +50,7 @@ fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
 fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
     let observed = read(&session(outputs));
     let listed = diagnose_all(&observed, Lang::En)
-        .answers
+        .items
         .into_iter()
         .find(|diagnostic| {
             diagnostic.object == before.object
@@ -60,20 +60,20 @@ fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
     let unlisted = || {
         diagnose_objects(&observed, &[&before.object], Lang::En)
             .ok()?
-            .answers
+            .items
             .pop()
-            .filter(|_| matches!(before.ends, Resolution::Healthy | Resolution::Unknown))
+            .filter(|_| matches!(before.resolution, Resolution::Healthy | Resolution::Unknown))
     };
     // Any StorageClass is relevant to a fix that provisions a new volume.
     let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
     let summary = |diagnostic: &LocalizedDiagnostic| {
         let commands: Vec<String> = diagnostic
-            .ways
+            .fixes
             .iter()
             .flat_map(|fix| fix.commands.clone())
             .collect();
         (
-            diagnostic.ends,
+            diagnostic.resolution,
             diagnostic.cause,
             diagnostic.within,
             diagnostic.sentence.clone(),
@@ -138,7 +138,7 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
 }
 
 /// Returns a healthy application with its own volume, in the given namespace and on the given node.
-fn neighbour(namespace: &str, node: &str) -> String {
+fn neighbor(namespace: &str, node: &str) -> String {
     let metadata = json!({"namespace": namespace, "name": "zz"});
     let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
     let (mut pod, bound) = (
@@ -159,7 +159,7 @@ fn neighbour(namespace: &str, node: &str) -> String {
 }
 
 #[test]
-fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
+fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
     let (mut violations, mut compared) = (Vec::new(), 0);
     for path in fixture_files("dumps") {
         let text = std::fs::read_to_string(&path).expect("the directory should be readable");
@@ -170,7 +170,7 @@ fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
         let Some(verdict) = drain(&[&text]) else {
             continue;
         };
-        let other = neighbour(&verdict.namespaces[0], "node-b");
+        let other = neighbor(&verdict.namespaces[0], "node-b");
         // The neighbor can supply a kind that an inconclusive dump lacks.
         if verdict.verdict != Verdict::Unknown && drain(&[&text, &other]).as_ref() != Some(&verdict)
         {
@@ -274,26 +274,27 @@ fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
         let verdict = |sections: &[&str]| {
             let diagnostic = diagnose_objects(
                 &recorded(&case, sections),
-                &[case.want["object"].as_str()?],
+                &[case.expected["object"].as_str()?],
                 Lang::En,
             )
             .ok()?
-            .answers
+            .items
             .pop()?;
             // An unused PVC is healthy, and also never binds.
-            let idle = (diagnostic.ends, diagnostic.cause)
+            let idle = (diagnostic.resolution, diagnostic.cause)
                 == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
             Some((
                 if idle {
                     Resolution::Never
                 } else {
-                    diagnostic.ends
+                    diagnostic.resolution
                 },
                 diagnostic.cause,
             ))
         };
         for subset in subsets(&case) {
-            let Some(before @ (Resolution::Never | Resolution::Itself, cause)) = verdict(&subset)
+            let Some(before @ (Resolution::Never | Resolution::Automatic, cause)) =
+                verdict(&subset)
             else {
                 continue;
             };
@@ -327,8 +328,8 @@ fn output_that_is_in_the_input_is_not_requested() {
                         .section(section)
                         .is_some_and(|text| text.contains(words))
             };
-            for ask in diagnose_all(&recorded(&case, &subset), Lang::En).ask {
-                let redundant = match ask.command.split(' ').collect::<Vec<_>>()[1..] {
+            for step in diagnose_all(&recorded(&case, &subset), Lang::En).next_steps {
+                let redundant = match step.command.split(' ').collect::<Vec<_>>()[1..] {
                     [.., "-w" | "-A"] => false,
                     ["get", .., "yaml"] => subset.contains(&"yaml"),
                     ["describe", kind, name, ..] => {
@@ -348,7 +349,7 @@ fn output_that_is_in_the_input_is_not_requested() {
                     _ => false,
                 };
                 violations.extend(
-                    redundant.then(|| format!("{} {subset:?}: {}", case.name, ask.command)),
+                    redundant.then(|| format!("{} {subset:?}: {}", case.name, step.command)),
                 );
             }
         }
@@ -362,13 +363,13 @@ fn a_command_that_showed_nothing_new_is_not_requested_again() {
     for (label, text) in sample(inputs()) {
         let (mut text, mut run) = (session(&[&text]), Vec::new());
         for _ in 0..4 {
-            for ask in diagnose_all(&read(&text), Lang::En).ask {
+            for step in diagnose_all(&read(&text), Lang::En).next_steps {
                 violations.extend(
-                    run.contains(&ask.command)
-                        .then(|| format!("{label}: {}", ask.command)),
+                    run.contains(&step.command)
+                        .then(|| format!("{label}: {}", step.command)),
                 );
-                text += &format!("$ {}\n\n", ask.command);
-                run.push(ask.command);
+                text += &format!("$ {}\n\n", step.command);
+                run.push(step.command);
             }
         }
     }

@@ -17,7 +17,7 @@ fn diagnostics_and_share_links_contain_no_credentials() {
         let observed = read(input);
         for lang in Lang::ALL {
             let diagnostics = diagnose_all(&observed, lang);
-            let link = minimize(&observed, &diagnostics.answers[0], Names::Kept).expect(input);
+            let link = minimize(&observed, &diagnostics.items[0], Names::Kept).expect(input);
             let output = format!("{diagnostics:?} {link}");
             assert!(
                 !output.contains("hunter2") && output.contains("REDACTED"),

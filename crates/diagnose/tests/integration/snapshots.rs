@@ -70,36 +70,36 @@ struct Report(Diagnostics);
 impl Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Diagnostics {
-            answers,
-            ask,
-            unread,
+            items,
+            next_steps,
+            unparsed_lines,
         } = &self.0;
-        for answer in answers {
-            write_answer(f, answer)?;
+        for diagnostic in items {
+            write_diagnostic(f, diagnostic)?;
         }
-        for step in ask {
-            writeln!(f, "next step: {}\n  $ {}", step.settles, step.command)?;
+        for step in next_steps {
+            writeln!(f, "next step: {}\n  $ {}", step.shows, step.command)?;
         }
-        if !unread.is_empty() {
-            writeln!(f, "not parsed:{}", line_numbers(unread))?;
+        if !unparsed_lines.is_empty() {
+            writeln!(f, "not parsed:{}", line_numbers(unparsed_lines))?;
         }
         Ok(())
     }
 }
 
-fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt::Result {
+fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic) -> fmt::Result {
     let LocalizedDiagnostic {
         object,
-        ends,
+        resolution,
         cause,
         sentence,
         outlook,
         ..
-    } = answer;
+    } = diagnostic;
     writeln!(
         f,
-        "{object}: {ends:?}, {cause:?}{}",
-        duration(answer.within)
+        "{object}: {resolution:?}, {cause:?}{}",
+        duration(diagnostic.within)
     )?;
     for line in [sentence, outlook]
         .into_iter()
@@ -107,7 +107,7 @@ fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt
     {
         writeln!(f, "  {line}")?;
     }
-    for reason in &answer.because {
+    for reason in &diagnostic.because {
         writeln!(
             f,
             "  because: {}{}",
@@ -115,10 +115,13 @@ fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt
             line_numbers(&reason.lines)
         )?;
     }
-    for volume in &answer.deletes {
+    for volume in &diagnostic.deletes {
         writeln!(f, "  deletes: {volume}")?;
     }
-    answer.ways.iter().try_for_each(|fix| write_fix(f, fix))
+    diagnostic
+        .fixes
+        .iter()
+        .try_for_each(|fix| write_fix(f, fix))
 }
 
 fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {

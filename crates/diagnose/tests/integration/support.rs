@@ -13,7 +13,7 @@ const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 
 pub(crate) struct Case {
     pub(crate) name: String,
-    pub(crate) want: Value,
+    pub(crate) expected: Value,
     sections: Vec<(String, String)>,
 }
 
@@ -88,7 +88,7 @@ impl Case {
         });
         Case {
             name: file.file_stem().unwrap().to_string_lossy().into(),
-            want: serde_json::from_str(head).unwrap(),
+            expected: serde_json::from_str(head).unwrap(),
             sections: sections.collect(),
         }
     }
@@ -119,8 +119,12 @@ impl Case {
             .collect()
     }
 
-    pub(crate) fn judge(&self, text: &str, complete: bool) -> Verdict {
-        judge(&self.want, &diagnose_all(&read(text), Lang::En), complete)
+    pub(crate) fn grade(&self, text: &str, complete: bool) -> Verdict {
+        grade(
+            &self.expected,
+            &diagnose_all(&read(text), Lang::En),
+            complete,
+        )
     }
 
     /// Returns the diagnostic for the blocked object of the case.
@@ -128,8 +132,8 @@ impl Case {
         &self,
         diagnostics: &'a Diagnostics,
     ) -> Option<&'a LocalizedDiagnostic> {
-        diagnostics.answers.iter().find(|diagnostic| {
-            last(&diagnostic.object) == last(self.want["object"].as_str().unwrap())
+        diagnostics.items.iter().find(|diagnostic| {
+            last(&diagnostic.object) == last(self.expected["object"].as_str().unwrap())
         })
     }
 }
@@ -138,16 +142,16 @@ fn last(object: &str) -> &str {
     object.rsplit('/').next().unwrap()
 }
 
-pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict {
+pub(crate) fn grade(expected: &Value, got: &Diagnostics, complete: bool) -> Verdict {
     let got = serde_json::to_value(got).unwrap();
-    let (object, ends, cause) = (
-        want["object"].as_str().unwrap(),
-        &want["ends"],
-        &want["cause"],
+    let (object, resolution, cause) = (
+        expected["object"].as_str().unwrap(),
+        &expected["ends"],
+        &expected["cause"],
     );
     let all = got["answers"].as_array().unwrap();
-    let asks = !got["ask"].as_array().unwrap().is_empty();
-    let inconclusive = if asks {
+    let has_next_steps = !got["ask"].as_array().unwrap().is_empty();
+    let inconclusive = if has_next_steps {
         Verdict::Unknown
     } else {
         Verdict::Vague
@@ -155,13 +159,13 @@ pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict 
     let same = |diagnostic: &&Value| {
         object.ends_with('?') || last(object) == last(diagnostic["object"].as_str().unwrap())
     };
-    let healthy = ends == "healthy";
+    let healthy = resolution == "healthy";
     let found = all
         .iter()
         .find(same)
         .or_else(|| all.first().filter(|_| !healthy));
     let Some(actual) = found else {
-        return if healthy || (ends == "unknown" && asks) {
+        return if healthy || (resolution == "unknown" && has_next_steps) {
             Verdict::Correct
         } else {
             inconclusive
@@ -174,20 +178,20 @@ pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict 
         return Verdict::Correct;
     }
     match actual["ends"].as_str().unwrap() {
-        "unknown" if ends == "unknown" && asks => Verdict::Correct,
+        "unknown" if resolution == "unknown" && has_next_steps => Verdict::Correct,
         "unknown" => inconclusive,
-        actual_resolution if ends != actual_resolution => Verdict::Wrong,
+        actual_resolution if resolution != actual_resolution => Verdict::Wrong,
         "healthy" => Verdict::Correct,
         _ if cause != &actual["cause"] => Verdict::Vague,
         _ => {
             let text = actual.to_string();
-            let named = want["names"]
+            let named = expected["names"]
                 .as_array()
                 .into_iter()
                 .flatten()
                 .all(|name| text.contains(last(name.as_str().unwrap())));
             let span = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
-            let disjoint = matches!((span(&want["within"]), span(&actual["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
+            let disjoint = matches!((span(&expected["within"]), span(&actual["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
             if complete && (!named || disjoint) {
                 Verdict::Vague
             } else {

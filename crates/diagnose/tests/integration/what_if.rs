@@ -277,7 +277,7 @@ fn pods_with_the_same_name_are_distinguished_by_namespace() {
         panic!("expected exactly one diagnostic")
     };
     assert_eq!(
-        (diagnostic.namespace.as_str(), diagnostic.ends),
+        (diagnostic.namespace.as_str(), diagnostic.resolution),
         ("shop", Resolution::Never)
     );
     assert_eq!(
@@ -366,7 +366,7 @@ fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
 
 #[test]
 fn verdicts_match_what_happened_on_a_real_control_plane() {
-    let ask = |case: &str, action| {
+    let predict_for = |case: &str, action| {
         what_if(
             &read(&recorded_dump(&format!("what-if-{case}"))),
             &action,
@@ -386,9 +386,13 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
         ("spread-host", "topology spread"),
         ("stateless-no-room", "insufficient resources"),
     ] {
-        assert_verdict(ask(case, drain_of("node-a")), Verdict::Unsafe, reason);
+        assert_verdict(
+            predict_for(case, drain_of("node-a")),
+            Verdict::Unsafe,
+            reason,
+        );
     }
-    let scaled = ask("scale-down-deletes-pvc", scale("shop24", 1));
+    let scaled = predict_for("scale-down-deletes-pvc", scale("shop24", 1));
     assert_eq!(
         scaled.deletes,
         ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]
@@ -399,27 +403,27 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
     );
     assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
     assert_verdict(
-        ask("scale-down-deletes-pvc", scale("shop24", 3)),
+        predict_for("scale-down-deletes-pvc", scale("shop24", 3)),
         Verdict::Safe,
         "db-2",
     );
     assert_verdict(
-        ask("safe-lose-share", Action::LoseNode("node-a".into())),
+        predict_for("safe-lose-share", Action::LoseNode("node-a".into())),
         Verdict::Safe,
         "web",
     );
     assert_verdict(
-        ask("safe-pdb-allows", drain_of("node-a")),
+        predict_for("safe-pdb-allows", drain_of("node-a")),
         Verdict::Safe,
         "web",
     );
     assert_verdict(
-        ask("safe-statefulset-daemonset", drain_of("node-a")),
+        predict_for("safe-statefulset-daemonset", drain_of("node-a")),
         Verdict::Safe,
         "db-0",
     );
     assert_eq!(
-        ask("one-namespace-dump", drain_of("node-a")).namespaces,
+        predict_for("one-namespace-dump", drain_of("node-a")).namespaces,
         ["shop7"]
     );
 }
@@ -441,7 +445,7 @@ fn a_missing_kind_is_named() {
         assert_verdict(
             found,
             Verdict::Unknown,
-            &format!("kind {}.", Kind::from_name(kind).short()),
+            &format!("kind {}.", Kind::from_name(kind).short_name()),
         );
     }
     let requested = format!(
@@ -720,7 +724,7 @@ fn a_result_that_depends_on_scoring_is_not_safe() {
 #[test]
 fn why_does_not_promise_recovery_through_an_unmodelled_field() {
     for (scheduler, resolution) in [
-        ("default-scheduler", Resolution::Itself),
+        ("default-scheduler", Resolution::Automatic),
         ("volcano", Resolution::Unknown),
     ] {
         let observed = cluster(|items| {
@@ -730,7 +734,7 @@ fn why_does_not_promise_recovery_through_an_unmodelled_field() {
             items[POD]["spec"]["schedulerName"] = scheduler.into();
         });
         assert_eq!(
-            storage_diagnostics(&observed, Lang::En)[0].ends,
+            storage_diagnostics(&observed, Lang::En)[0].resolution,
             resolution,
             "{scheduler}"
         );

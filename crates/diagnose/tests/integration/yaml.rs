@@ -8,7 +8,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
 #[test]
-fn every_spelling_gives_the_same_diagnosis() {
+fn every_yaml_style_gives_the_same_diagnosis() {
     let files = fixture_files("yaml");
     assert_eq!(files.len(), 25);
     for file in files {
@@ -22,10 +22,11 @@ fn every_spelling_gives_the_same_diagnosis() {
                 observed.volumes.get("", "ghost").is_none(),
                 "a string was read as an object:\n{input}"
             );
-            let diagnoses = diagnose_all(&observed, Lang::En).answers;
-            let found = diagnoses
-                .iter()
-                .any(|one| (one.ends, one.cause) == (Resolution::Never, Cause::NoMatchingVolume));
+            let diagnoses = diagnose_all(&observed, Lang::En).items;
+            let found = diagnoses.iter().any(|diagnostic| {
+                (diagnostic.resolution, diagnostic.cause)
+                    == (Resolution::Never, Cause::NoMatchingVolume)
+            });
             assert!(found, "{input}");
         }
     }

@@ -1,6 +1,6 @@
 //! Renders the outage report line by line, most urgent findings first.
 
-use super::messages::{Fragment, Phrase, Served as Gets, Standing as Stood};
+use super::messages::{AvailabilityText, Fragment, Phrase, SessionStatusText};
 use super::{join_names, machine, node_name, nodes, recovery_time, workload_name};
 use crate::Lang;
 use crate::template::fill;
@@ -11,20 +11,20 @@ use tsunagu_lessons::blackout::{
 use tsunagu_model::{Model, cluster, quorum};
 
 /// Returns each finding followed by its reasons, from the symptom down to the root cause.
-pub(super) fn lines(world: &World, answer: &OutageReport, lang: Lang) -> Vec<String> {
+pub(super) fn lines(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
     let writer = Writer {
         world,
-        answer,
+        report,
         lang,
     };
-    let sessions = answer.sessions.iter().enumerate();
+    let sessions = report.sessions.iter().enumerate();
     let mut lines = writer.writes();
     lines.extend(group_lines(
-        answer.apps.iter().map(|app| writer.app(app)),
+        report.apps.iter().map(|app| writer.app(app)),
         lang,
     ));
     lines.extend(group_lines(
-        answer.volumes.iter().map(|item| writer.volume(item)),
+        report.volumes.iter().map(|item| writer.volume(item)),
         lang,
     ));
     lines.extend(group_lines(
@@ -32,7 +32,7 @@ pub(super) fn lines(world: &World, answer: &OutageReport, lang: Lang) -> Vec<Str
         lang,
     ));
     lines.extend(group_lines(
-        answer
+        report
             .balancers
             .iter()
             .flat_map(|balancer| writer.balancer(balancer)),
@@ -74,7 +74,7 @@ fn group_lines(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
 
 struct Writer<'a> {
     world: &'a World,
-    answer: &'a OutageReport,
+    report: &'a OutageReport,
     lang: Lang,
 }
 
@@ -86,10 +86,10 @@ impl Writer<'_> {
     /// Reports whether and when the API accepts writes, and which API servers are running but
     /// cannot serve.
     fn writes(&self) -> Vec<String> {
-        let (answer, lang) = (self.answer, self.lang);
-        let quorum = &answer.during_outage.quorum;
+        let (report, lang) = (self.report, self.lang);
+        let quorum = &report.during_outage.quorum;
         let has_leader = quorum.leader().is_some();
-        let template = match answer.write_recovery {
+        let template = match report.write_recovery {
             Recovery::Unaffected => Phrase::WritesKept,
             Recovery::Never => Phrase::WritesNever,
             _ if has_leader => Phrase::WritesPause,
@@ -100,18 +100,18 @@ impl Writer<'_> {
             .up
             .intersection(quorum.placement().voters());
         let rejection_via = |via| {
-            let refusal = quorum
+            let rejection = quorum
                 .decide(&quorum::Command::Write {
                     via,
                     replicate_to: None,
                 })
                 .err()?;
-            Some(crate::quorum::rejection(quorum, &refusal, lang))
+            Some(crate::quorum::rejection(quorum, &rejection, lang))
         };
         let contacted = alive.lowest().or(quorum.placement().voters().lowest());
         let mut lines = vec![fill(
             template.text(lang),
-            &[("when", &recovery_time(answer.write_recovery, lang))],
+            &[("when", &recovery_time(report.write_recovery, lang))],
         )];
         lines.extend(contacted.filter(|_| !has_leader).and_then(rejection_via));
         for member in alive.iter().filter(|_| has_leader) {
@@ -132,8 +132,8 @@ impl Writer<'_> {
 
     /// Reports how many replicas survive, when and where all of them recover, and what blocks them.
     fn app(&self, app: &WorkloadReport) -> Line {
-        let (answer, lang) = (self.answer, self.lang);
-        let name = workload_name(answer, app).to_string();
+        let (report, lang) = (self.report, self.lang);
+        let name = workload_name(report, app).to_string();
         if app.all_pods_recovery == Recovery::Unaffected {
             return Line {
                 name,
@@ -141,7 +141,7 @@ impl Writer<'_> {
                 reasons: Vec::new(),
             };
         }
-        let desired = answer
+        let desired = report
             .end
             .cluster
             .workload(app.workload)
@@ -169,25 +169,25 @@ impl Writer<'_> {
             template += Fragment::Space.text(lang);
             template += &fill(
                 Phrase::AppOn.text(lang),
-                &[("nodes", &nodes(answer, &app.nodes.end, lang))],
+                &[("nodes", &nodes(report, &app.nodes.end, lang))],
             );
         }
         // Without writes, the cluster model cannot predict a recovery. The outage result can.
-        let ends = |link: &cluster::Blocker| {
+        let resolution = |blocker: &cluster::Blocker| {
             if app.all_pods_recovery.is_guaranteed() {
                 cluster::Resolution::WithNext
             } else {
-                link.resolution
+                blocker.resolution
             }
         };
-        let link = |link: &cluster::Blocker| {
-            let link = cluster::Blocker {
-                resolution: ends(link),
-                ..link.clone()
+        let blocker = |blocker: &cluster::Blocker| {
+            let blocker = cluster::Blocker {
+                resolution: resolution(blocker),
+                ..blocker.clone()
             };
-            crate::cluster::blocker(&answer.during_outage.cluster, &link, lang)
+            crate::cluster::blocker(&report.during_outage.cluster, &blocker, lang)
         };
-        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(link).collect();
+        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(blocker).collect();
         if reasons.is_empty() {
             // No pods are missing: they are running, but blocked on disk I/O.
             reasons.push(self.rule(Rule::StorageDown));
@@ -201,8 +201,8 @@ impl Writer<'_> {
 
     /// Reports where a volume is attached during the outage, and the risk to its data.
     fn volume(&self, volume: &VolumeReport) -> Line {
-        let (answer, lang) = (self.answer, self.lang);
-        let name = answer
+        let (report, lang) = (self.report, self.lang);
+        let name = report
             .end
             .cluster
             .volume(volume.volume)
@@ -223,7 +223,7 @@ impl Writer<'_> {
             ("store", store),
             (
                 "nodes",
-                &nodes(answer, &volume.attached.during_outage, lang),
+                &nodes(report, &volume.attached.during_outage, lang),
             ),
         ];
         let template = fill(template.text(lang), &values);
@@ -237,15 +237,15 @@ impl Writer<'_> {
     /// Reports the status of a session during and after the outage.
     fn session(&self, number: usize, session: &SessionReport) -> Line {
         let lang = self.lang;
-        let describe = |standing| {
-            let describe = match standing {
-                SessionStatus::Working => Stood::Works,
-                SessionStatus::Hung => Stood::Hangs,
-                SessionStatus::ApiUnavailable => Stood::Unwritten,
-                SessionStatus::Resumable => Stood::Resumable,
-                SessionStatus::ResumableAfterFencing(_) => Stood::AfterFencing,
-                SessionStatus::Blocked(_) => Stood::Blocked,
-                SessionStatus::Pending => Stood::Waits,
+        let describe = |status| {
+            let describe = match status {
+                SessionStatus::Working => SessionStatusText::Works,
+                SessionStatus::Hung => SessionStatusText::Hangs,
+                SessionStatus::ApiUnavailable => SessionStatusText::Unwritten,
+                SessionStatus::Resumable => SessionStatusText::Resumable,
+                SessionStatus::ResumableAfterFencing(_) => SessionStatusText::AfterFencing,
+                SessionStatus::Blocked(_) => SessionStatusText::Blocked,
+                SessionStatus::Pending => SessionStatusText::Waits,
             };
             describe.text(lang)
         };
@@ -268,7 +268,7 @@ impl Writer<'_> {
             .map(|rule| crate::sandbox::rule(rule, lang).into());
         let node = session
             .node
-            .map_or("?", |node| node_name(self.answer, node));
+            .map_or("?", |node| node_name(self.report, node));
         Line {
             name: format!("{} ({node})", number + 1),
             template,
@@ -281,7 +281,7 @@ impl Writer<'_> {
         let name = machine(self.world.layout(), balancer.machine);
         let workloads = self.world.layout().workloads().iter().enumerate();
         let rows = workloads.map(|(index, workload)| {
-            let served = self.answer.served(balancer, index);
+            let served = self.report.served(balancer, index);
             Line {
                 name: workload.name.to_string(),
                 template: fill(
@@ -300,14 +300,14 @@ impl Writer<'_> {
 }
 
 /// Selects the message for a workload's availability.
-fn service_text(served: Availability) -> Gets {
+fn service_text(served: Availability) -> AvailabilityText {
     match served {
-        Availability::All => Gets::All,
-        Availability::Some(Rule::StorageDown) => Gets::SomeHang,
-        Availability::Some(_) => Gets::SomeStale,
-        Availability::None(Rule::LoadBalancerDown) => Gets::BalancerDown,
-        Availability::None(Rule::NoRoute) => Gets::NoRoute,
-        Availability::None(Rule::StorageDown) => Gets::Hang,
-        Availability::None(_) => Gets::Nobody,
+        Availability::All => AvailabilityText::All,
+        Availability::Some(Rule::StorageDown) => AvailabilityText::SomeHang,
+        Availability::Some(_) => AvailabilityText::SomeStale,
+        Availability::None(Rule::LoadBalancerDown) => AvailabilityText::BalancerDown,
+        Availability::None(Rule::NoRoute) => AvailabilityText::NoRoute,
+        Availability::None(Rule::StorageDown) => AvailabilityText::Hang,
+        Availability::None(_) => AvailabilityText::Nobody,
     }
 }

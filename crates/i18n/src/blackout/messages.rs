@@ -70,7 +70,7 @@ texts! {
 
 texts! {
     /// The availability of a workload through a load balancer.
-    pub(super) enum Served {
+    pub(super) enum AvailabilityText {
         All: "{balancer} 経由の {what}: 全員が使える。", "{what} via {balancer}: available.";
         SomeStale: "{balancer} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {balancer}: some requests go to failed pods.";
         SomeHang: "{balancer} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: some requests hang on disk I/O.";
@@ -83,7 +83,7 @@ texts! {
 
 texts! {
     /// The status of a session.
-    pub(super) enum Standing {
+    pub(super) enum SessionStatusText {
         Works: "ボリュームを使って動作を続けている。", "running with its volume.";
         Hangs: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
         Unwritten: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
@@ -166,7 +166,7 @@ texts! {
     pub(super) enum Sentence {
         Healthy: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
-        Served: "サービスも変更操作も、すべて使える。", "All apps stay up, and changes still work.";
+        AvailabilityText: "サービスも変更操作も、すべて使える。", "All apps stay up, and changes still work.";
         Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
         InPart: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
         Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot reach {apps}.";

@@ -8,19 +8,19 @@ use tsunagu_lessons::blackout::{OutageReport, RunbookStep, World};
 
 /// Describes one runbook step.
 #[must_use]
-pub fn step(world: &World, answer: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
+pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
     let layout = world.layout();
     match step {
         RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),
         RunbookStep::RestoreQuorum {
             from,
-            has_all_writes: whole,
+            has_all_writes,
         } => {
             let from = layout
                 .etcd_placement()
                 .member(*from)
                 .map_or("?", |member| &member.name);
-            let template = if *whole {
+            let template = if *has_all_writes {
                 Runbook::RestoreUpToDate
             } else {
                 Runbook::RestoreBehind
@@ -30,15 +30,15 @@ pub fn step(world: &World, answer: &OutageReport, step: &RunbookStep, lang: Lang
         RunbookStep::BypassLoadBalancers => Runbook::RedirectTraffic.text(lang).to_string(),
         RunbookStep::Taint {
             node,
-            recovered_workloads: frees,
+            recovered_workloads,
             sessions,
         } => {
-            let freed = answer
+            let recovered = report
                 .apps
                 .iter()
-                .filter(|app| frees.contains(&app.workload));
-            let mut names: Vec<String> = freed
-                .map(|app| workload_name(answer, app).to_string())
+                .filter(|app| recovered_workloads.contains(&app.workload));
+            let mut names: Vec<String> = recovered
+                .map(|app| workload_name(report, app).to_string())
                 .collect();
             let number = |index: &usize| {
                 fill(
@@ -49,21 +49,21 @@ pub fn step(world: &World, answer: &OutageReport, step: &RunbookStep, lang: Lang
             names.extend(sessions.iter().map(number));
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
             let values = [
-                ("node", node_name(answer, *node)),
+                ("node", node_name(report, *node)),
                 ("what", &*join_names(&names, lang)),
             ];
             fill(Runbook::Taint.text(lang), &values)
         }
         RunbookStep::DoNotTaint(node) => fill(
             Runbook::LeaveAlone.text(lang),
-            &[("node", node_name(answer, *node))],
+            &[("node", node_name(report, *node))],
         ),
         RunbookStep::RepairStorage { machine: index } => fill(
             Runbook::RepairStore.text(lang),
             &[("store", machine(layout, *index))],
         ),
         RunbookStep::CheckFilesystem(volume) => {
-            let name = answer
+            let name = report
                 .end
                 .cluster
                 .volume(*volume)

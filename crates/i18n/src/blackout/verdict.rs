@@ -28,8 +28,8 @@ pub fn service(served: Availability, missing: u32, lang: Lang) -> String {
 /// Formats the rounded time until recovery or, if the impact has already `passed`, how long it
 /// lasted.
 #[must_use]
-pub fn recovery(back: Recovery, passed: bool, lang: Lang) -> String {
-    let (recovery, time) = match back {
+pub fn recovery(result: Recovery, passed: bool, lang: Lang) -> String {
+    let (recovery, time) = match result {
         Recovery::Unaffected => (RecoveryText::Kept, String::new()),
         Recovery::Between(from, to) if passed => {
             (RecoveryText::Passed, format_range(from, to, lang))
@@ -79,8 +79,8 @@ pub fn healthy(name: &str, lang: Lang) -> Verdict {
 
 /// Returns the outcome of an outage and its cause.
 #[must_use]
-pub fn verdict(layout: &Layout, answer: &OutageReport, lang: Lang) -> Verdict {
-    let outcome = answer.outcome();
+pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
+    let outcome = report.outcome();
     let tone = if outcome == Outcome::QuorumAndService {
         Tone::Works
     } else {
@@ -88,7 +88,7 @@ pub fn verdict(layout: &Layout, answer: &OutageReport, lang: Lang) -> Verdict {
     };
     let builder = VerdictBuilder {
         layout,
-        answer,
+        report,
         lang,
     };
     Verdict {
@@ -100,7 +100,7 @@ pub fn verdict(layout: &Layout, answer: &OutageReport, lang: Lang) -> Verdict {
 
 struct VerdictBuilder<'a> {
     layout: &'a Layout,
-    answer: &'a OutageReport,
+    report: &'a OutageReport,
     lang: Lang,
 }
 
@@ -117,7 +117,7 @@ impl VerdictBuilder<'_> {
         let sentence = match outcome {
             Outcome::QuorumAndService if self.unnoticed() => Sentence::Unnoticed,
             Outcome::QuorumAndService if !affected.is_empty() => Sentence::Short,
-            Outcome::QuorumAndService => Sentence::Served,
+            Outcome::QuorumAndService => Sentence::AvailabilityText,
             Outcome::QuorumAndPartialService if down => Sentence::Down,
             Outcome::QuorumAndPartialService => Sentence::InPart,
             Outcome::QuorumOnly => Sentence::Unserved,
@@ -128,7 +128,7 @@ impl VerdictBuilder<'_> {
         };
         let names = affected
             .into_iter()
-            .map(|(_, app)| workload_name(self.answer, app))
+            .map(|(_, app)| workload_name(self.report, app))
             .collect::<Vec<_>>();
         fill(
             sentence.text(self.lang),
@@ -137,9 +137,9 @@ impl VerdictBuilder<'_> {
     }
 
     fn unnoticed(&self) -> bool {
-        self.answer.write_recovery == Recovery::Unaffected
+        self.report.write_recovery == Recovery::Unaffected
             && self
-                .answer
+                .report
                 .apps
                 .iter()
                 .all(|app| app.service_recovery == Recovery::Unaffected)
@@ -150,8 +150,8 @@ impl VerdictBuilder<'_> {
         &self,
         predicate: impl Fn(Availability) -> bool,
     ) -> Vec<(Availability, &WorkloadReport)> {
-        let apps = self.answer.apps.iter().enumerate();
-        apps.map(|(index, app)| (self.answer.service(index), app))
+        let apps = self.report.apps.iter().enumerate();
+        apps.map(|(index, app)| (self.report.service(index), app))
             .filter(|(served, _)| predicate(*served))
             .collect()
     }
@@ -160,18 +160,18 @@ impl VerdictBuilder<'_> {
     fn under_replicated(&self) -> Vec<(Availability, &WorkloadReport)> {
         let workloads = self.layout.workloads().iter().enumerate();
         let under_replicated =
-            workloads.filter(|(index, workload)| self.answer.working(*index) < workload.replicas);
+            workloads.filter(|(index, workload)| self.report.working(*index) < workload.replicas);
         under_replicated
             .filter_map(|(index, _)| {
-                Some((self.answer.service(index), self.answer.apps.get(index)?))
+                Some((self.report.service(index), self.report.apps.get(index)?))
             })
             .collect()
     }
 
     /// Returns the root cause: the one reason without which the others would not matter.
     fn reason(&self) -> String {
-        let answer = self.answer;
-        let quorum = &answer.during_outage.quorum;
+        let report = self.report;
+        let quorum = &report.during_outage.quorum;
         let voters = quorum.placement().voters();
         let up = quorum.reachability().up.intersection(voters);
         let members = |cause: Cause| {
@@ -182,9 +182,9 @@ impl VerdictBuilder<'_> {
             fill(cause.text(self.lang), &values)
         };
         if quorum.leader().is_none() {
-            return match answer.outcome() {
+            return match report.outcome() {
                 Outcome::ServiceOnly => members(Cause::NoMajority),
-                Outcome::Neither => self.with_names(Cause::Together, &self.lost()),
+                Outcome::Neither => self.with_names(Cause::Together, &self.failed_domains()),
                 _ => members(Cause::NoReplacement),
             };
         }
@@ -203,7 +203,7 @@ impl VerdictBuilder<'_> {
             return reason;
         }
         if !self.unnoticed()
-            && answer
+            && report
                 .apps
                 .iter()
                 .any(|app| app.service_recovery != Recovery::Unaffected)
@@ -213,17 +213,17 @@ impl VerdictBuilder<'_> {
         if up != voters {
             return members(Cause::Majority);
         }
-        self.with_names(Cause::Spare, &self.lost())
+        self.with_names(Cause::Spare, &self.failed_domains())
     }
 
-    fn lost(&self) -> String {
-        domains(self.layout, self.answer.outage.failed, self.lang)
+    fn failed_domains(&self) -> String {
+        domains(self.layout, self.report.outage.failed, self.lang)
     }
 
     /// Explains why an app is fully or partly unavailable.
     fn unserved(&self, served: Availability, app: &WorkloadReport) -> String {
         let stores = self
-            .answer
+            .report
             .volumes
             .iter()
             .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
@@ -257,18 +257,18 @@ impl VerdictBuilder<'_> {
     /// Explains what blocks the missing pods of an app.
     fn blocked_reason(&self, app: &WorkloadReport) -> Option<String> {
         let nodes = self
-            .answer
+            .report
             .during_outage
             .cluster
             .nodes()
             .filter(|(_, node)| !node.powered);
-        let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.answer, id)).collect();
+        let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.report, id)).collect();
         match app.blockers.during_outage.last()?.rule {
             cluster::Rule::TerminationUnconfirmed => {
                 Some(self.with_names(Cause::Unconfirmed, &join_names(&off, self.lang)))
             }
             cluster::Rule::VolumeNodeAffinityConflict => {
-                let node = *self.answer.before.running_nodes(app.workload).first()?;
+                let node = *self.report.before.running_nodes(app.workload).first()?;
                 let site = self.layout.site(
                     self.layout
                         .machines_with_role(MachineRole::Node)

@@ -141,8 +141,12 @@ texts! {
         EvictionStopped:
             "全ゾーンのノードが応答しないため、Pod の退避を停止した。",
             "All zones are unreachable, so evictions have stopped.";
-        OutOfService: "{node} に out-of-service が付いた。", "{node} is tainted out-of-service.";
-        InService: "{node} の out-of-service が外れた。", "{node} is no longer tainted out-of-service.";
+        OutOfServiceTaintAdded: "{node} に out-of-service が付いた。", "{node} is tainted out-of-service.";
+        OutOfServiceTaintRemoved:
+            "{node} の out-of-service が外れた。",
+            "{node} is no longer tainted out-of-service.";
+        TaintRemoved: "{node} のテイントが削除された。", "A taint was removed from {node}.";
+        QuotaDeleted: "ResourceQuota {name} が削除された。", "ResourceQuota {name} was deleted.";
         Cordoned: "{node} がスケジュール不可になった（cordon）。", "{node} was cordoned.";
         Uncordoned: "{node} がスケジュール可能に戻った（uncordon）。", "{node} was uncordoned.";
         NodeDeleted: "Node {node} が API から削除された。", "Node {node} was deleted.";

@@ -130,15 +130,15 @@ fn sites(world: &World, lang: Lang) -> Vec<String> {
 fn links(world: &World, lang: Lang) -> Vec<String> {
     let timers = world.settings().timers;
     let mut output = Vec::new();
-    for line in healthy_domains(world, DomainKind::Link).iter() {
-        let remaining = after_failure(world, line);
+    for link in healthy_domains(world, DomainKind::Link).iter() {
+        let remaining = after_failure(world, link);
         let sentence = match remaining.leader() {
             None => AnswerText::LinkFatal,
             now if now == world.leader() => AnswerText::LinkKeepsLeader,
             _ => AnswerText::LinkCausesElection,
         };
         let args = TemplateArgs {
-            domains: Domains::singleton(line),
+            domains: Domains::singleton(link),
             leader: world.leader(),
             timing: Some(remaining.pause().duration(timers)),
             ..TemplateArgs::default()

@@ -94,7 +94,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
 /// the two placements.
 #[must_use]
 pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
-    let (text, before) = before;
+    let (preset, before) = before;
     let mut verdict = verdict(now, lang);
     let (needed_before, needed) = (before.votes().needed, now.votes().needed);
     let reason = match (before.leader(), now.leader()) {
@@ -105,7 +105,7 @@ pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     };
     let (needed_before, needed) = (needed_before.to_string(), needed.to_string());
     let args = TemplateArgs {
-        other: placement_name(text, lang),
+        other: placement_name(preset, lang),
         all: &needed_before,
         needed: &needed,
         ..TemplateArgs::default()

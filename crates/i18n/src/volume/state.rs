@@ -46,9 +46,7 @@ impl<'w> State<'w> {
             ClaimPhase::Pending => {
                 return without_volume(StatusText::Waiting, StatusText::NoVolumeYet, name);
             }
-            ClaimPhase::Deleted {
-                leftover_volume: left,
-            } => left,
+            ClaimPhase::Deleted { leftover_volume } => leftover_volume,
             phase => phase.volume(),
         };
         let Some(volume) = volume.and_then(|id| world.volume(id)) else {

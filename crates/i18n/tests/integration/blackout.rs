@@ -52,36 +52,36 @@ const DURATIONS: [(&str, Option<Millis>); 3] = [
     ("permanently", None),
 ];
 
-fn time(time: Millis) -> String {
-    let seconds = time.0 / 1000;
+fn format_time(millis: Millis) -> String {
+    let seconds = millis.0 / 1000;
     match (seconds / 60, seconds % 60) {
-        (0, seconds) => format!("{seconds}.{}s", time.0 % 1000 / 100),
+        (0, seconds) => format!("{seconds}.{}s", millis.0 % 1000 / 100),
         (minutes, seconds) => format!("{minutes}m{seconds:02}s"),
     }
 }
 
-fn back(back: Recovery) -> String {
-    match back {
+fn format_recovery(recovery: Recovery) -> String {
+    match recovery {
         Recovery::Unaffected => "unaffected".into(),
-        Recovery::Between(Millis::ZERO, to) => format!("unaffected..{}", time(to)),
-        Recovery::Between(from, to) => format!("{}..{}", time(from), time(to)),
-        Recovery::Uncertain(from) => format!("{}..never", time(from)),
+        Recovery::Between(Millis::ZERO, to) => format!("unaffected..{}", format_time(to)),
+        Recovery::Between(from, to) => format!("{}..{}", format_time(from), format_time(to)),
+        Recovery::Uncertain(from) => format!("{}..never", format_time(from)),
         Recovery::Never => "never".into(),
     }
 }
 
-fn served(served: Availability) -> String {
-    served.rule().map_or("all".into(), |rule| {
-        format!("{} ({})", served.as_str(), rule.as_str())
+fn format_availability(availability: Availability) -> String {
+    availability.rule().map_or("all".into(), |rule| {
+        format!("{} ({})", availability.as_str(), rule.as_str())
     })
 }
 
 /// Formats everything that changed, one line each.
-fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
+fn format_changes(layout: &Layout, report: &OutageReport) -> String {
     let mut text = String::new();
     let mut line = |label: &str, summary: String| writeln!(text, "  {label:<10}{summary}").unwrap();
     let machine = |at: usize| layout.machines()[at].name.as_str();
-    let world = &answer.end.cluster;
+    let world = &report.end.cluster;
     let node = |id: &NodeId| world.node(*id).unwrap().spec.name.to_string();
     // Lists the nodes, with the pod count if it is more than one.
     let nodes = |ids: &[NodeId]| {
@@ -105,22 +105,26 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             summary.iter().map(item).collect::<Vec<_>>().join(" ")
         }
     };
-    if answer.write_recovery != Recovery::Unaffected {
-        line("writes", back(answer.write_recovery));
+    if report.write_recovery != Recovery::Unaffected {
+        line("writes", format_recovery(report.write_recovery));
     }
-    let lost = |serves: fn(&tsunagu_lessons::blackout::AtCheckpoints<bool>) -> bool| {
-        let at = layout
-            .machines_with_role(MachineRole::ControlPlane)
-            .zip(&answer.api_servers)
-            .filter(move |(_, item)| !serves(item));
-        at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
-    };
-    let (dark, end) = (lost(|item| item.during_outage), lost(|item| item.end));
-    if !dark.is_empty() {
+    let unavailable_servers =
+        |serves: fn(&tsunagu_lessons::blackout::AtCheckpoints<bool>) -> bool| {
+            let at = layout
+                .machines_with_role(MachineRole::ControlPlane)
+                .zip(&report.api_servers)
+                .filter(move |(_, item)| !serves(item));
+            at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
+        };
+    let (during_outage, end) = (
+        unavailable_servers(|item| item.during_outage),
+        unavailable_servers(|item| item.end),
+    );
+    if !during_outage.is_empty() {
         line(
             "api",
             format!(
-                "unavailable on {dark}; finally {}",
+                "unavailable on {during_outage}; finally {}",
                 if end.is_empty() {
                     "available"
                 } else {
@@ -129,12 +133,12 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             ),
         );
     }
-    for balancer in &answer.balancers {
+    for balancer in &report.balancers {
         for (workload, history) in layout.workloads().iter().zip(&balancer.served) {
             if history.iter().any(|(_, item)| *item != Availability::All) {
-                let all = history
-                    .iter()
-                    .map(|&(at, item)| format!("{} {}", time(at), served(item)));
+                let all = history.iter().map(|&(at, item)| {
+                    format!("{} {}", format_time(at), format_availability(item))
+                });
                 line(
                     machine(balancer.machine),
                     format!("{}: {}", workload.name, all.collect::<Vec<_>>().join(", ")),
@@ -142,7 +146,7 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             }
         }
     }
-    for (workload, app) in layout.workloads().iter().zip(&answer.apps) {
+    for (workload, app) in layout.workloads().iter().zip(&report.apps) {
         if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
             continue;
         }
@@ -157,18 +161,18 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             write!(
                 summary,
                 ", first pod recovers {}",
-                back(app.first_pod_recovery)
+                format_recovery(app.first_pod_recovery)
             )
             .unwrap();
         }
         write!(
             summary,
             ", all pods recover {}, finally on {}",
-            back(app.all_pods_recovery),
+            format_recovery(app.all_pods_recovery),
             nodes(&app.nodes.end)
         )
         .unwrap();
-        if !app.all_pods_recovery.is_guaranteed() || answer.outage.duration.is_some() {
+        if !app.all_pods_recovery.is_guaranteed() || report.outage.duration.is_some() {
             let rules = app
                 .blockers
                 .during_outage
@@ -181,44 +185,44 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
         }
         line(workload.name.as_str(), summary);
     }
-    for volume in &answer.volumes {
+    for volume in &report.volumes {
         if volume.risk.during_outage != Risk::None || volume.risk.end != Risk::None {
             let name = world.volume(volume.volume).unwrap().spec.name.as_str();
             let summary = |risk: Risk, at: &[NodeId]| format!("{} on {}", risk.as_str(), nodes(at));
-            let (dark, end) = (
+            let (during_outage, end) = (
                 summary(volume.risk.during_outage, &volume.attached.during_outage),
                 summary(volume.risk.end, &volume.attached.end),
             );
-            line(name, format!("{dark}; finally {end}"));
+            line(name, format!("{during_outage}; finally {end}"));
         }
     }
-    for (at, session) in answer.sessions.iter().enumerate() {
+    for (at, session) in report.sessions.iter().enumerate() {
         let summary = |item: tsunagu_lessons::blackout::SessionStatus| match item.rule() {
             Some(rule) => format!("{} ({})", item.as_str(), rule.as_str()),
             None => item.as_str().to_string(),
         };
-        let (dark, end) = (
+        let (during_outage, end) = (
             summary(session.status.during_outage),
             summary(session.status.end),
         );
-        if dark != "works" || end != "works" {
+        if during_outage != "works" || end != "works" {
             line(
                 &format!("session-{}", at + 1),
-                format!("{dark}; finally {end}"),
+                format!("{during_outage}; finally {end}"),
             );
         }
     }
-    for step in &answer.steps {
+    for step in &report.steps {
         let summary = match step {
             RunbookStep::WaitForQuorum => "wait for quorum".into(),
             RunbookStep::RestoreQuorum {
                 from,
-                has_all_writes: whole,
+                has_all_writes,
             } => {
                 let from = &layout.etcd_placement().member(*from).unwrap().name;
                 format!(
                     "restore from {from}, {}",
-                    if *whole {
+                    if *has_all_writes {
                         "has all writes"
                     } else {
                         "may lack writes"
@@ -228,10 +232,10 @@ fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
             RunbookStep::BypassLoadBalancers => "bypass the load balancers".into(),
             RunbookStep::Taint {
                 node: id,
-                recovered_workloads: frees,
+                recovered_workloads,
                 sessions,
             } => {
-                let workloads = frees
+                let workloads = recovered_workloads
                     .iter()
                     .map(|id| world.workload(*id).unwrap().name().to_string());
                 let sessions = sessions.iter().map(|at| format!("session-{}", at + 1));
@@ -264,11 +268,11 @@ fn table(example: Example) -> String {
     let mut world = example.world();
     for id in world.layout().domain_ids().iter() {
         let name = world.layout().domains()[id.index()].name.clone();
-        for (duration_label, lasts) in DURATIONS {
+        for (duration_label, duration) in DURATIONS {
             world
                 .apply(&Command::SimulateOutage(Outage {
                     failed: [id].into_iter().collect(),
-                    duration: lasts,
+                    duration,
                 }))
                 .unwrap();
             assert_eq!(world.violated_invariant(), None, "{name} {duration_label}");
@@ -302,18 +306,18 @@ fn every_result_renders_in_both_languages() {
             });
             let events = world.apply(&command).unwrap();
             for lang in Lang::ALL {
-                let answer = world.report().unwrap();
+                let report = world.report().unwrap();
                 let rendered = events
                     .iter()
-                    .map(|event| messages::moment(&world, event, lang));
-                let steps = answer
+                    .map(|event| messages::event(&world, event, lang));
+                let steps = report
                     .steps
                     .iter()
-                    .map(|step| messages::step(&world, answer, step, lang));
-                let verdict = messages::verdict(world.layout(), answer, lang);
+                    .map(|step| messages::step(&world, report, step, lang));
+                let verdict = messages::verdict(world.layout(), report, lang);
                 let verdict = [verdict.sentence, verdict.reason];
                 for text in rendered
-                    .chain(messages::answer(&world, lang))
+                    .chain(messages::report(&world, lang))
                     .chain(steps)
                     .chain(verdict)
                 {

@@ -139,7 +139,7 @@ fn events_and_rejections_have_distinct_messages() {
         for event in events() {
             let sentence = messages::event(&world, &event, lang);
             assert_well_formed(&sentence, lang);
-            let subjects = ["m1", "site-a", "過半数", "quorum"];
+            let subjects = ["m1", "site-a", "クォーラム", "quorum"];
             assert!(
                 subjects.iter().any(|name| sentence.contains(name)),
                 "{event:?}: {sentence}"
@@ -177,17 +177,17 @@ fn fixed_texts_are_in_the_right_language() {
         for kind in DomainKind::ALL {
             assert_well_formed(messages::kind(kind, lang), lang);
         }
-        for work in ClusterFunction::ALL {
-            assert_well_formed(messages::work(work, lang), lang);
+        for function in ClusterFunction::ALL {
+            assert_well_formed(messages::cluster_function(function, lang), lang);
         }
-        for text in Preset::ALL {
-            assert_well_formed(messages::placement_name(text, lang), lang);
+        for preset in Preset::ALL {
+            assert_well_formed(messages::placement_name(preset, lang), lang);
         }
         for actor in [Actor::Environment, Actor::Client, Actor::Operator] {
             assert_well_formed(messages::actor(actor, lang), lang);
         }
-        for correction in Discrepancy::ALL {
-            assert_well_formed(correction.text(lang), lang);
+        for discrepancy in Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
         }
     }
 }
@@ -196,8 +196,8 @@ fn fixed_texts_are_in_the_right_language() {
 #[test]
 fn every_state_has_a_verdict() {
     let mut verdicts = BTreeSet::new();
-    for text in Preset::ALL {
-        let start = text.world();
+    for preset in Preset::ALL {
+        let start = preset.world();
         let domains: Vec<_> = start.placement().domain_ids().iter().collect();
         for &first in &domains {
             for &second in &domains {
@@ -238,7 +238,7 @@ fn article_rows_render_as_expected() {
     let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "etcd は、3 票のうち 2 票がそろえば書ける。あと 1 票なら失える。"
+        "etcd は 3 台中 2 台がそろえば書き込める。あと 1 台まで失える。"
     );
     assert_eq!(
         messages::single_points(&world, Lang::Ja).unwrap(),
@@ -248,25 +248,25 @@ fn article_rows_render_as_expected() {
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "書けるのは m1 と m2 だけ。m3 から読めるのは、古いかもしれない値だけ。"
+        "書き込めるのは m1 と m2 だけ。m3 からは読めるが、値が古い可能性がある。"
     );
     assert_eq!(
         verdict_text(&world, Lang::En),
-        "Only m1 and m2 can write. m3 can still answer reads, but maybe with old data."
+        "Only m1 and m2 can write. m3 can still serve reads, but they may be stale."
     );
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
         messages::change(&world, DomainKind::Site, site, Lang::En),
-        "So that any one site may be lost: Move 1 of the voters to another site. A new site is needed: 1."
+        "To survive the loss of any one site: Move 1 of the voting members to another site. Increase the site count by 1."
     );
 }
 
 /// Checks the four questions and the runbook for every built-in placement and every leader.
 #[test]
 fn every_placement_has_answers_and_a_runbook() {
-    for text in Preset::ALL {
+    for preset in Preset::ALL {
         for leader in 1..=3 {
-            let mut world = text.world();
+            let mut world = preset.world();
             world.apply(&Command::MoveLeader(member(leader))).unwrap();
             for lang in Lang::ALL {
                 let answers = messages::answers(&world, lang);
@@ -288,23 +288,25 @@ fn every_placement_has_answers_and_a_runbook() {
 #[test]
 fn article_placement_has_the_expected_answers() {
     let mut world = Preset::TwoSites.world();
-    let [_, sites, lines, remaining] = messages::answers(&world, Lang::En);
+    let [_, sites, links, remaining] = messages::answers(&world, Lang::En);
     assert_eq!(
         sites[0],
-        "Sites that may be lost while a quorum is left: site-b."
+        "Sites that can be lost without losing quorum: site-b."
     );
-    assert_eq!(sites[1], "Sites that take all writes with them: site-a.");
-    assert_eq!(lines, ["When vpn is cut the leader m1 stays."]);
+    assert_eq!(sites[1], "Sites whose loss stops all writes: site-a.");
+    assert_eq!(links, ["If vpn goes down, m1 remains the leader."]);
     assert!(
-        remaining[0].starts_with("Without site-a nobody can write. m3 can only return"),
+        remaining[0].starts_with("Without site-a, all writes stop, and m3 can serve only stale"),
         "{remaining:?}"
     );
-    assert_eq!(remaining[1], "Without site-b writes go through m1 and m2.");
-    assert!(messages::runbook(&world, Lang::En).contains("m3, may lack committed writes"));
+    assert_eq!(remaining[1], "Without site-b, writes go through m1 and m2.");
+    assert!(
+        messages::runbook(&world, Lang::En).contains("committed writes may be missing from m3")
+    );
     world.apply(&Command::MoveLeader(member(3))).unwrap();
-    let [_, _, lines, _] = messages::answers(&world, Lang::En);
-    let cut = "When vpn is cut the leader m3 steps down within 0.9 to 2 s, and nobody can write for 0.8 to 4 s.";
-    assert_eq!(lines, [cut]);
-    assert!(messages::runbook(&world, Lang::En).contains("m3, has every committed write"));
+    let [_, _, links, _] = messages::answers(&world, Lang::En);
+    let cut = "If vpn goes down, the leader, m3, steps down in 0.9 to 2 s, and writes pause for 0.8 to 4 s.";
+    assert_eq!(links, [cut]);
+    assert!(messages::runbook(&world, Lang::En).contains("every committed write survives on m3"));
     println!("{}", messages::runbook(&world, Lang::Ja));
 }

@@ -65,7 +65,7 @@ fn bind() -> Command {
 fn signal() -> Command {
     Command::SignalReady {
         pod: POD,
-        mark: ReadyLocation::Directory,
+        location: ReadyLocation::Directory,
     }
 }
 
@@ -305,7 +305,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             Fixture::after(&bound()),
             Command::SignalReady {
                 pod: POD,
-                mark: ReadyLocation::Volume,
+                location: ReadyLocation::Volume,
             },
         ),
         Rule::StopWritersFirst => (
@@ -534,20 +534,20 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
 
 /// Returns commands that need arguments to be chosen.
 fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
-    let late = *world.template();
+    let current = *world.template();
     let mut commands = vec![
         presets::claim(1 + step % 3),
         presets::volume(1 + step % 3),
         Command::EditTemplate {
             template: Template {
-                sticky: !late.sticky,
-                ..late
+                sticky: !current.sticky,
+                ..current
             },
         },
         Command::EditTemplate {
             template: Template {
-                force_shared: !late.force_shared,
-                ..late
+                force_shared: !current.force_shared,
+                ..current
             },
         },
         Command::EditPool {
@@ -599,7 +599,7 @@ fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
             },
             Command::SignalReady {
                 pod,
-                mark: [ReadyLocation::Volume, ReadyLocation::Server][step % 2],
+                location: [ReadyLocation::Volume, ReadyLocation::Server][step % 2],
             },
         ]);
         if let Some(volume) = world.volume_ids().last() {
@@ -668,26 +668,26 @@ fn rules_and_labels_render_in_both_languages() {
             let rejection = fixture.0.decide(&command).unwrap_err();
             assert_well_formed(&messages::rejection(&fixture.0, &rejection, lang), lang);
         }
-        for route in TerminationPath::ALL {
-            assert_well_formed(messages::route(route, lang), lang);
+        for path in TerminationPath::ALL {
+            assert_well_formed(messages::termination_path(path, lang), lang);
         }
-        for help in [
+        for effect in [
             FinalizerEffect::KeepsRunning,
             FinalizerEffect::NoEffect,
             FinalizerEffect::KeepsObject,
             FinalizerEffect::NotNeeded,
         ] {
-            assert_well_formed(messages::help(help, lang), lang);
+            assert_well_formed(messages::finalizer_effect(effect, lang), lang);
         }
         for part in
             cold_start()
                 .iter()
                 .chain(&warm_start(MountMethod::Nfs, 1, ReadyLocation::Server))
         {
-            assert_well_formed(messages::stretch(part.phase, lang), lang);
+            assert_well_formed(messages::phase_name(part.phase, lang), lang);
         }
-        for deviation in messages::Discrepancy::ALL {
-            assert_well_formed(deviation.text(lang), lang);
+        for discrepancy in messages::Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
         }
         for basis in [Basis::Measured, Basis::Reported, Basis::Illustrative] {
             assert_well_formed(messages::basis(basis, lang), lang);

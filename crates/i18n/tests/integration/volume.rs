@@ -187,10 +187,10 @@ fn model_only_events_render() {
     fixture.ok("mount data node-a web-1");
     let repeated = fixture.ok("mount data node-a web-1");
     fixture.ok("force-detach data");
-    let answered = fixture.ok("unmount data node-a web-1");
-    let names: Vec<&str> = repeated.iter().chain(&answered).map(event_name).collect();
+    let confirmed = fixture.ok("unmount data node-a web-1");
+    let names: Vec<&str> = repeated.iter().chain(&confirmed).map(event_name).collect();
     assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
-    for event in repeated.iter().chain(&answered) {
+    for event in repeated.iter().chain(&confirmed) {
         for lang in Lang::ALL {
             let sentence = volume::event(&fixture.world, event, lang);
             assert_well_formed(&sentence, lang);
@@ -306,8 +306,8 @@ fn fixed_texts_are_in_the_right_language() {
         for &rule in Rule::ALL {
             assert_well_formed(volume::rule(rule, lang), lang);
         }
-        for deviation in Discrepancy::ALL {
-            assert_well_formed(deviation.text(lang), lang);
+        for discrepancy in Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
         }
     }
     for label in Label::ALL {
@@ -339,7 +339,7 @@ fn language_is_selected_by_tag() {
 fn chapter_never_triggers_story_only_rejections() {
     walk(|timeline| {
         let rejection = timeline.last().and_then(|step| step.rejection());
-        let foreign = matches!(
+        let story_only = matches!(
             rejection,
             Some(
                 Rejection::UnknownStorageClass { .. }
@@ -348,6 +348,6 @@ fn chapter_never_triggers_story_only_rejections() {
                     | Rejection::UnknownNode { .. }
             )
         );
-        assert!(!foreign, "{rejection:?}");
+        assert!(!story_only, "{rejection:?}");
     });
 }

@@ -75,7 +75,11 @@ fn documentation_is_up_to_date() {
             EVENT_REASONS,
         ),
         &table("Errors inside a message", "Fault", FAULTS),
-        &table("Why the scheduler filters out a node", "FilterReason", REASONS),
+        &table(
+            "Why the scheduler filters out a node",
+            "FilterReason",
+            REASONS,
+        ),
     ]
     .concat();
     expect_file![FILE].assert_eq(&text);

@@ -42,7 +42,7 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
         .split_once("available:")
         .map_or(message, |(_, list)| list);
     let mut reasons: Vec<(FilterReason, u32, String)> = Vec::new();
-    for part in split(list) {
+    for part in split_reasons(list) {
         let part = part.trim().trim_end_matches('.');
         if part.is_empty() || part == "not found" {
             continue;
@@ -92,7 +92,7 @@ pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
 
 /// Splits the list at each comma or period that precedes a number, so that those inside a reason
 /// are kept.
-fn split(list: &str) -> Vec<&str> {
+fn split_reasons(list: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut begin = 0;
     for (index, _) in list.match_indices([',', '.']) {

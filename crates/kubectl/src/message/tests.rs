@@ -13,7 +13,7 @@ fn sample(pattern: &str) -> String {
 fn patterns_are_lowercase_and_not_shadowed() {
     for row in MESSAGES {
         assert_eq!(
-            Message::read(&sample(row.pattern)).kind,
+            Message::parse(&sample(row.pattern)).kind,
             row.kind,
             "{}",
             row.pattern
@@ -21,7 +21,7 @@ fn patterns_are_lowercase_and_not_shadowed() {
     }
     for row in FAULTS {
         assert_eq!(
-            Message::read(&sample(row.pattern)).fault,
+            Message::parse(&sample(row.pattern)).fault,
             row.kind,
             "{}",
             row.pattern
@@ -47,7 +47,7 @@ fn examples_parse_before_and_after_reformatting() {
         else {
             panic!("expected three columns: {line}");
         };
-        let message = Message::read(text);
+        let message = Message::parse(text);
         if let Some((name, value)) = capture.split_once('=') {
             let found = if name == "error" {
                 Some(message.error())
@@ -56,7 +56,7 @@ fn examples_parse_before_and_after_reformatting() {
             };
             assert_eq!(found, Some(value), "{text}");
         }
-        let reparsed = Message::read(&message.reformat(&|_, value| value.into()).expect(text));
+        let reparsed = Message::parse(&message.reformat(&|_, value| value.into()).expect(text));
         for message in [message, reparsed] {
             assert_eq!(
                 format!("{:?} {:?}", message.kind, message.fault),

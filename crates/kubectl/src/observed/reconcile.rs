@@ -14,7 +14,7 @@ use std::collections::{HashMap, HashSet};
 impl ObservedState {
     /// Derives the current time from objects for which the input has both an age and a creation
     /// timestamp.
-    fn now_by_ages(&self) -> Option<i64> {
+    fn infer_now_from_ages(&self) -> Option<i64> {
         let pods = self.pods.iter().map(|pod| pod.meta.creation_timestamp);
         let created = pods.chain(
             self.claims
@@ -29,38 +29,38 @@ impl ObservedState {
     /// Converts timestamps to ages and adds the facts that only events show, once all input is
     /// parsed. `uncertainty` is how many seconds later than `now` the input may have been captured.
     pub(crate) fn finalize(&mut self, uncertainty: u64) {
-        self.record_heartbeat(self.now_by_ages());
+        self.record_heartbeat(self.infer_now_from_ages());
         let (now, uncertainty) = (self.now, self.has_clock.then_some(uncertainty));
         self.pods.resolve_ages(now, uncertainty);
         self.pods
             .iter_mut()
-            .filter_map(|pod| pod.ended.as_mut())
+            .filter_map(|pod| pod.finished_at.as_mut())
             .for_each(|ended| ended.resolve_age(now, uncertainty));
         self.claims.resolve_ages(now, uncertainty);
         self.volumes.resolve_ages(now, uncertainty);
         self.nodes.resolve_ages(now, uncertainty);
         self.nodes
             .iter_mut()
-            .for_each(|node| node.since.resolve_age(now, uncertainty));
+            .for_each(|node| node.last_transition.resolve_age(now, uncertainty));
         self.classes.resolve_ages(now, uncertainty);
         self.attachments.resolve_ages(now, uncertainty);
         for event in &mut self.events {
-            event.last.resolve_age(now, uncertainty);
-            event.first.resolve_age(now, uncertainty);
+            event.last_seen.resolve_age(now, uncertainty);
+            event.first_seen.resolve_age(now, uncertainty);
         }
         self.etcd.mark_learners();
         self.assign_unnamed_events();
-        self.objects_of_events();
+        self.infer_objects_from_events();
         remove_stale_events(self);
         for index in 0..self.events.len() {
             self.infer_from_event(index);
         }
-        self.claims_of_volumes();
-        self.volumes_of_attachments();
+        self.infer_claims_from_volumes();
+        self.infer_volumes_from_attachments();
     }
 
     /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
-    fn volumes_of_attachments(&mut self) {
+    fn infer_volumes_from_attachments(&mut self) {
         for attachment in self
             .attachments
             .iter()
@@ -75,7 +75,7 @@ impl ObservedState {
     }
 
     /// Infers a PVC from its bound PV, if a pod mounts the PVC and it is not in the input.
-    fn claims_of_volumes(&mut self) {
+    fn infer_claims_from_volumes(&mut self) {
         let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
         for volume in self
             .volumes
@@ -151,7 +151,7 @@ impl ObservedState {
     }
 
     /// Adds the pods and PVCs that only an event names.
-    fn objects_of_events(&mut self) {
+    fn infer_objects_from_events(&mut self) {
         for event in &self.events {
             match event.kind {
                 _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
@@ -252,7 +252,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         if event.described {
             lifetime.oldest_described = lifetime
                 .oldest_described
-                .max(event.first.ago.unwrap_or(u64::MAX));
+                .max(event.first_seen.ago.unwrap_or(u64::MAX));
         }
     }
     let stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
@@ -266,7 +266,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         [meta.creation_timestamp.max_age(), described, superseded]
             .into_iter()
             .flatten()
-            .any(|limit| event.last.ago > Some(limit.saturating_add(limit / 8 + 5)))
+            .any(|limit| event.last_seen.ago > Some(limit.saturating_add(limit / 8 + 5)))
     });
     let mut stale = stale.collect::<Vec<_>>().into_iter();
     observed.events.retain(|_| stale.next() == Some(false));
@@ -279,13 +279,13 @@ fn pending_at(event: &Event) -> Option<u64> {
         (Kind::Pod, kind)
             if matches!(kind, Scheduled | Unschedulable) || event.reason == "FailedScheduling" =>
         {
-            event.last.ago
+            event.last_seen.ago
         }
         (
             Kind::Pvc,
             WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing
             | ExternalProvisioning | Provisioning | VolumeTaken | VolumeMismatch,
-        ) => event.first.ago,
+        ) => event.first_seen.ago,
         _ => None,
     }
 }

@@ -85,7 +85,7 @@ pub struct ObservedState {
     /// The observed state of etcd.
     pub etcd: Etcd,
     /// The lines that could not be parsed.
-    pub unread: Vec<Lines>,
+    pub unparsed_lines: Vec<Lines>,
     /// The latest timestamp in the input, in Unix seconds.
     pub now: Option<i64>,
     /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does

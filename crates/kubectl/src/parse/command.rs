@@ -27,8 +27,8 @@ pub struct KubectlArgs<'t> {
 
 impl KubectlArgs<'_> {
     /// Parses a kubectl command line. Only `get`, `describe` and `logs` set `verb`.
-    pub fn read(command: &str) -> KubectlArgs<'_> {
-        let mut get = KubectlArgs::default();
+    pub fn parse(command: &str) -> KubectlArgs<'_> {
+        let mut args = KubectlArgs::default();
         let first_command = command.split('|').next().unwrap_or_default();
         let (mut words, mut positional) = (first_command.split_whitespace().skip(1), Vec::new());
         while let Some(word) = words.next() {
@@ -45,12 +45,12 @@ impl KubectlArgs<'_> {
                 }
             };
             match flag {
-                "-n" | "--namespace" => get.namespace = value(),
-                "--context" => get.context = value(),
-                "-l" | "--selector" | "--field-selector" => get.filtered = true,
-                "-A" | "--all-namespaces" => get.all_namespaces = true,
-                "-w" | "--watch" => get.watch = true,
-                "-o" | "--output" => get.output = value(),
+                "-n" | "--namespace" => args.namespace = value(),
+                "--context" => args.context = value(),
+                "-l" | "--selector" | "--field-selector" => args.filtered = true,
+                "-A" | "--all-namespaces" => args.all_namespaces = true,
+                "-w" | "--watch" => args.watch = true,
+                "-o" | "--output" => args.output = value(),
                 "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by"
                 | "-L" => _ = value(),
                 _ if word.starts_with('-') => {}
@@ -60,19 +60,19 @@ impl KubectlArgs<'_> {
         let (verb, kinds, names) = match &positional[..] {
             ["logs", names @ ..] => ("logs", "pod", names),
             [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
-            _ => return get,
+            _ => return args,
         };
         let (kinds, name) = kinds
             .split_once('/')
             .unwrap_or((kinds, names.first().copied().unwrap_or_default()));
-        (get.verb, get.name) = (verb, name.trim_start_matches("pod/"));
-        get.kinds = kinds
+        (args.verb, args.name) = (verb, name.trim_start_matches("pod/"));
+        args.kinds = kinds
             .split(',')
             .map(Kind::from_name)
             .filter(|kind| *kind != Kind::Other)
             .collect();
-        get.filtered |= verb == "get" && (first_command != command || !name.is_empty());
-        get
+        args.filtered |= verb == "get" && (first_command != command || !name.is_empty());
+        args
     }
 }
 
@@ -90,7 +90,7 @@ mod tests {
             assert_eq!(
                 KubectlArgs {
                     output: "",
-                    ..KubectlArgs::read(line)
+                    ..KubectlArgs::parse(line)
                 },
                 KubectlArgs {
                     verb: "get",
@@ -107,7 +107,7 @@ mod tests {
             "kubectl get pods | head",
             "kubectl get pod/web-0",
         ] {
-            assert!(KubectlArgs::read(line).filtered, "{line}");
+            assert!(KubectlArgs::parse(line).filtered, "{line}");
         }
     }
 }

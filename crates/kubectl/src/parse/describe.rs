@@ -345,7 +345,7 @@ fn pod(
     if let Some(grace) =
         top("Termination Grace Period").and_then(|entry| parse_age(entry.value)?.try_into().ok())
     {
-        pod.constraints.grace = grace;
+        pod.constraints.grace_period_seconds = grace;
     }
     if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {
         pod.gates = Some(Fact {
@@ -383,7 +383,7 @@ fn pod(
     });
     pod.selector = selector.collect();
     if complete {
-        pod.considered = Some(condition("PodScheduled").is_some());
+        pod.seen_by_scheduler = Some(condition("PodScheduled").is_some());
     }
     let Some(status) = top("Status") else { return };
     let phase = PodStatus::from(status.value.split(" (").next().unwrap_or_default());

@@ -144,7 +144,7 @@ fn object(node: &Node<'_>, kind: Kind, observed: &mut ObservedState) {
             });
         }
         Kind::CsiDriver => {
-            checked_entry(&mut observed.drivers, node, "", name).attaches =
+            checked_entry(&mut observed.drivers, node, "", name).attach_required =
                 Some(node.bool_at(&["spec", "attachRequired"]) != Some(false));
         }
         Kind::Event => event(node, observed),
@@ -176,7 +176,7 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
     };
     if let Some((created, _)) = when("creationTimestamp") {
         meta.creation_timestamp.update(When::at(Some(created)));
-        meta.dumped = true;
+        meta.has_manifest = true;
     }
     meta.deleted = when("deletionTimestamp").map(|(value, line)| {
         // `deletionTimestamp` is the end of the grace period, not the time of the delete request.
@@ -528,7 +528,7 @@ fn parse_node(node: &Node<'_>, observed: &mut ObservedState, name: &str) {
     let ready = conditions
         .iter()
         .find(|item| item.text_at(&["type"]) == Some("Ready"));
-    entry.since = When::at(
+    entry.last_transition = When::at(
         ready
             .and_then(|item| item.text_at(&["lastTransitionTime"]))
             .and_then(parse_timestamp),
@@ -574,7 +574,7 @@ fn parse_node(node: &Node<'_>, observed: &mut ObservedState, name: &str) {
         .map(|(key, value)| (key.to_string(), value.text().unwrap_or_default().into()))
         .collect();
     let in_use = node.list_at(&["status", "volumesInUse"]).iter();
-    entry.in_use = node.at(&["status"]).map(|_| {
+    entry.volumes_in_use = node.at(&["status"]).map(|_| {
         in_use
             .filter_map(|item| fact(item.text()?, item.line))
             .collect()
@@ -589,8 +589,8 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
     pod.node = text_fact(node, &["spec", "nodeName"]).or_else(|| fact("", spec));
     let volumes = node.list_at(&["spec", "volumes"]).iter();
     let claims = volumes.filter_map(|volume| {
-        let own = volume.at(&["persistentVolumeClaim", "claimName"]);
-        match own {
+        let claim_name = volume.at(&["persistentVolumeClaim", "claimName"]);
+        match claim_name {
             Some(claim) => fact(claim.text()?, claim.line),
             // The PVC of a generic ephemeral volume is named after the pod and the volume.
             None => volume.at(&["ephemeral"]).and_then(|field| {
@@ -654,7 +654,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
         let scheduled = conditions
             .iter()
             .find(|item| item.text_at(&["type"]) == Some("PodScheduled"));
-        pod.considered = Some(scheduled.is_some());
+        pod.seen_by_scheduler = Some(scheduled.is_some());
         let condition = |name: &str| {
             conditions
                 .iter()
@@ -720,7 +720,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
         item.text_at(&["state", "terminated", "finishedAt"])
             .and_then(parse_timestamp)
     });
-    pod.ended = finished
+    pod.finished_at = finished
         .max()
         .filter(|_| pod.running == Some(false))
         .map(|field| When::at(Some(field)));
@@ -766,7 +766,7 @@ fn event(node: &Node<'_>, observed: &mut ObservedState) {
         &event.reason,
         message.and_then(Node::text).unwrap_or_default(),
     );
-    (event.last, event.first) = (When::at(last), When::at(first));
+    (event.last_seen, event.first_seen) = (When::at(last), When::at(first));
     event.count = [&["series", "count"][..], &["count"], &["deprecatedCount"]]
         .into_iter()
         .find_map(|keys| node.parsed_at(keys));

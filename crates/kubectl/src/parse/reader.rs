@@ -44,13 +44,13 @@ pub fn read(text: &str) -> ObservedState {
         filtered: false,
         tables: BTreeMap::new(),
         observed: ObservedState::default(),
-        unread: Vec::new(),
+        unparsed: Vec::new(),
         loader: Loader::default(),
     };
     reader.read_all();
     let Reader {
         mut observed,
-        unread,
+        unparsed,
         ..
     } = reader;
     let last = lines.last().map_or(0, |line| line.number);
@@ -58,8 +58,8 @@ pub fn read(text: &str) -> ObservedState {
         .events
         .last()
         .is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
-    observed.truncated = unterminated && (partial_event || unread.last() == Some(&last));
-    observed.unread = ranges(unread);
+    observed.truncated = unterminated && (partial_event || unparsed.last() == Some(&last));
+    observed.unparsed_lines = ranges(unparsed);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
     observed
 }
@@ -78,7 +78,7 @@ struct Reader<'t> {
     /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
     observed: ObservedState,
-    unread: Vec<u32>,
+    unparsed: Vec<u32>,
     loader: Loader,
 }
 
@@ -102,7 +102,7 @@ impl<'t> Reader<'t> {
             } else if text.starts_with("No resources found") {
                 self.observed.listed.append(&mut self.requested_kinds);
                 self.position += 1;
-            } else if let Some(header) = Header::read(text) {
+            } else if let Some(header) = Header::parse(text) {
                 self.position += 1;
                 let from = self.observed.events.len();
                 self.table(&header);
@@ -138,7 +138,7 @@ impl<'t> Reader<'t> {
                 kinds.push(kind);
             }
         }
-        self.unread.extend(&document.skipped_lines);
+        self.unparsed.extend(&document.skipped_lines);
         if !document.is_complete() {
             self.observed.has_incomplete_document = true;
         } else if document.is_list() && !self.filtered {
@@ -153,18 +153,18 @@ impl<'t> Reader<'t> {
 
     /// Records a command line, which determines how its output is interpreted.
     fn command(&mut self, command: &str) {
-        let get = KubectlArgs::read(command);
+        let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
-        self.namespace = get.namespace.into();
-        if !get.context.is_empty() {
-            self.observed.context = Some(get.context.trim_matches(['"', '\'']).into());
+        self.namespace = args.namespace.into();
+        if !args.context.is_empty() {
+            self.observed.context = Some(args.context.trim_matches(['"', '\'']).into());
         }
-        self.filtered = get.filtered;
+        self.filtered = args.filtered;
         self.observed.commands.push(command.into());
-        self.requested_kinds = if get.filtered || get.verb != "get" {
+        self.requested_kinds = if args.filtered || args.verb != "get" {
             Vec::new()
         } else {
-            get.kinds
+            args.kinds
         };
     }
 
@@ -208,7 +208,7 @@ impl<'t> Reader<'t> {
                     self.observed.all_events_complete |= self.has_more_output();
                     continue;
                 }
-                Row::Nothing => break,
+                Row::NotARow => break,
             }
             self.position += 1;
         }
@@ -260,10 +260,10 @@ impl<'t> Reader<'t> {
                 && !describe::is_start(text, line.number)
                 && event::parse_row(text, line.number).is_none()
                 && !text.contains(" True ")
-                && Message::read(text).kind != MessageKind::Other;
+                && Message::parse(text).kind != MessageKind::Other;
             if starts_new
                 || standalone_message
-                || Header::read(text).is_some()
+                || Header::parse(text).is_some()
                 || (!text.starts_with(' ') && self.at_document())
                 || command(text).is_some()
                 || PROMPTS.contains(&text.trim())
@@ -300,7 +300,7 @@ impl<'t> Reader<'t> {
             &mut self.observed,
         );
         if object.is_none() && events.is_empty() {
-            self.unread.extend(entries.iter().map(|entry| entry.line));
+            self.unparsed.extend(entries.iter().map(|entry| entry.line));
         }
         if let Some((kind, _, name)) = &object
             && self.has_more_output()
@@ -333,7 +333,7 @@ impl<'t> Reader<'t> {
         while let Some(line) = self.lines.get(self.position) {
             let stop = line.text.is_empty()
                 || event::parse_row(&line.text, line.number).is_some()
-                || Header::read(&line.text).is_some()
+                || Header::parse(&line.text).is_some()
                 || describe::is_start(&line.text, line.number)
                 || self.at_document()
                 || command(&line.text).is_some()
@@ -383,7 +383,7 @@ impl<'t> Reader<'t> {
             if self.position > 0
                 && (starts_output(text)
                     || self.at_document()
-                    || Header::read(text).is_some()
+                    || Header::parse(text).is_some()
                     || describe::is_start(text, line.number)
                     || command(text).is_some())
             {
@@ -410,12 +410,12 @@ impl<'t> Reader<'t> {
                 self.message(text, line.number);
             }
         }
-        self.name_group(from);
+        self.assign_group_object(from);
     }
 
     /// Parses a standalone message.
     fn message(&mut self, text: &str, number: u32) {
-        let message = Message::read(text);
+        let message = Message::parse(text);
         if message.kind == MessageKind::Other
             && let Some(&index) = IO_ERROR_PHRASES.matches(text).first()
         {
@@ -423,9 +423,9 @@ impl<'t> Reader<'t> {
                 .observed
                 .commands
                 .last()
-                .map(|command| KubectlArgs::read(command))
-                .filter(|get| get.verb == "logs");
-            let pod = logs.map_or("", |get| get.name);
+                .map(|command| KubectlArgs::parse(command))
+                .filter(|args| args.verb == "logs");
+            let pod = logs.map_or("", |args| args.name);
             self.observed.io_errors.entry(pod.into()).or_insert(Fact {
                 value: IO_ERRORS[index],
                 line: number,
@@ -433,17 +433,17 @@ impl<'t> Reader<'t> {
         }
         let unrecognized = message.kind == MessageKind::Other && message.fault == Fault::Other;
         if unrecognized {
-            self.unread.push(number);
+            self.unparsed.push(number);
             return;
         }
         let (full_text, last) = self.read_continuation(text);
         let message = if last > 0 {
-            Message::read(&full_text)
+            Message::parse(&full_text)
         } else {
             message
         };
         match message.kind {
-            MessageKind::Other => self.unread.push(number),
+            MessageKind::Other => self.unparsed.push(number),
             MessageKind::Forbidden => self
                 .observed
                 .forbidden
@@ -479,7 +479,7 @@ impl<'t> Reader<'t> {
 
     /// Fills in the involved object of adjacent events that lack one. They are about the same
     /// object, and one of their messages may name it.
-    fn name_group(&mut self, from: usize) {
+    fn assign_group_object(&mut self, from: usize) {
         let group = &mut self.observed.events[from..];
         for (kind, message_kind, key) in [
             (Kind::Pod, MessageKind::Scheduled, "pod"),

@@ -10,10 +10,10 @@ use crate::syntax::yaml::parse_json;
 
 /// One parsed object. A watcher keeps these so that it only has to parse what has changed.
 #[derive(Clone, Debug)]
-pub struct Resource(Facts);
+pub struct Resource(ResourceData);
 
 #[derive(Clone, Debug)]
-enum Facts {
+enum ResourceData {
     Pod(Box<Pod>),
     Claim(Box<Claim>),
     Volume(Box<Volume>),
@@ -32,7 +32,7 @@ enum Facts {
 impl Resource {
     /// Parses an object from JSON. Returns `None` if it is irrelevant to any diagnostic.
     #[must_use]
-    pub fn read(json: &str) -> Option<Resource> {
+    pub fn from_json(json: &str) -> Option<Resource> {
         // JSON strings may contain a few characters that YAML forbids. This also joins all lines
         // into one.
         let json = json.replace(
@@ -44,32 +44,36 @@ impl Resource {
         let mut observed = ObservedState::default();
         Some(Resource(
             match Kind::from_name(manifest::parse(&node, &mut observed)) {
-                Kind::Pod => Facts::Pod(observed.pods.into_last()?.into()),
-                Kind::Pvc => Facts::Claim(observed.claims.into_last()?.into()),
-                Kind::Pv => Facts::Volume(observed.volumes.into_last()?.into()),
-                Kind::Node => Facts::Node(observed.nodes.into_last()?.into()),
-                Kind::CsiNode => Facts::CsiNode(observed.nodes.into_last()?.into()),
-                Kind::StorageClass => Facts::Class(observed.classes.into_last()?.into()),
+                Kind::Pod => ResourceData::Pod(observed.pods.into_last()?.into()),
+                Kind::Pvc => ResourceData::Claim(observed.claims.into_last()?.into()),
+                Kind::Pv => ResourceData::Volume(observed.volumes.into_last()?.into()),
+                Kind::Node => ResourceData::Node(observed.nodes.into_last()?.into()),
+                Kind::CsiNode => ResourceData::CsiNode(observed.nodes.into_last()?.into()),
+                Kind::StorageClass => ResourceData::Class(observed.classes.into_last()?.into()),
                 Kind::VolumeAttachment => {
-                    Facts::Attachment(observed.attachments.into_last()?.into())
+                    ResourceData::Attachment(observed.attachments.into_last()?.into())
                 }
-                Kind::CsiDriver => Facts::Driver(observed.drivers.into_last()?.into()),
-                kind if Kind::WORKLOADS.contains(&kind) => Facts::Workload(
+                Kind::CsiDriver => ResourceData::Driver(observed.drivers.into_last()?.into()),
+                kind if Kind::WORKLOADS.contains(&kind) => ResourceData::Workload(
                     kind,
                     std::mem::take(observed.workloads_mut(kind))
                         .into_last()?
                         .into(),
                 ),
-                Kind::DisruptionBudget => Facts::Budget(observed.budgets.into_last()?.into()),
-                Kind::ResourceQuota => Facts::Quota(observed.quotas.into_last()?.into()),
-                Kind::LimitRange => Facts::LimitRange(observed.limit_ranges.into_last()?.into()),
+                Kind::DisruptionBudget => {
+                    ResourceData::Budget(observed.budgets.into_last()?.into())
+                }
+                Kind::ResourceQuota => ResourceData::Quota(observed.quotas.into_last()?.into()),
+                Kind::LimitRange => {
+                    ResourceData::LimitRange(observed.limit_ranges.into_last()?.into())
+                }
                 Kind::Event => {
                     let relevant = |object: &Event| {
                         object.message.kind != MessageKind::Other
-                            || object.unrecognized_failure()
+                            || object.is_unrecognized_failure()
                             || object.reason.starts_with("VolumeCondition")
                     };
-                    Facts::Event(observed.events.pop().filter(relevant)?.into())
+                    ResourceData::Event(observed.events.pop().filter(relevant)?.into())
                 }
                 _ => return None,
             },
@@ -79,8 +83,8 @@ impl Resource {
     /// Returns whether the object is relevant to a namespace. Only a PV that belongs to a PVC of
     /// another namespace is not.
     #[must_use]
-    pub fn concerns(&self, namespace: &str) -> bool {
-        let Facts::Volume(volume) = &self.0 else {
+    pub fn is_relevant_to(&self, namespace: &str) -> bool {
+        let ResourceData::Volume(volume) = &self.0 else {
             return true;
         };
         let owner = volume.claim_ref();
@@ -102,33 +106,37 @@ impl ObservedState {
         listed: &[Kind],
         now: i64,
     ) -> ObservedState {
-        let all_followed = listed.contains(&Kind::Event);
+        let events_listed = listed.contains(&Kind::Event);
         let mut observed = ObservedState {
             listed: listed.into(),
-            all_events_complete: all_followed,
+            all_events_complete: events_listed,
             now: Some(now),
             has_clock: true,
             request_known: true,
             ..ObservedState::default()
         };
         let mut csi_nodes = Vec::new();
-        for Resource(facts) in resources {
-            match facts {
-                Facts::Pod(object) => _ = observed.pods.insert((**object).clone()),
-                Facts::Claim(object) => _ = observed.claims.insert((**object).clone()),
-                Facts::Volume(object) => _ = observed.volumes.insert((**object).clone()),
-                Facts::Node(object) => _ = observed.nodes.insert((**object).clone()),
-                Facts::CsiNode(object) => csi_nodes.push(object),
-                Facts::Class(object) => _ = observed.classes.insert((**object).clone()),
-                Facts::Attachment(object) => _ = observed.attachments.insert((**object).clone()),
-                Facts::Driver(object) => _ = observed.drivers.insert((**object).clone()),
-                Facts::Workload(kind, object) => {
+        for Resource(data) in resources {
+            match data {
+                ResourceData::Pod(object) => _ = observed.pods.insert((**object).clone()),
+                ResourceData::Claim(object) => _ = observed.claims.insert((**object).clone()),
+                ResourceData::Volume(object) => _ = observed.volumes.insert((**object).clone()),
+                ResourceData::Node(object) => _ = observed.nodes.insert((**object).clone()),
+                ResourceData::CsiNode(object) => csi_nodes.push(object),
+                ResourceData::Class(object) => _ = observed.classes.insert((**object).clone()),
+                ResourceData::Attachment(object) => {
+                    _ = observed.attachments.insert((**object).clone())
+                }
+                ResourceData::Driver(object) => _ = observed.drivers.insert((**object).clone()),
+                ResourceData::Workload(kind, object) => {
                     _ = observed.workloads_mut(*kind).insert((**object).clone())
                 }
-                Facts::Budget(object) => _ = observed.budgets.insert((**object).clone()),
-                Facts::Quota(object) => _ = observed.quotas.insert((**object).clone()),
-                Facts::LimitRange(object) => _ = observed.limit_ranges.insert((**object).clone()),
-                Facts::Event(object) => observed.events.push(Event::clone(object)),
+                ResourceData::Budget(object) => _ = observed.budgets.insert((**object).clone()),
+                ResourceData::Quota(object) => _ = observed.quotas.insert((**object).clone()),
+                ResourceData::LimitRange(object) => {
+                    _ = observed.limit_ranges.insert((**object).clone())
+                }
+                ResourceData::Event(object) => observed.events.push(Event::clone(object)),
             }
         }
         for object in csi_nodes {
@@ -136,8 +144,10 @@ impl ObservedState {
                 node.drivers.clone_from(&object.drivers);
             }
         }
-        for (removed_at, Resource(facts)) in removed {
-            let Facts::Pod(pod) = facts else { continue };
+        for (removed_at, Resource(data)) in removed {
+            let ResourceData::Pod(pod) = data else {
+                continue;
+            };
             for claim in pod.claims.iter().flatten() {
                 let volume = observed
                     .claims
@@ -166,6 +176,6 @@ mod tests {
         let json = format!(
             r#"{{"kind":"Pod","metadata":{{"name":"a","annotations":{{"note":"{note}"}}}}}}"#
         );
-        assert!(Resource::read(&json).is_some());
+        assert!(Resource::from_json(&json).is_some());
     }
 }

@@ -27,7 +27,7 @@ const TWO_WORD_COLUMNS: &[&str] = &[
 
 impl Header {
     /// Parses a table header. Returns `None` if the line is not one.
-    pub(crate) fn read(line: &str) -> Option<Header> {
+    pub(crate) fn parse(line: &str) -> Option<Header> {
         let trimmed = line.trim_start();
         let first = trimmed.split_ascii_whitespace().next()?;
         if !matches!(
@@ -177,7 +177,7 @@ pub(crate) enum Row {
     /// The row is an event.
     Event(Box<Event>),
     /// The line is not a row.
-    Nothing,
+    NotARow,
 }
 
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
@@ -198,7 +198,7 @@ pub(crate) fn parse_row(
 ) -> Row {
     if header.kind == Kind::Event {
         let Some((mut event, message)) = event::parse_row(line, number) else {
-            return Row::Nothing;
+            return Row::NotARow;
         };
         event.message = Message::from_event(&event.reason, message);
         if event.namespace.is_empty() {
@@ -213,14 +213,14 @@ pub(crate) fn parse_row(
             .map(|(_, cell)| cell.as_str())
     };
     let Some(name_cell) = get("NAME") else {
-        return Row::Nothing;
+        return Row::NotARow;
     };
     let full_name = name_cell.trim_end_matches(" (default)");
     if !is_valid_name(full_name) {
-        return Row::Nothing;
+        return Row::NotARow;
     }
     if row.len() < 2 {
-        return Row::Nothing;
+        return Row::NotARow;
     }
     let namespace = get("NAMESPACE").unwrap_or(namespace);
     let (kind, name) = match full_name.split_once('/') {
@@ -299,7 +299,7 @@ pub(crate) fn parse_row(
             attached: get("ATTACHED").map(|cell| Fact { value: cell == "true", line: number }),
         ),
         Kind::CsiDriver => {
-            into!(observed.drivers.entry("", name, number), attaches: get("ATTACHREQUIRED").map(|cell| cell != "false"))
+            into!(observed.drivers.entry("", name, number), attach_required: get("ATTACHREQUIRED").map(|cell| cell != "false"))
         }
         Kind::Deployment | Kind::StatefulSet => {
             let counts = get("READY").and_then(|cell| cell.split_once('/'));
@@ -367,7 +367,7 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
         }
         _ => return None,
     };
-    Header::read(names)
+    Header::parse(names)
 }
 
 #[cfg(test)]
@@ -379,7 +379,7 @@ mod tests {
         let mut observed = ObservedState::default();
         let mut lines = table.lines();
         let header =
-            Header::read(lines.next().unwrap_or_default()).expect("the header should parse");
+            Header::parse(lines.next().unwrap_or_default()).expect("the header should parse");
         for (number, line) in (2..).zip(lines) {
             parse_row(&header, line, number, "", &mut observed);
         }

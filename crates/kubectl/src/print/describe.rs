@@ -50,7 +50,7 @@ impl Kubectl {
                 "Containers:\n  main:\n    State:          {state}\n    Ready:          {ready}\n    Restart Count:  0"
             );
         }
-        let condition_status = |yes: bool| if yes { "True" } else { "False" };
+        let condition_status = |is_true: bool| if is_true { "True" } else { "False" };
         let _ = writeln!(
             text,
             "Conditions:\n  Type              Status\n  Ready             {} \n  PodScheduled      {} ",

@@ -110,7 +110,7 @@ impl Kubectl {
             }
         }
         text += "status:\n  conditions:\n";
-        let condition_status = |yes: bool| if yes { "True" } else { "False" };
+        let condition_status = |is_true: bool| if is_true { "True" } else { "False" };
         let _ = writeln!(
             text,
             "  - status: \"{}\"\n    type: Ready",

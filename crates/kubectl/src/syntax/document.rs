@@ -71,16 +71,16 @@ pub(crate) fn read_stream(
     let mut previous = None;
     while let Some(mut extent) = Extent::find(&lines[position..], previous) {
         let rest = &lines[position..];
-        let may_be_cut = unterminated
+        let may_be_truncated = unterminated
             && extent.style == Style::Block
             && extent.end == rest.len()
             && rest
                 .last()
                 .is_some_and(|line| !boundary::has_complete_value(&line.text));
-        extent.end -= usize::from(may_be_cut);
-        read_document(rest, &extent, may_be_cut, loader, &mut visit);
+        extent.end -= usize::from(may_be_truncated);
+        read_document(rest, &extent, may_be_truncated, loader, &mut visit);
         position += extent.end;
-        if may_be_cut {
+        if may_be_truncated {
             return position;
         }
         previous = Some(extent.style);

@@ -21,7 +21,7 @@ pub enum Finding {
     /// `what-if` predicted unsafe, but it was safe.
     FalseAlarm,
     /// `what-if` reported that it depends on the scheduler's choice, and it was safe this time.
-    Perhaps,
+    SchedulerDependent,
     /// `what-if` gave no verdict.
     CannotTell,
     /// `why` reported that the pod was healthy or would recover, but the pod stayed stuck.
@@ -43,7 +43,7 @@ pub enum Finding {
     /// Data was lost without a warning.
     UnannouncedLoss,
     /// The binary crashed or rejected the dump.
-    NoAnswer,
+    NoOutput,
     /// The lab could not run the seed.
     SetupError,
 }
@@ -55,7 +55,7 @@ const LABELS: [(Finding, &str); 17] = [
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
     (FalseAlarm, "false alarm"),
-    (Perhaps, "\"perhaps\", and was safe"),
+    (SchedulerDependent, "\"perhaps\", and was safe"),
     (CannotTell, "cannot tell"),
     (FalseRecovery, "false \"healthy\" or \"resolves\""),
     (FirstFixWorked, "first-ranked fix worked"),
@@ -66,7 +66,7 @@ const LABELS: [(Finding, &str); 17] = [
     (OtherFixFailed, "lower-ranked fix failed"),
     (AnnouncedLoss, "announced data loss"),
     (UnannouncedLoss, "unannounced data loss"),
-    (NoAnswer, "crash or input error"),
+    (NoOutput, "crash or input error"),
     (SetupError, "setup error"),
 ];
 
@@ -116,7 +116,7 @@ impl Report {
         let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
         !self.0.is_empty()
             && self
-                .seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoAnswer])
+                .seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput])
                 .is_empty()
             && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
@@ -136,8 +136,15 @@ impl Report {
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
         self.percent(
             finding,
-            self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell])
-                .len(),
+            self.seeds(&[
+                Safe,
+                Unsafe,
+                FalseSafe,
+                FalseAlarm,
+                SchedulerDependent,
+                CannotTell,
+            ])
+            .len(),
         )
     }
 
@@ -210,7 +217,7 @@ mod tests {
         assert!(!passes(&[]));
         assert!(!passes(&[(Unsafe, 9), (FalseAlarm, 1)]));
         assert!(!passes(&[(FirstFixWorked, 8), (FirstFixManual, 2)]));
-        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoAnswer] {
+        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoOutput] {
             assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
         }
     }

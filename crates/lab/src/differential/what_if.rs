@@ -14,7 +14,7 @@ use tsunagu_model::cluster::ZONE;
 // Exit codes of `what-if`.
 const SAFE: i32 = 0;
 const UNSAFE: i32 = 1;
-const CANNOT_TELL: i32 = 3;
+const INCONCLUSIVE: i32 = 3;
 
 struct Action {
     /// The arguments of `what-if`.
@@ -89,12 +89,12 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let action = choose_action(&mut trial.random, before, &trial.cluster.namespace);
     let Action { arguments, effect } = action.context("the cluster is empty")?;
     let query = format!("what-if {arguments}");
-    let answer = trial.query::<Value>(
+    let prediction = trial.query::<Value>(
         &format!("{query} --from {DUMP}"),
         &dump::read(&trial.cluster)?,
     )?;
-    let Some((verdict @ (SAFE | UNSAFE | CANNOT_TELL), answer)) = answer else {
-        return Ok(Some(Outcome::new(Finding::NoAnswer, query)));
+    let Some((verdict @ (SAFE | UNSAFE | INCONCLUSIVE), prediction)) = prediction else {
+        return Ok(Some(Outcome::new(Finding::NoOutput, query)));
     };
     if !trial.cluster.state().same_as(before) {
         return Ok(None);
@@ -115,7 +115,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
             true
         }
     };
-    let announced: Vec<String> = answer["deletes"]
+    let announced: Vec<String> = prediction["deletes"]
         .items()
         .map(|volume| volume.text().into())
         .collect();
@@ -126,7 +126,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
             Some("the command failed or hung".into())
         };
         let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
-        Outcome::new(classify(verdict, &answer, harm.is_some()), detail)
+        Outcome::new(classify(verdict, &prediction, harm.is_some()), detail)
             .with_losses(&after.deleted_since(before), &announced)
     };
     trial.evaluate(compare).map(Some)
@@ -152,13 +152,13 @@ fn harm(before: &State, after: &State) -> Option<String> {
         .next()
 }
 
-fn classify(verdict: i32, answer: &Value, harmed: bool) -> Finding {
-    let predicts = |runs: &str| answer["pods"].items().any(|pod| pod["runs"] == runs);
+fn classify(verdict: i32, prediction: &Value, harmed: bool) -> Finding {
+    let predicts = |runs: &str| prediction["pods"].items().any(|pod| pod["runs"] == runs);
     match (verdict, harmed) {
         (SAFE, false) => Finding::Safe,
         (SAFE, true) => Finding::FalseSafe,
         (UNSAFE, true) => Finding::Unsafe,
-        (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::Perhaps,
+        (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::SchedulerDependent,
         (UNSAFE, false) => Finding::FalseAlarm,
         _ => Finding::CannotTell,
     }

@@ -15,19 +15,19 @@ const LOWER_RANKED_PERCENT: u32 = 30;
 
 // The parts of `why --json` that are checked.
 #[derive(Deserialize)]
-struct Answers {
+struct WhyOutput {
     #[serde(rename = "answers")]
-    answers: Vec<Answer>,
+    diagnoses: Vec<Diagnosis>,
 }
 
 #[derive(Deserialize)]
-struct Answer {
+struct Diagnosis {
     object: String,
     #[serde(rename = "ends")]
-    ends: String,
+    resolution: String,
     cause: String,
     #[serde(rename = "ways")]
-    ways: Vec<Fix>,
+    fixes: Vec<Fix>,
 }
 
 #[derive(Default, Deserialize)]
@@ -92,11 +92,11 @@ struct Target<'a> {
 
 impl<'a> Target<'a> {
     /// Returns `None` if the diagnosis is not about anything that is stuck.
-    fn from_answer(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
+    fn from_diagnosis(answer: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = answer
             .object
             .split_once('/')
-            .filter(|_| answer.ends != "healthy")?;
+            .filter(|_| answer.resolution != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
         // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
         let app = pod.map(app).or_else(|| {
@@ -129,12 +129,15 @@ impl<'a> Target<'a> {
 
 /// Returns `None`, without acting, if the cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
-    let no_answer = || Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
+    let no_output = || Ok(Some(Outcome::new(Finding::NoOutput, "why".into())));
     let (query, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, mut answers)) = trial.query::<Answers>(&query, &items)? else {
-        return no_answer();
+    let Some((_, mut answers)) = trial.query::<WhyOutput>(&query, &items)? else {
+        return no_output();
     };
-    let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
+    let is_final = answers
+        .diagnoses
+        .iter()
+        .all(|answer| answer.resolution == "never")
         && first_diagnosis(&answers, before).is_some();
     // A fault is only seconds old here, so "cannot tell yet" can be right. Query again with an aged
     // dump.
@@ -142,13 +145,13 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         trial.cluster.log("querying again with an aged dump");
         dump::age(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
-            return no_answer();
+            return no_output();
         };
         answers = later;
     }
     let diagnosis = first_diagnosis(&answers, before)
-        .filter(|(answer, _)| answer.ends != "itself")
-        .filter(|(answer, _)| answer.ways.first().is_some_and(|fix| !fix.is_incomplete()));
+        .filter(|(answer, _)| answer.resolution != "itself")
+        .filter(|(answer, _)| answer.fixes.first().is_some_and(|fix| !fix.is_incomplete()));
     if diagnosis.is_none() {
         // No fix is needed if the cluster recovers by itself.
         trial
@@ -159,7 +162,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         return Ok(None);
     }
     match diagnosis {
-        Some((answer, target)) => check_answer(trial, before, answer, &target).map(Some),
+        Some((answer, target)) => check_diagnosis(trial, before, answer, &target).map(Some),
         None if promises_recovery(&answers, before) => {
             Ok(Some(Outcome::new(Finding::FalseRecovery, "why".into())))
         }
@@ -168,36 +171,39 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 }
 
 /// Whether `why` reports an unhealthy cluster as healthy or as recovering without action.
-fn promises_recovery(answers: &Answers, state: &State) -> bool {
+fn promises_recovery(answers: &WhyOutput, state: &State) -> bool {
     match first_diagnosis(answers, state) {
-        Some((answer, _)) => answer.ends == "itself",
+        Some((answer, _)) => answer.resolution == "itself",
         None => {
-            !answers.answers.is_empty()
+            !answers.diagnoses.is_empty()
                 && answers
-                    .answers
+                    .diagnoses
                     .iter()
-                    .all(|answer| answer.ends == "healthy")
+                    .all(|answer| answer.resolution == "healthy")
         }
     }
 }
 
-fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
+fn first_diagnosis<'a>(
+    answers: &'a WhyOutput,
+    state: &'a State,
+) -> Option<(&'a Diagnosis, Target<'a>)> {
     let diagnoses = answers
-        .answers
+        .diagnoses
         .iter()
-        .filter_map(|answer| Some((answer, Target::from_answer(answer, state)?)));
+        .filter_map(|answer| Some((answer, Target::from_diagnosis(answer, state)?)));
     diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
 }
 
-fn check_answer(
+fn check_diagnosis(
     trial: &mut Trial<'_>,
     before: &State,
-    answer: &Answer,
+    answer: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
     let executable = || {
         answer
-            .ways
+            .fixes
             .iter()
             .enumerate()
             .filter(|(_, fix)| fix.is_executable())
@@ -210,7 +216,7 @@ fn check_answer(
     let Some((rank, fix)) = lower.or(executable().next()) else {
         return Ok(Outcome::new(
             Finding::FirstFixManual,
-            format!("{query}: {}", answer.ways[0].sentence),
+            format!("{query}: {}", answer.fixes[0].sentence),
         ));
     };
     let succeeded = apply(trial, fix, target)?;
@@ -236,7 +242,7 @@ fn check_answer(
         )
         .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
-    if !answer.ways[0].is_executable() {
+    if !answer.fixes[0].is_executable() {
         outcome.findings.push(Finding::FirstFixManual);
     }
     Ok(outcome)

@@ -340,10 +340,10 @@ impl PodWorker {
 
     async fn expand_file_systems(&self) -> kube::Result<()> {
         let writable = self.claims().filter(|source| source["readOnly"] != true);
-        let resolve_claim: Vec<_> = writable
+        let resolved: Vec<_> = writable
             .filter_map(|source| self.resolve_claim(source).ok())
             .collect();
-        for (claim, volume) in resolve_claim {
+        for (claim, volume) in resolved {
             let online = self
                 .fakes
                 .driver(&volume.spec["csi"]["driver"])

@@ -24,7 +24,7 @@ pub struct Comparison {
     pub facts: usize,
     /// The facts that differ. A discrepancy that lasts for several steps is reported at the first.
     #[serde(rename = "departures")]
-    pub departures: Vec<Discrepancy>,
+    pub discrepancies: Vec<Discrepancy>,
     /// The changes that occurred in both the model and the cluster, with their times.
     pub times: Vec<Timing>,
 }
@@ -100,7 +100,7 @@ impl Comparison {
                     cluster,
                 }
             });
-        self.departures.iter().cloned().chain(mistimed)
+        self.discrepancies.iter().cloned().chain(mistimed)
     }
 
     fn check_fact(&mut self, step: usize, path: &str, model: &str, cluster: &str) {
@@ -108,8 +108,8 @@ impl Comparison {
         let is_duplicate = |known: &Discrepancy| {
             known.path == path && known.model == model && known.cluster == cluster
         };
-        if model != cluster && !self.departures.iter().any(is_duplicate) {
-            self.departures.push(Discrepancy {
+        if model != cluster && !self.discrepancies.iter().any(is_duplicate) {
+            self.discrepancies.push(Discrepancy {
                 step,
                 path: path.into(),
                 model: model.into(),

@@ -135,16 +135,14 @@ impl Runner<'_> {
             .zip(&self.script.waits)
         {
             let _ = self.world.apply(&step.command);
-            let mut execute_with_outcome = None;
+            let mut outcome = None;
             if let Some(max_wait) = wait_duration(&step.command) {
                 let now = Millis(self.now());
                 self.watch(now + *min_wait, now + max_wait).await?;
             } else if let Some(action) = self.translate(&step.command) {
-                execute_with_outcome = self.execute_with_outcome(action).await?;
+                outcome = self.execute_with_outcome(action).await?;
             }
-            self.recording
-                .steps
-                .push((self.now(), execute_with_outcome));
+            self.recording.steps.push((self.now(), outcome));
         }
         // The effect that a short final wait is meant to show may take a little longer.
         let end = Millis(self.now()) + Millis::secs(3);

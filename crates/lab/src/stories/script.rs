@@ -6,7 +6,7 @@ use crate::control_plane::Flags;
 use std::fmt;
 use std::time::Duration;
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Command, Source, World};
+use tsunagu_model::cluster::{Command, DataSource, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
@@ -63,7 +63,7 @@ impl Script {
             .map_err(|error| Unsupported(error.to_string()))?;
         let timings = [Pace::Typical, Pace::Earliest, Pace::Latest].into_iter();
         let timelines: Option<Vec<_>> = timings
-            .map(|pace| cluster::timeline(story, pace).ok()?)
+            .map(|timing| cluster::timeline(story, timing).ok()?)
             .collect();
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
@@ -140,7 +140,9 @@ fn unsupported_reason(command: &Command) -> Option<&'static str> {
         "snapshots need the snapshot controller, which is not part of the control plane";
     match command {
         Command::CreateSnapshot(_) => Some(SNAPSHOTS),
-        Command::CreateClaim(claim) if matches!(claim.data_source, Some(Source::Snapshot(_))) => {
+        Command::CreateClaim(claim)
+            if matches!(claim.data_source, Some(DataSource::Snapshot(_))) =>
+        {
             Some(SNAPSHOTS)
         }
         Command::DropSchedulerEvent(_) => {

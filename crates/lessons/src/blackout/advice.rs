@@ -68,11 +68,11 @@ impl RunbookStep {
 const OBSERVATION_PERIOD: Millis = Millis::hours(1);
 
 pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<RunbookStep> {
-    let (mut runbook_steps, during_outage) = (Vec::new(), &report.during_outage);
+    let (mut steps, during_outage) = (Vec::new(), &report.during_outage);
     let connectivity = layout.connectivity(during_outage.failed);
     let writable = during_outage.quorum.leader().is_some();
     if !writable {
-        runbook_steps.extend(match report.outage.duration {
+        steps.extend(match report.outage.duration {
             Some(_) => Some(RunbookStep::WaitForQuorum),
             None => restore_quorum_step(&during_outage.quorum),
         });
@@ -81,12 +81,12 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         .machines_with_role(MachineRole::LoadBalancer)
         .peekable();
     if balancers.peek().is_some() && !balancers.any(|balancer| connectivity.is_up(balancer)) {
-        runbook_steps.push(RunbookStep::BypassLoadBalancers);
+        steps.push(RunbookStep::BypassLoadBalancers);
     }
     for (id, node) in during_outage.cluster.nodes() {
         if node.powered {
             if !node.connected && writable {
-                runbook_steps.push(RunbookStep::DoNotTaint(id));
+                steps.push(RunbookStep::DoNotTaint(id));
             }
             continue;
         }
@@ -108,7 +108,7 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         });
         let sessions: Vec<usize> = sessions.map(|(index, _)| index).collect();
         if writable && !(recovered_workloads.is_empty() && sessions.is_empty()) {
-            runbook_steps.push(RunbookStep::Taint {
+            steps.push(RunbookStep::Taint {
                 node: id,
                 recovered_workloads,
                 sessions,
@@ -118,13 +118,13 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
     let stores = layout
         .machines_with_role(MachineRole::Storage)
         .filter(|&store| !connectivity.is_up(store));
-    runbook_steps.extend(stores.map(|machine| RunbookStep::RepairStorage { machine }));
+    steps.extend(stores.map(|machine| RunbookStep::RepairStorage { machine }));
     let damaged = report
         .volumes
         .iter()
         .filter(|volume| volume.risk.end >= Risk::UnflushedWritesLost);
-    runbook_steps.extend(damaged.map(|volume| RunbookStep::CheckFilesystem(volume.volume)));
-    runbook_steps
+    steps.extend(damaged.map(|volume| RunbookStep::CheckFilesystem(volume.volume)));
+    steps
 }
 
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only

@@ -188,21 +188,21 @@ impl Example {
             DomainId::numbered(index as u8)
         };
         let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
-        let machine = |&(name, role, needs): &(&str, MachineRole, &[&[&str]])| Machine {
+        let machine = |&(name, role, dependencies): &(&str, MachineRole, &[&[&str]])| Machine {
             name: Name::new_unchecked(name),
             role,
-            dependencies: Dependencies(needs.iter().map(group).collect()),
+            dependencies: Dependencies(dependencies.iter().map(group).collect()),
         };
         let link = |&(a, b, via): &(&str, &str, &str)| Link {
             ends: LinkEnds::Domains(id(a), id(b)),
             dependencies: Dependencies::all([id(via)]),
             round_trip: Millis(20),
         };
-        let workload = |(name, stateful, replicas, disk)| AppSpec {
+        let workload = |(name, stateful, replicas, has_volume)| AppSpec {
             name: Name::new_unchecked(name),
             stateful,
             replicas,
-            has_volume: disk,
+            has_volume,
         };
         let workloads = [
             ("web", false, 3, false),

@@ -214,7 +214,7 @@ fn all_pods_working_since(
 
 /// Returns the time from which all requests are served, using the best load balancer at each
 /// instant.
-fn served(run: &SimulationResult, index: usize) -> Option<Millis> {
+fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
     let all_series = || run.served.iter().map(|workloads| &workloads[index]);
     let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
@@ -231,7 +231,7 @@ fn served(run: &SimulationResult, index: usize) -> Option<Millis> {
     if best.is_empty() {
         Some(Millis::ZERO)
     } else {
-        holds_since(&best, |&served| served == Availability::All)
+        holds_since(&best, |&availability| availability == Availability::All)
     }
 }
 
@@ -278,11 +278,13 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
             }),
             service_recovery: recovery_range(&runs, |run| {
                 all_pods_working_since(run, index, workload_spec)
-                    .zip(served(run, index))
+                    .zip(all_served_since(run, index))
                     .map(|(all_pods_time, served)| all_pods_time.max(served))
             }),
-            nodes: at_checkpoints(&runs[0], |picture| picture.running_nodes(workload)),
-            blockers: at_checkpoints(&runs[0], |picture| why(&picture.cluster, workload)),
+            nodes: at_checkpoints(&runs[0], |checkpoint| checkpoint.running_nodes(workload)),
+            blockers: at_checkpoints(&runs[0], |checkpoint| {
+                missing_pod_blockers(&checkpoint.cluster, workload)
+            }),
         })
     });
     let balancers = layout
@@ -296,8 +298,8 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         .collect();
     let api_servers =
         (0..layout.machines_with_role(MachineRole::ControlPlane).count()).map(|index| {
-            at_checkpoints(&runs[0], |picture| {
-                picture.quorum.api_server_status(index).serving
+            at_checkpoints(&runs[0], |checkpoint| {
+                checkpoint.quorum.api_server_status(index).serving
             })
         });
     let volumes = runs[0].checkpoints[2]
@@ -308,8 +310,8 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
             VolumeReport {
                 volume: id,
                 store,
-                attached: at_checkpoints(&runs[0], |picture| picture.attached(id)),
-                risk: at_checkpoints(&runs[0], |picture| picture.risk(layout, id, store)),
+                attached: at_checkpoints(&runs[0], |checkpoint| checkpoint.attached(id)),
+                risk: at_checkpoints(&runs[0], |checkpoint| checkpoint.risk(layout, id, store)),
             }
         });
     let sandbox = &runs[0].checkpoints[1].sandbox;
@@ -323,19 +325,19 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         node: sandbox
             .pod_of(claim)
             .and_then(|pod| sandbox.pods()[pod.index()].node),
-        status: at_checkpoints(&runs[0], |picture| {
+        status: at_checkpoints(&runs[0], |checkpoint| {
             match session_status(
-                &picture.sandbox,
+                &checkpoint.sandbox,
                 claim,
                 volume,
-                picture.quorum.leader().is_some(),
+                checkpoint.quorum.leader().is_some(),
             ) {
                 // The sandbox model has a single file server and does not model the network path to
                 // it.
-                SessionStatus::Working if !picture.reaches_storage(layout, claim) => {
+                SessionStatus::Working if !checkpoint.reaches_storage(layout, claim) => {
                     SessionStatus::Hung
                 }
-                standing => standing,
+                status => status,
             }
         }),
     });
@@ -343,8 +345,8 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     let (volumes, sessions) = (volumes.collect(), sessions.collect());
     let writes = recovery_range(&runs, |run| holds_since(&run.writable, |&writes| writes));
     let [mut typical, ..] = runs;
-    typical.events.sort_by_key(|moment| moment.at);
-    let [before, dark, end] = typical.checkpoints;
+    typical.events.sort_by_key(|event| event.at);
+    let [before, during_outage, end] = typical.checkpoints;
     let mut report = OutageReport {
         outage,
         write_recovery: writes,
@@ -356,7 +358,7 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         steps: Vec::new(),
         events: typical.events,
         before,
-        during_outage: dark,
+        during_outage,
         end,
     };
     report.steps = advice::runbook_steps(layout, &report);
@@ -367,24 +369,24 @@ fn at_checkpoints<T>(
     run: &SimulationResult,
     observe: impl Fn(&Checkpoint) -> T,
 ) -> AtCheckpoints<T> {
-    let [_, dark, end] = &run.checkpoints;
+    let [_, during_outage, end] = &run.checkpoints;
     AtCheckpoints {
-        during_outage: observe(dark),
+        during_outage: observe(during_outage),
         end: observe(end),
     }
 }
 
 /// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
 /// of them.
-fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
-    let why = world.workload_blockers(workload);
+fn missing_pod_blockers(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
+    let blockers = world.workload_blockers(workload);
     let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-    let mut dead = world
+    let mut stopped = world
         .pods()
         .filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
-    match dead.next() {
-        Some((pod, _)) if why.is_empty() => world.pod_blockers(pod),
-        _ => why,
+    match stopped.next() {
+        Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
+        _ => blockers,
     }
 }
 

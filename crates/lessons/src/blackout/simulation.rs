@@ -309,7 +309,7 @@ impl<'l> Simulation<'l> {
     /// Applies the current failures to the sandbox model. It has no clock, so its controllers react
     /// immediately.
     fn update_sandbox(&mut self) {
-        use sandbox::{Command as Do, NodeHealth};
+        use sandbox::{Command as SandboxCommand, NodeHealth};
         let writable = self.quorum.leader().is_some();
         let mut commands = Vec::new();
         for (index, &machine) in self.nodes.iter().enumerate() {
@@ -319,9 +319,11 @@ impl<'l> Simulation<'l> {
             );
             let is_up = self.connectivity.is_up(machine);
             commands.push(match (is_up, writable && self.reaches_api(machine)) {
-                (false, _) => Do::PowerOff { node },
-                (true, true) if health != NodeHealth::Up => Do::RestoreNode { node },
-                (true, false) if writable && health == NodeHealth::Up => Do::Disconnect { node },
+                (false, _) => SandboxCommand::PowerOff { node },
+                (true, true) if health != NodeHealth::Up => SandboxCommand::RestoreNode { node },
+                (true, false) if writable && health == NodeHealth::Up => {
+                    SandboxCommand::Disconnect { node }
+                }
                 _ => continue,
             });
         }
@@ -330,8 +332,12 @@ impl<'l> Simulation<'l> {
             .machines_with_role(MachineRole::Storage)
             .next()
             .is_none_or(|store| self.connectivity.is_up(store));
-        commands.push(if up { Do::StorageUp } else { Do::StorageDown });
-        commands.extend(writable.then_some(Do::Settle));
+        commands.push(if up {
+            SandboxCommand::StorageUp
+        } else {
+            SandboxCommand::StorageDown
+        });
+        commands.extend(writable.then_some(SandboxCommand::Settle));
         for command in commands {
             for event in self.sandbox.apply(&command).unwrap_or_default() {
                 if event != sandbox::Event::NothingToDo {

@@ -16,21 +16,21 @@ pub const LESSON: &str = "blackout";
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
-pub enum Lasts {
+pub enum OutageDuration {
     /// Longer than the node monitor grace period.
     #[strum(serialize = "1m")]
-    Minute,
+    OneMinute,
     /// Longer than the grace period plus the default toleration, so pods are evicted.
     #[strum(serialize = "15m")]
-    Quarter,
+    FifteenMinutes,
     /// The domain never recovers.
     #[strum(serialize = "good")]
-    Good,
+    Permanent,
 }
 
-impl Lasts {
+impl OutageDuration {
     /// All durations.
-    pub const ALL: [Lasts; 3] = variants();
+    pub const ALL: [OutageDuration; 3] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -40,11 +40,11 @@ impl Lasts {
 
     /// Returns the duration, or `None` if the outage is permanent.
     #[must_use]
-    pub const fn time(self) -> Option<Millis> {
+    pub const fn to_millis(self) -> Option<Millis> {
         match self {
-            Lasts::Minute => Some(Millis::minutes(1)),
-            Lasts::Quarter => Some(Millis::minutes(15)),
-            Lasts::Good => None,
+            OutageDuration::OneMinute => Some(Millis::minutes(1)),
+            OutageDuration::FifteenMinutes => Some(Millis::minutes(15)),
+            OutageDuration::Permanent => None,
         }
     }
 }
@@ -63,66 +63,66 @@ fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Press {
+pub enum UserAction {
     /// Switches to another cluster, keeping the same outage.
-    Example(Example),
+    SelectExample(Example),
     /// Fails the named domain instead of the current one, or restores it if it is already down.
-    Lose(#[serde(deserialize_with = "known_domain")] DomainName),
+    ToggleFailure(#[serde(deserialize_with = "known_domain")] DomainName),
     /// Sets the duration of the outage.
-    Lasts(Lasts),
+    SetDuration(OutageDuration),
 }
 
 /// The outage that the reader has selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Asked {
+pub struct Scenario {
     /// The cluster.
     pub example: Example,
     /// The index of the failed domain in [`Example::domains`], or `None` if nothing has failed.
-    pub lost: Option<usize>,
+    pub failed_domain: Option<usize>,
     /// The duration of the outage.
-    pub lasts: Lasts,
+    pub duration: OutageDuration,
 }
 
 /// The state of the lesson, as stored in a permalink.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Saved {
+pub struct LessonState {
     /// The initial cluster.
     pub example: Example,
     /// The reader's actions, in order.
-    pub presses: Vec<Press>,
+    pub actions: Vec<UserAction>,
 }
 
-impl Saved {
+impl LessonState {
     /// Returns the scenario after the first `count` actions.
     #[must_use]
-    pub fn asked(&self, done: usize) -> Asked {
-        let mut now = Asked {
+    pub fn scenario(&self, count: usize) -> Scenario {
+        let mut scenario = Scenario {
             example: self.example,
-            lost: None,
-            lasts: Lasts::Quarter,
+            failed_domain: None,
+            duration: OutageDuration::FifteenMinutes,
         };
         // Track the domain by name, so that the failure carries over to another cluster.
         let mut name = "";
-        for press in self.presses.iter().take(done) {
-            match *press {
-                Press::Example(example) => now.example = example,
-                Press::Lose(other) => name = if name == other { "" } else { other },
-                Press::Lasts(lasts) => now.lasts = lasts,
+        for action in self.actions.iter().take(count) {
+            match *action {
+                UserAction::SelectExample(example) => scenario.example = example,
+                UserAction::ToggleFailure(other) => name = if name == other { "" } else { other },
+                UserAction::SetDuration(duration) => scenario.duration = duration,
             }
         }
-        now.lost = now.example.domains().position(|one| one == name);
-        now
+        scenario.failed_domain = scenario.example.domains().position(|domain| domain == name);
+        scenario
     }
 
     /// Returns a link to the state after the first `count` actions.
     #[must_use]
-    pub fn link(&self, count: usize) -> String {
-        let presses = self.presses.iter().copied().take(count).collect();
+    pub fn permalink(&self, count: usize) -> String {
+        let actions = self.actions.iter().copied().take(count).collect();
         permalink::create(
             LESSON,
-            &Saved {
+            &LessonState {
                 example: self.example,
-                presses,
+                actions,
             },
         )
     }
@@ -131,7 +131,7 @@ impl Saved {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed or names an unknown domain.
-    pub fn read(body: &str) -> Result<Saved, LinkError> {
+    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         permalink::read(body)
     }
 }
@@ -141,15 +141,17 @@ mod tests {
     use super::*;
     use alloc::vec;
 
-    fn read(link: &str) -> Result<Saved, LinkError> {
+    fn read(link: &str) -> Result<LessonState, LinkError> {
         permalink::decode(link).and_then(|(lesson, body)| {
             assert_eq!(lesson, LESSON);
-            Saved::read(body)
+            LessonState::parse_permalink(body)
         })
     }
 
-    fn name(asked: Asked) -> Option<&'static str> {
-        asked.lost.and_then(|at| asked.example.domains().nth(at))
+    fn name(scenario: Scenario) -> Option<&'static str> {
+        scenario
+            .failed_domain
+            .and_then(|index| scenario.example.domains().nth(index))
     }
 
     #[test]
@@ -157,64 +159,64 @@ mod tests {
         let named = Example::ALL
             .into_iter()
             .flat_map(Example::domains)
-            .map(Press::Lose);
-        let presses = named
-            .chain(Example::ALL.map(Press::Example))
-            .chain(Lasts::ALL.map(Press::Lasts));
-        let saved = Saved {
+            .map(UserAction::ToggleFailure);
+        let actions = named
+            .chain(Example::ALL.map(UserAction::SelectExample))
+            .chain(OutageDuration::ALL.map(UserAction::SetDuration));
+        let state = LessonState {
             example: Example::ThreeSites,
-            presses: presses.collect(),
+            actions: actions.collect(),
         };
-        assert_eq!(read(&saved.link(usize::MAX)), Ok(saved));
+        assert_eq!(read(&state.permalink(usize::MAX)), Ok(state));
     }
 
     #[test]
-    fn the_same_is_lost_in_the_other_cluster() {
-        let presses = [
-            Press::Lose("hv-a"),
-            Press::Example(Example::ThreeSites),
-            Press::Lasts(Lasts::Good),
-            Press::Lose("hv-a"),
+    fn failure_carries_over_to_the_other_cluster() {
+        let actions = [
+            UserAction::ToggleFailure("hv-a"),
+            UserAction::SelectExample(Example::ThreeSites),
+            UserAction::SetDuration(OutageDuration::Permanent),
+            UserAction::ToggleFailure("hv-a"),
         ];
-        let saved = Saved {
+        let state = LessonState {
             example: Example::TwoSites,
-            presses: presses.into(),
+            actions: actions.into(),
         };
-        let now = saved.asked(3);
+        let scenario = state.scenario(3);
         assert_eq!(
-            (name(now), now.example, now.lasts),
-            (Some("hv-a"), Example::ThreeSites, Lasts::Good)
+            (name(scenario), scenario.example, scenario.duration),
+            (Some("hv-a"), Example::ThreeSites, OutageDuration::Permanent)
         );
         assert_eq!(
-            name(saved.asked(4)),
+            name(state.scenario(4)),
             None,
             "a second click restores the domain"
         );
     }
 
     #[test]
-    fn what_one_cluster_has_not_is_lost_only_in_the_other() {
-        let presses = vec![
-            Press::Lose("site-c"),
-            Press::Example(Example::TwoSites),
-            Press::Example(Example::ThreeSites),
+    fn failure_is_ignored_in_a_cluster_without_that_domain() {
+        let actions = vec![
+            UserAction::ToggleFailure("site-c"),
+            UserAction::SelectExample(Example::TwoSites),
+            UserAction::SelectExample(Example::ThreeSites),
         ];
-        let saved = Saved {
+        let state = LessonState {
             example: Example::ThreeSites,
-            presses,
+            actions,
         };
         assert_eq!(
-            [0, 1, 2, 3].map(|done| name(saved.asked(done))),
+            [0, 1, 2, 3].map(|count| name(state.scenario(count))),
             [None, Some("site-c"), None, Some("site-c")]
         );
     }
 
     #[test]
     fn an_unknown_domain_is_rejected() {
-        let state = Saved {
+        let state = LessonState {
             example: Example::TwoSites,
-            presses: vec![Press::Lose("nowhere")],
+            actions: vec![UserAction::ToggleFailure("nowhere")],
         };
-        assert_eq!(read(&state.link(1)), Err(LinkError::InvalidState));
+        assert_eq!(read(&state.permalink(1)), Err(LinkError::InvalidState));
     }
 }

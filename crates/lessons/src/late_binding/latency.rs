@@ -122,7 +122,11 @@ pub fn cold_start() -> Vec<PhaseLatency> {
 /// `files` is the number of files that the agent does not own yet. Their owner is changed only once
 /// per volume.
 #[must_use]
-pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<PhaseLatency> {
+pub fn warm_start(
+    method: MountMethod,
+    files: u32,
+    ready_location: ReadyLocation,
+) -> Vec<PhaseLatency> {
     use Basis::{Illustrative, Measured, Reported};
     let mut phases = Vec::from([
         phase_latency(
@@ -147,7 +151,7 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
             "one call to the node's local address",
         ),
     ]);
-    phases.push(match access {
+    phases.push(match method {
         MountMethod::Bind => phase_latency(
             Phase::Mount,
             millis(2, 3, 7),
@@ -176,7 +180,7 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
         "chown -R",
         "NFS*-RPC: one SETATTR per file; NFS-CHOWN",
     ));
-    phases.push(match access {
+    phases.push(match method {
         MountMethod::Nfs => phase_latency(
             Phase::Poll,
             millis(0, 25, 50),
@@ -192,7 +196,7 @@ pub fn warm_start(access: MountMethod, files: u32, mark: ReadyLocation) -> Vec<P
             "the example polls every 0.1 s",
         ),
     });
-    if mark == ReadyLocation::Server {
+    if ready_location == ReadyLocation::Server {
         let cache_expiry = millis(0, 27_000, 30_000);
         phases.push(phase_latency(
             Phase::NegativeCache,
@@ -223,12 +227,12 @@ mod tests {
 
     #[test]
     fn warm_start_is_a_hundred_times_faster_than_cold_start() {
-        let (warm_total, cold) = (
+        let (warm, cold) = (
             total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)),
             total(&cold_start()),
         );
-        assert_eq!((warm_total.typical.0, cold.typical.0), (155, 17_300));
-        assert!(cold.typical.0 > 100 * warm_total.typical.0);
+        assert_eq!((warm.typical.0, cold.typical.0), (155, 17_300));
+        assert!(cold.typical.0 > 100 * warm.typical.0);
         // A large directory tree slows the warm path once. Writing `.ready` from another client
         // adds about 30 s every time.
         assert_eq!(
@@ -247,16 +251,16 @@ mod tests {
                 .0,
             155 + 27_000
         );
-        for part in warm_start(MountMethod::Bind, 10, ReadyLocation::Server)
+        for phase in warm_start(MountMethod::Bind, 10, ReadyLocation::Server)
             .iter()
             .chain(&super::cold_start())
         {
-            let duration = part.duration;
+            let duration = phase.duration;
             assert!(
                 duration.earliest <= duration.typical && duration.typical <= duration.latest,
-                "{part:?}"
+                "{phase:?}"
             );
-            assert!(!part.source.document.is_empty() && !part.source.location.is_empty());
+            assert!(!phase.source.document.is_empty() && !phase.source.location.is_empty());
         }
     }
 }

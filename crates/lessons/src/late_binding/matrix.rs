@@ -157,7 +157,7 @@ impl TerminationPath {
         });
         apply(Command::SignalReady {
             pod,
-            mark: ReadyLocation::Directory,
+            location: ReadyLocation::Directory,
         });
         apply(Command::Settle);
         if unmounted {
@@ -220,7 +220,7 @@ mod tests {
     #[test]
     fn finalizer_matrix_matches_expected_behavior() {
         use FinalizerEffect::{KeepsObject, KeepsRunning, NoEffect, NotNeeded};
-        let expected = |route| match route {
+        let expected = |path| match path {
             TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => {
                 (KeepsRunning, NotNeeded, false)
             }
@@ -237,16 +237,12 @@ mod tests {
             TerminationPath::NodeFailure => (NoEffect, KeepsObject, false),
             TerminationPath::Restart => (NotNeeded, NotNeeded, false),
         };
-        for route in TerminationPath::ALL {
-            let row = route.row();
-            assert_eq!(
-                (row.claim, row.pod, row.wiped),
-                expected(route),
-                "{route:?}"
-            );
+        for path in TerminationPath::ALL {
+            let row = path.row();
+            assert_eq!((row.claim, row.pod, row.wiped), expected(path), "{path:?}");
             assert!(
                 !row.wiped_unmounted,
-                "{route:?}: an unmounted volume is never wiped"
+                "{path:?}: an unmounted volume is never wiped"
             );
         }
     }

@@ -66,11 +66,11 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
         wait_reasons: Vec::new(),
     };
     let failed_at = world.now();
-    let Some((old, _)) = world.pods().next() else {
+    let Some((old_pod, _)) = world.pods().next() else {
         return trace;
     };
     let tracked = Tracked {
-        old,
+        old_pod,
         volume: world.volumes().next().map(|(id, _)| id),
         workload: world.workloads().next().map(|(id, _)| id),
     };
@@ -112,7 +112,7 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
 
 /// The objects that are traced.
 struct Tracked {
-    old: PodId,
+    old_pod: PodId,
     volume: Option<VolumeId>,
     workload: Option<WorkloadId>,
 }
@@ -152,15 +152,15 @@ impl Tracked {
         if ready {
             return WaitReason::Ready;
         }
-        let chain = self
+        let blockers = self
             .workload
             .map_or_else(Vec::new, |workload| world.workload_blockers(workload));
-        let chain = if chain.is_empty() {
-            world.pod_blockers(self.old)
+        let blockers = if blockers.is_empty() {
+            world.pod_blockers(self.old_pod)
         } else {
-            chain
+            blockers
         };
-        chain.last().map_or(WaitReason::Unmanaged, |blocker| {
+        blockers.last().map_or(WaitReason::Unmanaged, |blocker| {
             WaitReason::Blocked(blocker.rule)
         })
     }

@@ -17,7 +17,7 @@ pub const LESSON: &str = "quorum";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedPlan", into = "EncodedPlan")]
 pub struct Plan {
-    picture: Option<Preset>,
+    preset: Option<Preset>,
     placement: Placement,
     settings: Settings,
     leader: Option<MemberId>,
@@ -26,10 +26,10 @@ pub struct Plan {
 impl Plan {
     /// Creates a plan from a preset, with the default settings.
     #[must_use]
-    pub fn text(text: Preset) -> Plan {
-        let (placement, settings) = (text.placement(), Settings::default());
+    pub fn from_preset(preset: Preset) -> Plan {
+        let (placement, settings) = (preset.placement(), Settings::default());
         Plan {
-            picture: Some(text),
+            preset: Some(preset),
             placement,
             settings,
             leader: None,
@@ -46,9 +46,9 @@ impl Plan {
         leader: Option<MemberId>,
     ) -> Result<Plan, Rejection> {
         World::new(placement.clone(), settings, leader)?;
-        let picture = pictured(&placement);
+        let preset = matching_preset(&placement);
         Ok(Plan {
-            picture,
+            preset,
             placement,
             settings,
             leader,
@@ -57,8 +57,8 @@ impl Plan {
 
     /// Returns the preset that has this placement, if any.
     #[must_use]
-    pub fn picture(&self) -> Option<Preset> {
-        self.picture
+    pub fn preset(&self) -> Option<Preset> {
+        self.preset
     }
 
     /// Returns the members and their dependencies.
@@ -82,7 +82,7 @@ impl Plan {
     /// assert_eq!(Plan::parse_permalink(body), Ok((plan, commands.to_vec())));
     /// ```
     #[must_use]
-    pub fn link<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
+    pub fn permalink<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
         let commands: Vec<Command> = commands.into_iter().cloned().collect();
         permalink::create(LESSON, &(self.clone(), commands))
     }
@@ -92,15 +92,15 @@ impl Plan {
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
     /// invalid.
-    pub fn read(body: &str) -> Result<(Plan, Vec<Command>), LinkError> {
+    pub fn parse_permalink(body: &str) -> Result<(Plan, Vec<Command>), LinkError> {
         permalink::read(body)
     }
 
     /// Applies the commands in order and returns the timeline.
     #[must_use]
-    pub fn replay(self, done: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
+    pub fn replay(self, commands: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
         let mut timeline = Timeline::from_start(self);
-        for command in done {
+        for command in commands {
             timeline.apply(command);
         }
         timeline
@@ -115,10 +115,10 @@ impl Start<World> for Plan {
 }
 
 /// Returns the preset that has this placement, if any.
-fn pictured(placement: &Placement) -> Option<Preset> {
+fn matching_preset(placement: &Placement) -> Option<Preset> {
     Preset::ALL
         .into_iter()
-        .find(|text| text.placement() == *placement)
+        .find(|preset| preset.placement() == *placement)
 }
 
 /// The serialized form of a [`Plan`], before validation.
@@ -142,7 +142,7 @@ enum EncodedPlacement {
 
 impl From<Plan> for EncodedPlan {
     fn from(plan: Plan) -> EncodedPlan {
-        let placement = match plan.picture {
+        let placement = match plan.preset {
             Some(example) => EncodedPlacement::Example(example),
             None => EncodedPlacement::Custom {
                 domains: plan.placement.domains().to_vec(),
@@ -253,7 +253,7 @@ mod tests {
             Command::ForceNewCluster(MemberId::numbered(0)),
             Command::RestoreSnapshot,
         ];
-        let link = plan.link(&all);
+        let link = plan.permalink(&all);
         assert!(
             link.bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
@@ -261,19 +261,22 @@ mod tests {
         );
         let (lesson, body) = permalink::decode(&link).expect("a valid link");
         assert_eq!(lesson, LESSON);
-        assert_eq!(Plan::read(body), Ok((plan.clone(), all.to_vec())));
+        assert_eq!(
+            Plan::parse_permalink(body),
+            Ok((plan.clone(), all.to_vec()))
+        );
     }
 
     #[test]
     fn invalid_plans_are_rejected() {
         let read = |plan: EncodedPlan, commands: &[Command]| {
-            Plan::read(permalink::body(&permalink::create(
+            Plan::parse_permalink(permalink::body(&permalink::create(
                 LESSON,
                 &(plan, commands),
             )))
             .err()
         };
-        let valid = || EncodedPlan::from(Plan::text(Preset::TwoSites));
+        let valid = || EncodedPlan::from(Plan::from_preset(Preset::TwoSites));
         let invalid = Some(LinkError::InvalidState);
         assert_eq!(read(valid(), &[]), None);
 

@@ -216,7 +216,7 @@ impl Preference {
     /// Returns the upstream source of the preference.
     #[must_use]
     pub const fn source(self) -> Source {
-        let place = match self {
+        let location = match self {
             Preference::FewerModes => {
                 "pkg/controller/volume/persistentvolume/index.go, findBestMatchForClaim"
             }
@@ -224,7 +224,7 @@ impl Preference {
         };
         Source {
             document: "kubernetes",
-            location: place,
+            location,
         }
     }
 }
@@ -300,24 +300,17 @@ impl Request {
                 node,
             );
         }
-        let selected_options = found.map(|id| &volumes[id.index()]);
+        let chosen = found.map(|id| &volumes[id.index()]);
         let matches = core::array::from_fn(|index| {
-            match (
-                matcher.check_match(&volumes[index], node_labels),
-                selected_options,
-            ) {
+            match (matcher.check_match(&volumes[index], node_labels), chosen) {
                 (Err(rule), _) => VolumeMatch::Mismatch(rule),
-                (Ok(()), Some(selected_options))
-                    if selected_options.spec.name == volumes[index].spec.name =>
-                {
+                (Ok(()), Some(chosen)) if chosen.spec.name == volumes[index].spec.name => {
                     VolumeMatch::Chosen
                 }
-                (Ok(()), Some(selected_options)) if selected_options.is_reserved_for(matcher) => {
+                (Ok(()), Some(chosen)) if chosen.is_reserved_for(matcher) => {
                     VolumeMatch::Outranked(Preference::Reserved)
                 }
-                (Ok(()), Some(selected_options))
-                    if selected_options.spec.size > volumes[index].spec.size =>
-                {
+                (Ok(()), Some(chosen)) if chosen.spec.size > volumes[index].spec.size => {
                     VolumeMatch::Outranked(Preference::FewerModes)
                 }
                 (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
@@ -333,9 +326,9 @@ impl Request {
                 .provisioning_error(&spec)
                 .map_or(Outcome::Provisioned, Outcome::Pending),
         };
-        let pod = match (outcome, selected_options) {
+        let pod = match (outcome, chosen) {
             (Outcome::Pending(rule), _) => Err(rule),
-            (_, Some(selected_options)) if !selected_options.spec.is_accessible_from(&node) => {
+            (_, Some(chosen)) if !chosen.spec.is_accessible_from(&node) => {
                 Err(Rule::VolumeNodeAffinityConflict)
             }
             _ => Ok(()),

@@ -24,7 +24,7 @@ impl LinkState {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
-    pub fn read(body: &str) -> Result<LinkState, LinkError> {
+    pub fn parse_permalink(body: &str) -> Result<LinkState, LinkError> {
         match permalink::read(body)? {
             LinkState::Demo(_, actions)
                 if actions
@@ -53,7 +53,7 @@ impl Settings {
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is invalid or holds a story.
     pub fn parse_permalink(body: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
-        match LinkState::read(body)? {
+        match LinkState::parse_permalink(body)? {
             LinkState::Demo(settings, actions) => Ok((settings, actions)),
             LinkState::Story(_) => Err(LinkError::InvalidState),
         }
@@ -73,8 +73,8 @@ impl Script {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is invalid or holds the demo.
-    pub fn read(body: &str) -> Result<Script, LinkError> {
-        match LinkState::read(body)? {
+    pub fn parse_permalink(body: &str) -> Result<Script, LinkError> {
+        match LinkState::parse_permalink(body)? {
             LinkState::Story(script) => Ok(script),
             LinkState::Demo(..) => Err(LinkError::InvalidState),
         }

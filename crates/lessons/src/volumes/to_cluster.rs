@@ -145,22 +145,17 @@ impl ClusterBuilder {
 
     /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
     /// PVC again.
-    fn add_claim(
-        &mut self,
-        current: &volume::World,
-        id: volume::ClaimId,
-        add_claim: &volume::Claim,
-    ) {
+    fn add_claim(&mut self, current: &volume::World, id: volume::ClaimId, claim: &volume::Claim) {
         let belongs_to_claim = |volume: &&volume::Volume| match volume.phase {
-            VolumePhase::Bound { claim: add_claim } => add_claim == id,
+            VolumePhase::Bound { claim } => claim == id,
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
             VolumePhase::Deleted => false,
         };
         let lesson_volume = current.volumes().find(belongs_to_claim);
-        if !add_claim.phase.exists() && lesson_volume.is_none() {
+        if !claim.phase.exists() && lesson_volume.is_none() {
             return;
         }
-        let spec = &add_claim.spec;
+        let spec = &claim.spec;
         let (namespace, size) = (
             Name::new_unchecked("default"),
             Quantity::from_gib(spec.size_gib),
@@ -207,7 +202,7 @@ impl ClusterBuilder {
         if let Some(id) = self
             .world
             .claim_named(&namespace, &spec.name)
-            .filter(|_| !add_claim.phase.exists())
+            .filter(|_| !claim.phase.exists())
         {
             self.apply(&Command::DeleteClaim(id));
             self.apply(&Command::Settle(SETTLE_TIME));
@@ -227,17 +222,15 @@ impl ClusterBuilder {
         &mut self,
         current: &volume::World,
         node: NodeId,
-        add_pod: &Name,
+        pod: &Name,
         claims: Vec<Name>,
     ) -> Option<PodId> {
-        let is_taken = |name: &Name| self.world.pods().any(|(_, add_pod)| add_pod.name == *name);
-        let prefix = add_pod
-            .as_str()
-            .trim_end_matches(|c: char| c.is_ascii_digit());
-        let name = if is_taken(add_pod) {
+        let is_taken = |name: &Name| self.world.pods().any(|(_, pod)| pod.name == *name);
+        let prefix = pod.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
+        let name = if is_taken(pod) {
             Name::first_unused(prefix, 1, is_taken)
         } else {
-            add_pod.clone()
+            pod.clone()
         };
         let node = current.node(node).map_or("", |node| node.name.as_str());
         let selector = [Label::new(HOSTNAME, node)].into();

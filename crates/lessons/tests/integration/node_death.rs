@@ -1,6 +1,6 @@
 //! Checks that the diagram in the `node-death` lesson agrees with the model's outcome table.
 
-use tsunagu_lessons::node_death::LATEST;
+use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
 use tsunagu_lessons::node_death::history::{DURATION, WAIT_RULES, WaitReason, trace_outage};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
@@ -14,7 +14,7 @@ fn all_outages() -> impl Iterator<Item = Outage> {
         .flat_map(|(workload, failure)| Fix::ALL.map(|fix| Outage::new(workload, failure, fix)));
     let volumes = fixes.flat_map(|outage| [false, true].map(|shared| Outage { shared, ..outage }));
     volumes.flat_map(|outage| {
-        (0..=LATEST).map(move |minute| Outage {
+        (0..=MAX_FIX_DELAY_MINUTES).map(move |minute| Outage {
             fix_delay: Millis::minutes(minute.into()),
             ..outage
         })
@@ -25,12 +25,12 @@ fn all_outages() -> impl Iterator<Item = Outage> {
 fn diagram_recovery_time_matches_the_table() {
     let mut counts = [0, 0];
     for outage in all_outages() {
-        let scenes = trace_outage(&outage);
-        let over = scenes
+        let trace = trace_outage(&outage);
+        let recovered = trace
             .wait_reasons
             .iter()
             .rfind(|(_, wait)| *wait == WaitReason::Ready);
-        let stays = scenes
+        let stays_ready = trace
             .wait_reasons
             .last()
             .is_some_and(|(_, wait)| *wait == WaitReason::Ready);
@@ -42,21 +42,23 @@ fn diagram_recovery_time_matches_the_table() {
                     outage.fix,
                     Fix::Repair,
                     "{outage:?}: {:?}",
-                    scenes.wait_reasons
+                    trace.wait_reasons
                 );
             }
             Some((from, to)) => {
                 // The diagram omits anything shorter than a second.
-                let time = over.map(|over| over.0).expect("a pod recovers");
+                let time = recovered
+                    .map(|recovered| recovered.0)
+                    .expect("a pod recovers");
                 assert!(
                     from <= time + Millis::secs(1) && time <= to,
                     "{outage:?}: {time:?} not in {from:?} to {to:?}"
                 );
-                assert!(stays, "{outage:?}");
+                assert!(stays_ready, "{outage:?}");
                 counts[0] += 1;
             }
             None => {
-                assert!(!stays, "{outage:?}: {:?}", scenes.wait_reasons);
+                assert!(!stays_ready, "{outage:?}: {:?}", trace.wait_reasons);
                 counts[1] += 1;
             }
         }
@@ -85,17 +87,17 @@ fn diagram_shows_two_pods_when_there_are_two_writers() {
 #[test]
 fn states_are_ordered_and_fit_the_diagram() {
     for outage in all_outages() {
-        let scenes = trace_outage(&outage);
+        let trace = trace_outage(&outage);
         let mut histories = vec![
-            scenes
+            trace
                 .wait_reasons
                 .iter()
                 .map(|entry| entry.0)
                 .collect::<Vec<_>>(),
-            scenes.attached_to.iter().map(|entry| entry.0).collect(),
+            trace.attached_to.iter().map(|entry| entry.0).collect(),
         ];
         histories.extend(
-            scenes
+            trace
                 .running
                 .iter()
                 .map(|history| history.iter().map(|entry| entry.0).collect()),

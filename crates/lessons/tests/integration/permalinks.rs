@@ -32,16 +32,16 @@ fn settings() -> impl Strategy<Value = Settings> {
     })
 }
 
-fn presses() -> impl Strategy<Value = Vec<UserAction>> {
+fn actions() -> impl Strategy<Value = Vec<UserAction>> {
     vec(select(&UserAction::ALL[..]), 0..60)
 }
 
 /// Replaces `count` bytes of a link's payload at `at` and returns the new body. This simulates a
 /// hand-crafted link, which has a valid checksum.
-fn tamper(link: &str, at: Index, count: usize, replacement: Vec<u8>) -> String {
+fn tamper(link: &str, index: Index, count: usize, replacement: Vec<u8>) -> String {
     let body = link.split('.').nth(2).expect("a body");
     let mut bytes = URL_SAFE_NO_PAD.decode(body).expect("base64");
-    let start = at.index(bytes.len());
+    let start = index.index(bytes.len());
     let end = (start + count).min(bytes.len());
     bytes.splice(start..end, replacement);
     URL_SAFE_NO_PAD.encode(bytes)
@@ -53,7 +53,7 @@ fn bytes() -> impl Strategy<Value = Vec<u8>> {
 }
 
 /// Decodes a link to the `volumes` demo.
-fn read(link: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
+fn parse_demo(link: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
     let (lesson, body) = permalink::decode(link)?;
     assert_eq!(lesson, LESSON);
     Settings::parse_permalink(body)
@@ -64,37 +64,37 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn settings_and_actions_round_trip(settings in settings(), presses in presses()) {
-        let link = settings.permalink(presses.iter().copied());
-        prop_assert_eq!(read(&link), Ok((settings, presses)));
-        let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
-        prop_assert!(link.chars().all(plain), "{link}");
+    fn settings_and_actions_round_trip(settings in settings(), actions in actions()) {
+        let link = settings.permalink(actions.iter().copied());
+        prop_assert_eq!(parse_demo(&link), Ok((settings, actions)));
+        let is_url_safe = |character: char| character.is_ascii_alphanumeric() || "-_.".contains(character);
+        prop_assert!(link.chars().all(is_url_safe), "{link}");
     }
 
     #[test]
-    fn a_timeline_round_trips(settings in settings(), presses in presses()) {
-        let timeline = UserAction::replay(settings, presses.iter().copied());
-        let made = timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command));
-        let (again, moves) = read(&settings.permalink(made)).expect("a valid link");
-        prop_assert_eq!(&moves, &presses, "each step maps back to its action");
-        prop_assert_eq!(UserAction::replay(again, moves), timeline);
+    fn a_timeline_round_trips(settings in settings(), actions in actions()) {
+        let timeline = UserAction::replay(settings, actions.iter().copied());
+        let recorded = timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command));
+        let (decoded, decoded_actions) = parse_demo(&settings.permalink(recorded)).expect("a valid link");
+        prop_assert_eq!(&decoded_actions, &actions, "each step maps back to its action");
+        prop_assert_eq!(UserAction::replay(decoded, decoded_actions), timeline);
     }
 
     #[test]
-    fn a_truncated_link_is_rejected(settings in settings(), presses in presses(), cut in any::<Index>()) {
-        let link = settings.permalink(presses);
-        prop_assert!(read(&link[..cut.index(link.len())]).is_err());
+    fn a_truncated_link_is_rejected(settings in settings(), actions in actions(), cut in any::<Index>()) {
+        let link = settings.permalink(actions);
+        prop_assert!(parse_demo(&link[..cut.index(link.len())]).is_err());
     }
 
     #[test]
     fn a_changed_character_is_detected(
-        settings in settings(), presses in presses(),
-        at in any::<Index>(), letter in "[0-9A-Za-z.]",
+        settings in settings(), actions in actions(),
+        index in any::<Index>(), character in "[0-9A-Za-z.]",
     ) {
-        let link = settings.permalink(presses);
-        let at = at.index(link.len());
-        prop_assume!(!link[at..=at].eq_ignore_ascii_case(&letter));
-        let other = format!("{}{letter}{}", &link[..at], &link[at + 1..]);
+        let link = settings.permalink(actions);
+        let index = index.index(link.len());
+        prop_assume!(!link[index..=index].eq_ignore_ascii_case(&character));
+        let other = format!("{}{character}{}", &link[..index], &link[index + 1..]);
         prop_assert!(permalink::decode(&other).is_err(), "{other} was accepted instead of {link}");
     }
 
@@ -103,11 +103,11 @@ proptest! {
         let _ = permalink::decode(&text);
         for body in [&text, &URL_SAFE_NO_PAD.encode(payload)] {
             let _ = Settings::parse_permalink(body);
-            let _ = Script::read(body);
-            let _ = blackout::state::Saved::read(body);
-            let _ = late_binding::Variation::parse(body);
-            let _ = node_death::Saved::read(body);
-            let _ = quorum::Plan::read(body);
+            let _ = Script::parse_permalink(body);
+            let _ = blackout::state::LessonState::parse_permalink(body);
+            let _ = late_binding::Variation::parse_permalink(body);
+            let _ = node_death::LessonState::parse_permalink(body);
+            let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
             let _ = rule_book::parse_permalink(body).map(|actions| rule_book::static_provisioning::Request::from_actions(&actions).evaluate());
         }
@@ -115,13 +115,13 @@ proptest! {
 
     #[test]
     fn a_tampered_demo_is_rejected_or_replays(
-        settings in settings(), presses in presses(), at in any::<Index>(), count in 0_usize..4, replacement in bytes(),
+        settings in settings(), actions in actions(), index in any::<Index>(), count in 0_usize..4, replacement in bytes(),
     ) {
-        let link = permalink::encode(LESSON, &tamper(&settings.permalink(presses), at, count, replacement));
-        match read(&link) {
-            Ok((settings, presses)) => {
-                prop_assert_eq!(settings.permalink(presses.iter().copied()), link, "each state has one link");
-                let timeline = UserAction::replay(settings, presses);
+        let link = permalink::encode(LESSON, &tamper(&settings.permalink(actions), index, count, replacement));
+        match parse_demo(&link) {
+            Ok((settings, actions)) => {
+                prop_assert_eq!(settings.permalink(actions.iter().copied()), link, "each state has one link");
+                let timeline = UserAction::replay(settings, actions);
                 prop_assert_eq!(timeline.now().violated_invariant(), None);
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", link),
@@ -132,14 +132,14 @@ proptest! {
 #[test]
 fn an_action_on_an_unknown_node_is_rejected() {
     let link = Settings::default().permalink([UserAction::Attach(NodeId::from_index(2))]);
-    assert_eq!(read(&link), Err(LinkError::InvalidState));
+    assert_eq!(parse_demo(&link), Err(LinkError::InvalidState));
 }
 
 #[test]
 fn an_overlong_link_is_rejected_before_decoding() {
-    let presses = vec![UserAction::Attach(NODE_A); permalink::MAX_LEN];
+    let actions = vec![UserAction::Attach(NODE_A); permalink::MAX_LEN];
     assert_eq!(
-        read(&Settings::default().permalink(presses)),
+        parse_demo(&Settings::default().permalink(actions)),
         Err(LinkError::TooLong)
     );
 }
@@ -172,10 +172,12 @@ fn spec() -> impl Strategy<Value = ClaimSpec> {
 
 /// Commands that refer to three claims and `nodes` nodes.
 fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
-    let nodes: Vec<Node> = (0..nodes).map(|at| node(&format!("n{at}"), None)).collect();
+    let nodes: Vec<Node> = (0..nodes)
+        .map(|index| node(&format!("n{index}"), None))
+        .collect();
     let mut world = World::new([class("disk")], nodes).expect("unique names");
-    for at in 0..3 {
-        let name = Name::new(&format!("data-{at}")).expect("a valid name");
+    for index in 0..3 {
+        let name = Name::new(&format!("data-{index}")).expect("a valid name");
         let spec = ClaimSpec::new(name, class("disk").name, 1, AccessMode::ReadWriteOnce);
         world
             .apply(&Command::CreateClaim(spec))
@@ -184,7 +186,7 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     let claim = select(world.claim_ids().collect::<Vec<_>>());
     let volume = select(world.volume_ids().collect::<Vec<_>>());
     let node = select(world.node_ids().collect::<Vec<_>>());
-    let every = proptest::option::of(node.clone());
+    let optional_node = proptest::option::of(node.clone());
     let command = prop_oneof![
         spec().prop_map(Command::CreateClaim),
         (claim.clone(), node.clone()).prop_map(|(claim, node)| Command::Attach { claim, node }),
@@ -201,8 +203,10 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
         claim
             .clone()
             .prop_map(|claim| Command::UnmountAll { claim }),
-        (claim.clone(), every.clone()).prop_map(|(claim, node)| Command::Detach { claim, node }),
-        (claim.clone(), every).prop_map(|(claim, node)| Command::ForceDetach { claim, node }),
+        (claim.clone(), optional_node.clone())
+            .prop_map(|(claim, node)| Command::Detach { claim, node }),
+        (claim.clone(), optional_node)
+            .prop_map(|(claim, node)| Command::ForceDetach { claim, node }),
         claim.prop_map(|claim| Command::DeleteClaim { claim }),
         volume.prop_map(|volume| Command::ClearClaimRef { volume }),
     ];
@@ -228,9 +232,9 @@ fn node(name: &str, zone: Option<Zone>) -> Node {
 /// Keeps the first item for each key.
 fn unique<T, K: PartialEq>(all: Vec<T>, key: impl Fn(&T) -> K) -> Vec<T> {
     let mut unique: Vec<T> = Vec::new();
-    for one in all {
-        if unique.iter().all(|other| key(other) != key(&one)) {
-            unique.push(one);
+    for item in all {
+        if unique.iter().all(|other| key(other) != key(&item)) {
+            unique.push(item);
         }
     }
     unique
@@ -241,7 +245,7 @@ prop_compose! {
         ja in any::<String>(), en in any::<Option<String>>(),
         classes in vec((name(), select(&VolumeBindingMode::ALL[..]), select(&ReclaimPolicy::ALL[..])), 0..4),
         nodes in vec((name(), zone()), 0..=Script::MAX_OBJECTS),
-        given in commands(3), steps in commands(5),
+        initial in commands(3), steps in commands(5),
         expectations in vec((0_usize..30, any::<String>()), 0..5),
     ) -> Script {
         let classes = classes.into_iter().map(|(name, binding, reclaim)| StorageClass { name, binding_mode: binding, reclaim_policy: reclaim });
@@ -251,7 +255,7 @@ prop_compose! {
         let en = en.unwrap_or_else(|| ja.clone());
         Script {
             title: Title { ja, en },
-            initial_state: InitialState::new(classes, nodes, given).expect("unique names"),
+            initial_state: InitialState::new(classes, nodes, initial).expect("unique names"),
             steps,
             expectations: expectations.into_iter().map(|(step, text)| Expectation { step, text }).collect(),
         }
@@ -259,10 +263,10 @@ prop_compose! {
 }
 
 /// Decodes a link to a story.
-fn read_script(link: &str) -> Result<Script, LinkError> {
+fn parse_script(link: &str) -> Result<Script, LinkError> {
     let (lesson, body) = permalink::decode(link)?;
     assert_eq!(lesson, LESSON);
-    Script::read(body)
+    Script::parse_permalink(body)
 }
 
 proptest! {
@@ -271,29 +275,29 @@ proptest! {
     #[test]
     fn a_story_round_trips(script in script()) {
         let link = script.permalink();
-        let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
-        prop_assert!(link.chars().all(plain), "{link}");
+        let is_url_safe = |character: char| character.is_ascii_alphanumeric() || "-_.".contains(character);
+        prop_assert!(link.chars().all(is_url_safe), "{link}");
         if link.len() <= permalink::MAX_LEN {
-            prop_assert_eq!(read_script(&link), Ok(script));
+            prop_assert_eq!(parse_script(&link), Ok(script));
         } else {
-            prop_assert_eq!(read_script(&link), Err(LinkError::TooLong));
+            prop_assert_eq!(parse_script(&link), Err(LinkError::TooLong));
         }
     }
 
     #[test]
     fn a_tampered_story_is_rejected_or_replays(
-        script in script(), at in any::<Index>(), count in 0_usize..4, replacement in bytes(),
+        script in script(), index in any::<Index>(), count in 0_usize..4, replacement in bytes(),
     ) {
-        let body = tamper(&script.permalink(), at, count, replacement);
-        match Script::read(&body) {
+        let body = tamper(&script.permalink(), index, count, replacement);
+        match Script::parse_permalink(&body) {
             Ok(script) => {
                 let mut timeline = Timeline::from_start(script.initial_state.clone());
                 for command in &script.steps {
                     timeline.apply(command.clone());
                 }
                 prop_assert_eq!(timeline.now().violated_invariant(), None);
-                let again = script.permalink();
-                prop_assert!(again.len() > permalink::MAX_LEN || read_script(&again) == Ok(script), "{}", again);
+                let decoded = script.permalink();
+                prop_assert!(decoded.len() > permalink::MAX_LEN || parse_script(&decoded) == Ok(script), "{}", decoded);
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", body),
         }
@@ -301,12 +305,12 @@ proptest! {
 
     #[test]
     fn demo_and_story_links_are_distinct(
-        settings in settings(), presses in presses(), script in script(),
+        settings in settings(), actions in actions(), script in script(),
     ) {
-        let (chapter, story) = (settings.permalink(presses), script.permalink());
-        prop_assert_eq!(read_script(&chapter), Err(LinkError::InvalidState));
+        let (chapter, story) = (settings.permalink(actions), script.permalink());
+        prop_assert_eq!(parse_script(&chapter), Err(LinkError::InvalidState));
         prop_assume!(story.len() <= permalink::MAX_LEN);
-        prop_assert_eq!(read(&story), Err(LinkError::InvalidState));
+        prop_assert_eq!(parse_demo(&story), Err(LinkError::InvalidState));
     }
 }
 
@@ -318,9 +322,9 @@ fn example_story() -> Script {
         node("node-a", Zone::new("zone-a").ok()),
         node("node-b", None),
     ];
-    let given = InitialState::new(vec![class("disk")], nodes, vec![Command::CreateClaim(spec)])
+    let initial = InitialState::new(vec![class("disk")], nodes, vec![Command::CreateClaim(spec)])
         .expect("unique names");
-    let claim = Timeline::from_start(given.clone())
+    let claim = Timeline::from_start(initial.clone())
         .now()
         .claim_named(&name("data"))
         .expect("the PVC exists");
@@ -349,7 +353,7 @@ fn example_story() -> Script {
             ja: "二台目は断られる。".into(),
             en: "A second node is refused: pv-1 is held".into(),
         },
-        initial_state: given,
+        initial_state: initial,
         steps,
         expectations: vec![
             expected(3, "outcome: attached-elsewhere"),
@@ -363,7 +367,7 @@ fn a_truncated_story_body_is_rejected() {
     let (_, body) = permalink::decode(STORY).expect("a valid link");
     for length in 0..body.len() {
         assert_eq!(
-            Script::read(&body[..length]),
+            Script::parse_permalink(&body[..length]),
             Err(LinkError::InvalidState),
             "{length}"
         );
@@ -376,10 +380,10 @@ fn a_story_with_too_many_nodes_is_rejected() {
         let nodes = (0..count)
             .map(|index| node(&format!("n{index}"), None))
             .collect();
-        let given = InitialState::new(vec![], nodes, vec![]).expect("unique names");
-        read_script(
+        let initial = InitialState::new(vec![], nodes, vec![]).expect("unique names");
+        parse_script(
             &Script {
-                initial_state: given,
+                initial_state: initial,
                 ..Script::default()
             }
             .permalink(),
@@ -399,7 +403,7 @@ fn a_story_with_invalid_or_duplicate_names_is_rejected() {
             .position(|window| window == old.as_bytes())
             .expect(old);
         bytes.splice(start..start + old.len(), new.bytes());
-        Script::read(&URL_SAFE_NO_PAD.encode(bytes))
+        Script::parse_permalink(&URL_SAFE_NO_PAD.encode(bytes))
     };
     assert!(replace("node-b", "node-c").is_ok());
     for (old, new) in [
@@ -421,13 +425,13 @@ fn expectations_after_the_reader_diverged_are_dropped() {
         node: NODE_B,
     };
     let link = edited.diverged_after(3).permalink();
-    let again = read_script(&link).expect("a valid link");
+    let decoded = parse_script(&link).expect("a valid link");
     assert_eq!(
-        (again.steps.len(), &again.steps[..3]),
+        (decoded.steps.len(), &decoded.steps[..3]),
         (4, &story.steps[..3])
     );
     assert_eq!(
-        again.expectations,
+        decoded.expectations,
         story.expectations[..1],
         "step 4 was replaced"
     );
@@ -443,7 +447,7 @@ fn expectations_after_the_reader_diverged_are_dropped() {
 #[test]
 fn the_story_encoding_is_stable() {
     assert_eq!(example_story().permalink(), STORY);
-    assert_eq!(read_script(STORY), Ok(example_story()));
+    assert_eq!(parse_script(STORY), Ok(example_story()));
 }
 
 const STORY: &str = "\
@@ -457,15 +461,15 @@ const STORY: &str = "\
 #[test]
 fn the_encoding_of_each_lesson_is_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
-    let outage = vec![blackout::state::Press::Lose("hv-a")];
+    let outage = vec![blackout::state::UserAction::ToggleFailure("hv-a")];
     let links = [
         Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]),
-        node_death::Saved::default().link(),
-        rule_book::permalink_for(&[
+        node_death::LessonState::default().permalink(),
+        rule_book::permalink(&[
             rule_book::UserAction::SetSize("20G".into()),
             rule_book::UserAction::SetAccessMode(2),
         ]),
-        reclaim::permalink_for(
+        reclaim::permalink(
             ReclaimPolicy::Retain,
             &[
                 reclaim::UserAction::ToggleClaim,
@@ -473,13 +477,13 @@ fn the_encoding_of_each_lesson_is_stable() {
             ],
         ),
         late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink(),
-        quorum::Plan::text(quorum::Preset::TwoSites)
-            .link(&[tsunagu_model::quorum::Command::Fail(vpn)]),
-        blackout::state::Saved {
+        quorum::Plan::from_preset(quorum::Preset::TwoSites)
+            .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
+        blackout::state::LessonState {
             example: blackout::Example::ThreeSites,
-            presses: outage,
+            actions: outage,
         }
-        .link(1),
+        .permalink(1),
     ];
     let expected = [
         "v1.volumes.AAAAAAACAAABAA.280c0b",

@@ -10,7 +10,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
-use tsunagu_tests::placements::{member, mesh, set};
+use tsunagu_tests::placements::{member, member_numbers, mesh};
 
 /// A cluster of voting members and learners. A member can be failed by its name, and a link by its
 /// pair of member numbers.
@@ -83,11 +83,11 @@ fn write(number: usize) -> Command {
     }
 }
 
-fn write_reaching(number: usize, reaches: &[usize]) -> Command {
-    let reaches = Some(reaches.iter().map(|&index| member(index)).collect());
+fn write_reaching(number: usize, replicas: &[usize]) -> Command {
+    let replicas = Some(replicas.iter().map(|&index| member(index)).collect());
     Command::Write {
         via: member(number),
-        replicate_to: reaches,
+        replicate_to: replicas,
     }
 }
 
@@ -378,7 +378,7 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     // When site A returns, its two members form a second cluster with the old membership.
     let events = fixture.repair(&["m1", "m2"]);
     assert!(
-        matches!(events.last(), Some(Event::SplitBrain { leaders }) if set(*leaders) == [1, 2].into())
+        matches!(events.last(), Some(Event::SplitBrain { leaders }) if member_numbers(*leaders) == [1, 2].into())
     );
 
     let mut fixture = Fixture::new(3, &[]);
@@ -410,7 +410,7 @@ fn restore_loses_writes_after_the_snapshot() {
     fixture.fail(&["m3"]);
     let events = fixture.ok(&Command::RestoreSnapshot);
     assert!(
-        matches!(&events[0], Event::SnapshotRestored { members: onto, lost_writes: 2 } if set(*onto) == [1, 2].into()),
+        matches!(&events[0], Event::SnapshotRestored { members, lost_writes: 2 } if member_numbers(*members) == [1, 2].into()),
         "{events:?}"
     );
     assert_eq!(
@@ -459,7 +459,9 @@ fn rejoining_member_drops_uncommitted_entries() {
     );
     let cut = ["1-2", "1-3"];
     let events = fixture.fail(&cut);
-    assert!(events.iter().any(|event| matches!(event, Event::UncommittedAppended { replicas: holders } if holders.len() == 1)));
+    assert!(events.iter().any(
+        |event| matches!(event, Event::UncommittedAppended { replicas } if replicas.len() == 1)
+    ));
     assert_eq!(fixture.leader(), Some(2));
     let events = fixture.repair(&cut);
     let dropped = events
@@ -500,12 +502,12 @@ fn api_server_is_available_if_one_of_its_endpoints_is() {
     );
     fixture.fail(&["m3"]);
     assert_eq!(serves(&fixture.world), [false; 3]);
-    let on: Vec<ClusterFunction> = ClusterFunction::ALL
+    let available: Vec<ClusterFunction> = ClusterFunction::ALL
         .into_iter()
-        .filter(|&work| fixture.world.is_available(work))
+        .filter(|&function| fixture.world.is_available(function))
         .collect();
     assert_eq!(
-        on,
+        available,
         [
             ClusterFunction::RunningPods,
             ClusterFunction::ContainerRestarts,
@@ -541,8 +543,8 @@ fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
 
 #[test]
 fn article_placements_have_the_expected_single_points_of_failure() {
-    let points = |text: Preset| {
-        let placement = text.placement();
+    let points = |preset: Preset| {
+        let placement = preset.placement();
         let cuts = placement.minimal_cuts(Domains::EMPTY, 1);
         let names = cuts.iter().flat_map(|cut| cut.iter());
         names
@@ -554,8 +556,8 @@ fn article_placements_have_the_expected_single_points_of_failure() {
     assert_eq!(points(Preset::OneHypervisor), ["host-1", "switch-1"]);
     assert_eq!(points(Preset::ThreeSites), [""; 0]);
     assert_eq!(points(Preset::HubAndSpoke), ["site-a"]);
-    let carrying = |text: Preset| {
-        let placement: Placement = text.placement();
+    let recommended_change = |preset: Preset| {
+        let placement: Placement = preset.placement();
         let change = placement.recommend_change(DomainKind::Site).unwrap();
         (
             change.moved + change.added + change.removed,
@@ -563,11 +565,11 @@ fn article_placements_have_the_expected_single_points_of_failure() {
         )
     };
     assert_eq!(
-        carrying(Preset::HubAndSpoke),
+        recommended_change(Preset::HubAndSpoke),
         (0, 1),
         "its members are spread out, but its links are not"
     );
-    assert_eq!(carrying(Preset::TwoSites), (1, 0));
+    assert_eq!(recommended_change(Preset::TwoSites), (1, 0));
     assert_eq!(
         Preset::ThreeSites
             .placement()
@@ -580,17 +582,17 @@ fn article_placements_have_the_expected_single_points_of_failure() {
 #[test]
 fn random_walks_preserve_invariants() {
     let (mut rejections, mut event_kinds) = (BTreeSet::new(), BTreeSet::new());
-    for (index, text) in Preset::ALL.into_iter().enumerate() {
+    for (index, preset) in Preset::ALL.into_iter().enumerate() {
         for bits in 0..8_u64 {
-            let on = |bit: u64| bits >> bit & 1 == 1;
+            let is_set = |bit: u64| bits >> bit & 1 == 1;
             let settings = Settings {
-                strict_reconfig: on(0),
-                pre_vote: on(1),
-                continuous_writes: on(2),
+                strict_reconfig: is_set(0),
+                pre_vote: is_set(1),
+                continuous_writes: is_set(2),
                 ..Settings::default()
             };
             let mut fixture = Fixture {
-                world: World::new(text.placement(), settings, None).unwrap(),
+                world: World::new(preset.placement(), settings, None).unwrap(),
             };
             let mut rng = 1234 + 8 * index as u64 + bits;
             for step in 0..2000_u64 {
@@ -601,7 +603,7 @@ fn random_walks_preserve_invariants() {
                 let members: Vec<MemberId> =
                     fixture.world.placement().current_members().iter().collect();
                 let chosen = members[(rng >> 40) as usize % members.len()];
-                let needs = fixture
+                let dependencies = fixture
                     .world
                     .placement()
                     .member(chosen)
@@ -612,7 +614,7 @@ fn random_walks_preserve_invariants() {
                     let name = format!("n{step}").into();
                     commands.push(Command::AddMember {
                         name,
-                        dependencies: needs,
+                        dependencies,
                         learner: rng >> 50 & 1 == 0,
                         links: Vec::new(),
                     });
@@ -625,7 +627,7 @@ fn random_walks_preserve_invariants() {
                     replicate_to: Some(Members::singleton(chosen)),
                 });
                 let command = &commands[(rng >> 33) as usize % commands.len()];
-                let confirmed = fixture.world.committed_writes();
+                let committed = fixture.world.committed_writes();
                 match fixture.world.apply(command) {
                     Ok(events) => {
                         assert!(!events.is_empty());
@@ -637,7 +639,7 @@ fn random_walks_preserve_invariants() {
                         });
                         let disk = matches!(command, Command::LoseDisk(_));
                         assert!(
-                            reinitialized || disk || fixture.world.committed_writes() >= confirmed,
+                            reinitialized || disk || fixture.world.committed_writes() >= committed,
                             "{command:?} lost committed writes: {events:?}"
                         );
                         event_kinds.extend(events.iter().map(|event| {
@@ -655,7 +657,7 @@ fn random_walks_preserve_invariants() {
                 assert_eq!(
                     fixture.world.violated_invariant(),
                     None,
-                    "{text:?} {settings:?}: step {step}, {command:?}"
+                    "{preset:?} {settings:?}: step {step}, {command:?}"
                 );
             }
         }
@@ -670,8 +672,8 @@ fn random_walks_preserve_invariants() {
 fn link_round_trips_the_history() {
     use tsunagu_lessons::permalink;
     use tsunagu_lessons::quorum::{LESSON, Plan};
-    for text in Preset::ALL {
-        let plan = Plan::text(text);
+    for preset in Preset::ALL {
+        let plan = Plan::from_preset(preset);
         let mut timeline = plan.clone().replay([]);
         let mut rng = 5_u64;
         for _ in 0..40 {
@@ -683,10 +685,10 @@ fn link_round_trips_the_history() {
         }
         let link = timeline
             .start()
-            .link(timeline.past().iter().map(|step| &step.command));
+            .permalink(timeline.past().iter().map(|step| &step.command));
         let (lesson, body) = permalink::decode(&link).unwrap();
-        let (decoded, commands) = Plan::read(body).unwrap();
-        assert_eq!((lesson, decoded.picture()), (LESSON, Some(text)));
+        let (decoded, commands) = Plan::parse_permalink(body).unwrap();
+        assert_eq!((lesson, decoded.preset()), (LESSON, Some(preset)));
         assert_eq!(decoded.replay(commands), timeline);
     }
 }

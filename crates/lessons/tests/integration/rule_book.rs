@@ -53,12 +53,15 @@ fn lesson_binding_matches_the_cluster_model() {
         .flat_map(requests)
         .enumerate()
     {
-        let answer = request.evaluate();
-        let mismatches = answer.matches.iter().filter_map(|fit| match fit {
-            VolumeMatch::Mismatch(rule) => Some(*rule),
-            _ => None,
-        });
-        let outcome_rule = match answer.outcome {
+        let evaluation = request.evaluate();
+        let mismatches = evaluation
+            .matches
+            .iter()
+            .filter_map(|volume_match| match volume_match {
+                VolumeMatch::Mismatch(rule) => Some(*rule),
+                _ => None,
+            });
+        let outcome_rule = match evaluation.outcome {
             Outcome::Invalid(rule) | Outcome::Pending(rule) => Some(rule),
             _ => None,
         };
@@ -78,7 +81,7 @@ fn lesson_binding_matches_the_cluster_model() {
             spec.class = None;
         }
         let created = world.apply(&Command::CreateClaim(spec));
-        if let Outcome::Invalid(rule) = answer.outcome {
+        if let Outcome::Invalid(rule) = evaluation.outcome {
             assert_eq!(created.unwrap_err().rule, rule, "{request:?}");
             continue;
         }
@@ -92,10 +95,10 @@ fn lesson_binding_matches_the_cluster_model() {
         let (pod, web) = world.pods().last().unwrap();
         assert_eq!(
             web.node_id().is_some(),
-            answer.pod.is_ok(),
-            "{request:?}: {answer:?}"
+            evaluation.pod.is_ok(),
+            "{request:?}: {evaluation:?}"
         );
-        match answer.outcome {
+        match evaluation.outcome {
             Outcome::Bound(position) => assert_eq!(volume, Some(position), "{request:?}"),
             Outcome::Provisioned => assert_eq!(volume, Some(VOLUMES.len()), "{request:?}"),
             Outcome::Pending(_) => assert_eq!(volume, None, "{request:?}"),
@@ -103,7 +106,7 @@ fn lesson_binding_matches_the_cluster_model() {
                 unreachable!("the PVC was created")
             }
         }
-        if let Err(rule) = answer.pod {
+        if let Err(rule) = evaluation.pod {
             let blocks_pod = matches!(
                 rule,
                 Rule::NoVolumeToBind | Rule::VolumeNodeAffinityConflict

@@ -19,7 +19,7 @@ const VOLUME: VolumeId = VolumeId::from_index(0);
 #[test]
 fn stalled_operation_blocks_its_goal_until_repaired() {
     let running = reclaim::world(ReclaimPolicy::Delete);
-    let written = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let unsettled = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
     let (delete_pod, delete_claim) = (Command::DeletePod(POD), Command::DeleteClaim(CLAIM));
     let recreate_pod = Command::CreatePod((*running.pod(POD).unwrap().spec).clone());
     let expand = vec![
@@ -29,21 +29,33 @@ fn stalled_operation_blocks_its_goal_until_repaired() {
     let hour = Command::Advance(Millis::hours(1));
     let cases = [
         (
-            &written,
+            &unsettled,
             vec![],
             Operation::Schedule(POD),
             Goal::Pod(POD),
             10,
         ),
         (
-            &written,
+            &unsettled,
             vec![],
             Operation::Provision(CLAIM),
             Goal::Pod(POD),
             300,
         ),
-        (&written, vec![], Operation::Mount(POD), Goal::Pod(POD), 122),
-        (&written, vec![], Operation::Start(POD), Goal::Pod(POD), 300),
+        (
+            &unsettled,
+            vec![],
+            Operation::Mount(POD),
+            Goal::Pod(POD),
+            122,
+        ),
+        (
+            &unsettled,
+            vec![],
+            Operation::Start(POD),
+            Goal::Pod(POD),
+            300,
+        ),
         (
             &running,
             vec![delete_pod.clone(), hour.clone(), recreate_pod],
@@ -114,7 +126,7 @@ fn stalled_operation_blocks_its_goal_until_repaired() {
             .unwrap()
             .eta(goal);
         assert!(
-            matches!(repaired, Eta::Within(_, to) if (backoff..=backoff + 100).contains(&to.as_secs())),
+            matches!(repaired, Eta::Within(_, to) if (backoff..=backoff + 100).contains(&to.as_secs_ceil())),
             "{operation:?}: {repaired:?}"
         );
     }
@@ -130,7 +142,7 @@ fn stalling_an_unknown_object_is_rejected() {
 
 #[test]
 fn lost_claim_rebinds_to_a_recreated_volume() {
-    let mut snapshot = reclaim::world(ReclaimPolicy::Delete).observe();
+    let mut snapshot = reclaim::world(ReclaimPolicy::Delete).to_snapshot();
     let mut volume = snapshot.volumes.remove(0).spec;
     (
         volume.claim_ref,

@@ -74,8 +74,8 @@ impl Placement {
     fn voters_per_domain(&self, kind: DomainKind) -> Vec<usize> {
         let domains = self.of_kind(kind);
         let home = |id: MemberId| {
-            let needs = &self.members[id.index()].dependencies;
-            domains.iter().find(|&domain| needs.requires(domain))
+            let dependencies = &self.members[id.index()].dependencies;
+            domains.iter().find(|&domain| dependencies.requires(domain))
         };
         let homes = self.voters().iter().map(home);
         let per_domain = domains.iter().map(|candidate| {

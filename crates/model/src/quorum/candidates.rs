@@ -10,11 +10,11 @@ impl Explorable for World {
     /// Returns a failure or repair for each domain, a write and the administrative commands for
     /// each member, and disaster recovery if there is no leader.
     fn candidate_commands(&self) -> Vec<Command> {
-        let mut list_candidate_commands = Vec::new();
+        let mut commands = Vec::new();
         for domain in self.placement.domain_ids().iter() {
             let single = Domains::singleton(domain);
             let failed = self.failed.contains(domain);
-            list_candidate_commands.push(if failed {
+            commands.push(if failed {
                 Command::Repair(single)
             } else {
                 Command::Fail(single)
@@ -23,25 +23,25 @@ impl Explorable for World {
         let learners = self.placement.learners();
         for id in self.placement.current_members().iter() {
             if self.placement.members[id.index()].process == ProcessState::Unstarted {
-                list_candidate_commands.push(Command::StartMember(id));
+                commands.push(Command::StartMember(id));
             }
-            list_candidate_commands.push(Command::Write {
+            commands.push(Command::Write {
                 via: id,
                 replicate_to: None,
             });
-            list_candidate_commands.push(if learners.contains(id) {
+            commands.push(if learners.contains(id) {
                 Command::PromoteMember(id)
             } else {
                 Command::MoveLeader(id)
             });
-            list_candidate_commands.push(Command::RemoveMember(id));
-            list_candidate_commands.push(Command::SaveSnapshot(id));
+            commands.push(Command::RemoveMember(id));
+            commands.push(Command::SaveSnapshot(id));
         }
         if self.leader.is_none() {
             let voters: Members = self.placement.voters().intersection(self.reachability().up);
-            list_candidate_commands.extend(voters.iter().map(Command::ForceNewCluster));
-            list_candidate_commands.push(Command::RestoreSnapshot);
+            commands.extend(voters.iter().map(Command::ForceNewCluster));
+            commands.push(Command::RestoreSnapshot);
         }
-        list_candidate_commands
+        commands
     }
 }

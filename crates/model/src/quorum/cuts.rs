@@ -65,7 +65,7 @@ impl Placement {
             .map(|id| &self.members[id.index()].dependencies);
         let groups = voter_dependencies
             .chain(self.links.iter().map(|link| &link.dependencies))
-            .flat_map(|needs| &needs.0);
+            .flat_map(|dependencies| &dependencies.0);
         groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 

@@ -120,23 +120,21 @@ impl World {
     }
 
     /// `--strict-reconfig-check`: a quorum of the new configuration must have been started.
-    fn require_enough_started(&self, started_count: usize, voters: usize) -> CheckResult {
-        let (quorum, too_few) = (quorum(voters), started_count < quorum(voters));
+    fn require_enough_started(&self, started: usize, voters: usize) -> CheckResult {
+        let (quorum, too_few) = (quorum(voters), started < quorum(voters));
         // Raft itself refuses to remove the last voting member.
         if too_few && (self.settings.strict_reconfig || voters == 0) {
             return Err(Rejection::NotEnoughStartedMembers {
-                started: started_count as u8,
+                started: started as u8,
                 quorum: quorum as u8,
             });
         }
         Ok(())
     }
 
-    fn require_healthy(&self, unreachable_voters: Members, unhealthy: bool) -> CheckResult {
+    fn require_healthy(&self, unreachable: Members, unhealthy: bool) -> CheckResult {
         if unhealthy && self.settings.strict_reconfig {
-            return Err(Rejection::UnhealthyCluster {
-                unreachable: unreachable_voters,
-            });
+            return Err(Rejection::UnhealthyCluster { unreachable });
         }
         Ok(())
     }

@@ -15,9 +15,9 @@ impl World {
             Event::DomainRepaired(domain) => {
                 self.failed = self.failed.difference(Domains::singleton(*domain));
             }
-            Event::DiskLost(member_mut) => {
-                self.member_mut(*member_mut).process = ProcessState::DiskLost;
-                self.logs[member_mut.index()].clear();
+            Event::DiskLost(member) => {
+                self.member_mut(*member).process = ProcessState::DiskLost;
+                self.logs[member.index()].clear();
             }
             Event::LeaderDown(_) | Event::LeaderPartitioned(_) | Event::LeaderDisrupted { .. } => {
                 self.leader = None
@@ -41,14 +41,12 @@ impl World {
                 let reached = self.reachability().reachable_from(*leader);
                 self.replicate(reached);
             }
-            Event::CaughtUp {
-                member: member_mut, ..
-            } => self.replicate(Members::singleton(*member_mut)),
+            Event::CaughtUp { member, .. } => self.replicate(Members::singleton(*member)),
             Event::Committed { replicas } | Event::ReplicatedUncommitted { replicas } => {
                 self.write(*replicas)
             }
             Event::MemberAdded {
-                member: member_mut,
+                member,
                 name,
                 dependencies,
                 learner,
@@ -70,7 +68,7 @@ impl World {
                     process: ProcessState::Unstarted,
                 });
                 for (to, dependencies, round_trip) in links {
-                    let ends = LinkEnds::Members(*member_mut, *to);
+                    let ends = LinkEnds::Members(*member, *to);
                     let (dependencies, round_trip) = (dependencies.clone(), *round_trip);
                     self.placement.links.push(Link {
                         ends,
@@ -81,21 +79,21 @@ impl World {
                 self.placement.resolve_member_links();
                 self.logs.push(Vec::new());
             }
-            Event::MemberStarted(member_mut) => {
-                self.member_mut(*member_mut).process = ProcessState::Started
+            Event::MemberStarted(member) => {
+                self.member_mut(*member).process = ProcessState::Started
             }
-            Event::MemberPromoted(member_mut) => self.member_mut(*member_mut).role = Role::Voter,
-            Event::MemberRemoved(member_mut) => self.member_mut(*member_mut).role = Role::Removed,
-            Event::LeaderTransferred(member_mut) => {
+            Event::MemberPromoted(member) => self.member_mut(*member).role = Role::Voter,
+            Event::MemberRemoved(member) => self.member_mut(*member).role = Role::Removed,
+            Event::LeaderTransferred(member) => {
                 self.term += 1;
-                self.leader = Some(*member_mut);
+                self.leader = Some(*member);
                 let old = self.committed.clone();
-                self.logs[member_mut.index()] = old;
-                self.logs[member_mut.index()].push(LogEntry {
+                self.logs[member.index()] = old;
+                self.logs[member.index()].push(LogEntry {
                     term: self.term,
                     is_client_write: false,
                 });
-                let reached = self.reachability().reachable_from(*member_mut);
+                let reached = self.reachability().reachable_from(*member);
                 self.replicate(reached);
             }
             Event::NewClusterForced { survivor, .. } => {
@@ -106,10 +104,8 @@ impl World {
                 let data = self.snapshot.clone().unwrap_or_default();
                 self.start_new_cluster(*members, data);
             }
-            Event::SnapshotTaken {
-                member: member_mut, ..
-            } => {
-                let data = common_prefix(&self.logs[member_mut.index()], &self.committed);
+            Event::SnapshotTaken { member, .. } => {
+                let data = common_prefix(&self.logs[member.index()], &self.committed);
                 self.snapshot = Some(data.into());
             }
             Event::AlreadyFailed(_)

@@ -104,7 +104,7 @@ impl World {
             },
             () if !pod.signaled => Command::SignalReady {
                 pod: id,
-                mark: ReadyLocation::Directory,
+                location: ReadyLocation::Directory,
             },
             () => return None,
         })

@@ -48,8 +48,8 @@ impl Model for World {
         check_invariants(self)
     }
 
-    fn slug(refusal: &Rejection) -> &'static str {
-        refusal.rule().as_str()
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule().as_str()
     }
 }
 
@@ -171,11 +171,11 @@ impl World {
             return Err(Rejection::ClaimTerminating { claim: id });
         }
         let Some(attachment) = attachment else {
-            let holder = pv.attachments.first().map(|attachment| attachment.node);
+            let attached_node = pv.attachments.first().map(|attachment| attachment.node);
             return Err(Rejection::NotAttachedToNode {
                 volume,
                 node,
-                attached_node: holder,
+                attached_node,
             });
         };
         if pv.mode == AccessMode::ReadWriteOncePod
@@ -437,13 +437,10 @@ impl World {
 
     /// Returns the volume that a deleted PVC left behind, unless another PVC has bound it.
     fn leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
-        let ClaimPhase::Deleted {
-            leftover_volume: left,
-        } = self.claim(id)?.phase
-        else {
+        let ClaimPhase::Deleted { leftover_volume } = self.claim(id)?.phase else {
             return None;
         };
-        left.filter(|&volume| match self.volume_at(volume).phase {
+        leftover_volume.filter(|&volume| match self.volume_at(volume).phase {
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
             VolumePhase::Bound { .. } | VolumePhase::Deleted => false,
         })

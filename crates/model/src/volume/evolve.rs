@@ -98,10 +98,8 @@ impl World {
             }
             Event::ClaimDeleted { claim } => {
                 let deleted = self.claim_mut(*claim);
-                let left = deleted.phase.volume();
-                deleted.phase = ClaimPhase::Deleted {
-                    leftover_volume: left,
-                };
+                let leftover_volume = deleted.phase.volume();
+                deleted.phase = ClaimPhase::Deleted { leftover_volume };
             }
             Event::Released { volume } => {
                 let phase = &mut self.volume_mut(*volume).phase;

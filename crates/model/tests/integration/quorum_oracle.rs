@@ -48,7 +48,7 @@ fn plans() -> impl Strategy<Value = Plan> {
     })
 }
 
-fn needs(groups: &Groups) -> Dependencies {
+fn dependencies(groups: &Groups) -> Dependencies {
     Dependencies(
         groups
             .iter()
@@ -63,16 +63,17 @@ impl Plan {
         let count = self.voters.len() + self.learners.len();
         let mut members = vec![None; count];
         for (index, groups) in self.voters.iter().enumerate() {
-            members[order[index]] = Some(Member::voter(&format!("v{index}"), needs(groups)));
+            members[order[index]] = Some(Member::voter(&format!("v{index}"), dependencies(groups)));
         }
         for (index, groups) in self.learners.iter().enumerate() {
             let index = index + self.voters.len();
-            members[order[index]] = Some(Member::learner(&format!("l{index}"), needs(groups)));
+            members[order[index]] =
+                Some(Member::learner(&format!("l{index}"), dependencies(groups)));
         }
         let id = |index: usize| MemberId::numbered(order[index] as u8);
         let links = self.links.iter().map(|(a, b, groups)| Link {
             ends: LinkEnds::Members(id(*a), id(*b)),
-            dependencies: needs(groups),
+            dependencies: dependencies(groups),
             round_trip: Millis::ZERO,
         });
         let domain = |index| Domain {
@@ -225,7 +226,7 @@ proptest! {
     }
 
     #[test]
-    fn a_learner_changes_no_verdict(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+    fn learners_do_not_affect_availability(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
         let (with, mut plan) = (plan.default_placement(), plan);
         let voters = plan.voters.len();
         plan.learners.clear();
@@ -316,8 +317,8 @@ fn sites(counts: &[usize]) -> Placement {
     let mut members = Vec::new();
     for (site, &count) in counts.iter().enumerate() {
         for index in 0..count {
-            let needs = Dependencies::all([DomainId::numbered(site as u8)]);
-            members.push(Member::voter(&format!("m{site}-{index}"), needs));
+            let dependencies = Dependencies::all([DomainId::numbered(site as u8)]);
+            members.push(Member::voter(&format!("m{site}-{index}"), dependencies));
         }
     }
     Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new())

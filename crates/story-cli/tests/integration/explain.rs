@@ -29,7 +29,7 @@ fn failed_expectation_is_shown_but_exits_with_0() {
     assert!(
         output
             .stdout
-            .contains("expected  ✗ outcome: ok, but it was attached-elsewhere\n"),
+            .contains("expected  ✗ outcome: ok, but got attached-elsewhere\n"),
         "{output:?}"
     );
     assert!(

@@ -10,7 +10,7 @@ fn link_decodes_to_the_story() {
     output.assert_success();
     let link = output.stdout.trim_end();
     let (lesson, body) = permalink::decode(link).unwrap();
-    let script = Script::read(body).unwrap();
+    let script = Script::parse_permalink(body).unwrap();
     assert_eq!(
         (lesson, script.title.ja.as_str()),
         ("volumes", "二台目は断られる")

@@ -38,7 +38,7 @@ impl ModelAdapter for Adapter {
             format!(
                 "{} {}",
                 Unit::Milliseconds.format(event.at.0),
-                messages::moment(world, event, lang)
+                messages::event(world, event, lang)
             )
         },
         rejection: |_, refusal, lang| messages::rejection(refusal, lang),
@@ -74,7 +74,7 @@ impl ModelAdapter for Adapter {
 
 /// Describes the impact of the outage and the recommended recovery steps.
 fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = messages::answer(world, lang);
+    let mut lines = messages::report(world, lang);
     if let Some(answer) = world.report() {
         lines.extend(
             answer

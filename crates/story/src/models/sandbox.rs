@@ -160,7 +160,7 @@ impl ModelAdapter for Adapter {
             },
             Action::Signal { pod, into } => Command::SignalReady {
                 pod: pod_id(pod)?,
-                mark: Keyword::or(*into, ReadyLocation::Directory),
+                location: Keyword::or(*into, ReadyLocation::Directory),
             },
             Action::Verify { pod } => Command::VerifyMount { pod: pod_id(pod)? },
             Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
@@ -352,7 +352,7 @@ fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
         name,
         world.claim_named(&name.get()),
         claims,
-        || Some(ClaimId::NOBODY),
+        || Some(ClaimId::UNKNOWN),
     )
 }
 
@@ -369,14 +369,14 @@ fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
         name,
         world.sandbox_named(&name.get()),
         sandboxes,
-        || Some(SandboxId::NOBODY),
+        || Some(SandboxId::UNKNOWN),
     )
 }
 
 fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
     let world = context.world;
     let pods = world.pod_ids().map(|id| (id, world.pod_name(id).as_str()));
-    context.resolve_latest("pod", name, None, pods, || Some(PodId::NOBODY))
+    context.resolve_latest("pod", name, None, pods, || Some(PodId::UNKNOWN))
 }
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
@@ -392,7 +392,7 @@ fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
         name,
         world.volume_named(&name.get()),
         volumes,
-        || Some(VolumeId::NOBODY),
+        || Some(VolumeId::UNKNOWN),
     )
 }
 

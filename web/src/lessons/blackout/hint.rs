@@ -2,32 +2,37 @@
 
 use super::reducer::Demo;
 use tsunagu_lessons::blackout::Example;
-use tsunagu_lessons::blackout::state::{Lasts, Press};
+use tsunagu_lessons::blackout::state::{OutageDuration, UserAction};
 
 /// The suggested sequence of clicks.
 ///
 /// Losing the etcd majority leaves the apps up. Losing the load balancer takes them all down, even
 /// with etcd healthy. Losing the site does both. Three sites protect etcd, but still not the disks.
 /// Finally, a single node is enough to take an app down.
-const TOUR: [Press; 6] = [
-    Press::Lose("hv-a"),
-    Press::Lose("lb-a"),
-    Press::Lose("site-a"),
-    Press::Example(Example::ThreeSites),
-    Press::Lasts(Lasts::Good),
-    Press::Lose("node-a1"),
+const TOUR: [UserAction; 6] = [
+    UserAction::ToggleFailure("hv-a"),
+    UserAction::ToggleFailure("lb-a"),
+    UserAction::ToggleFailure("site-a"),
+    UserAction::SelectExample(Example::ThreeSites),
+    UserAction::SetDuration(OutageDuration::Permanent),
+    UserAction::ToggleFailure("node-a1"),
 ];
 
 /// Returns the next step of the tour, after the last of its failures that the reader has tried.
 #[must_use]
-pub(super) fn next(demo: &Demo) -> Option<Press> {
+pub(super) fn next(demo: &Demo) -> Option<UserAction> {
     let scenario = demo.scenario();
-    let lost = |click: &Press| matches!(click, Press::Lose(_)) && demo.clicks().contains(click);
-    let from = TOUR.iter().rposition(lost).map_or(0, |index| index + 1);
-    let already_set = |click: &&Press| match **click {
-        Press::Example(example) => scenario.example == example,
-        Press::Lasts(lasts) => scenario.lasts == lasts,
-        Press::Lose(_) => false,
+    let is_tried_failure = |click: &UserAction| {
+        matches!(click, UserAction::ToggleFailure(_)) && demo.clicks().contains(click)
+    };
+    let from = TOUR
+        .iter()
+        .rposition(is_tried_failure)
+        .map_or(0, |index| index + 1);
+    let already_set = |click: &&UserAction| match **click {
+        UserAction::SelectExample(example) => scenario.example == example,
+        UserAction::SetDuration(duration) => scenario.duration == duration,
+        UserAction::ToggleFailure(_) => false,
     };
     TOUR[from..]
         .iter()
@@ -51,23 +56,26 @@ mod tests {
         while let Some(click) = next(&demo) {
             demo = demo.reduce(Action::Click(click));
             let verdict = demo
-                .answer()
-                .map(|answer| messages::verdict(demo.layout(), answer, Lang::En).sentence);
+                .report()
+                .map(|report| messages::verdict(demo.layout(), report, Lang::En).sentence);
             observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
-        let down = "Changes still work, but db and wiki cannot be used.";
+        let down = "Changes still work, but users cannot reach db and wiki.";
         let expected = [
-            ("no-quorum", "No user notices, but nothing can be changed."),
+            (
+                "no-quorum",
+                "Users notice nothing, but changes are blocked.",
+            ),
             (
                 "no-service",
-                "The control plane is well, and nobody is served.",
+                "The control plane is healthy, but all apps are down.",
             ),
-            ("neither", "Nothing can be changed, and nobody is served."),
+            ("neither", "Changes are blocked, and all apps are down."),
             ("service-in-part", down),
             ("service-in-part", down),
             (
                 "service-in-part",
-                "Changes still work, but wiki cannot be used.",
+                "Changes still work, but users cannot reach wiki.",
             ),
         ];
         assert_eq!(

@@ -64,8 +64,8 @@ fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
         false => (Shape::Cross, "refused", Label::ReadOnly),
     };
     let recovery = demo
-        .answer()
-        .map(|answer| messages::recovery(answer.write_recovery, writes, lang));
+        .report()
+        .map(|report| messages::recovery(report.write_recovery, writes, lang));
     Status {
         name: "etcd",
         count: [quorum.reachability().up.intersection(voters), voters].map(Members::len),
@@ -78,12 +78,12 @@ fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
 
 fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
     let workload = &demo.layout().workloads()[index];
-    let answer = demo.answer();
+    let report = demo.report();
     // A partitioned pod may still be running after it was replaced, so cap the count.
-    let working = answer.map_or(workload.replicas, |answer| {
-        answer.working(index).min(workload.replicas)
+    let working = report.map_or(workload.replicas, |report| {
+        report.working(index).min(workload.replicas)
     });
-    let served = answer.map_or(Availability::All, |answer| answer.service(index));
+    let served = report.map_or(Availability::All, |report| report.service(index));
     let missing = workload.replicas - working;
     let (shape, tone) = match served {
         Availability::All if missing == 0 => (Shape::Check, "works"),
@@ -91,8 +91,8 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         Availability::Some(_) => (Shape::Question, "danger"),
         Availability::None(_) => (Shape::Cross, "refused"),
     };
-    let full_recovery = answer
-        .and_then(|answer| answer.apps.get(index))
+    let full_recovery = report
+        .and_then(|report| report.apps.get(index))
         .map(|app| app.service_recovery);
     Status {
         name: workload.name.as_str(),
@@ -101,7 +101,7 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         tone,
         label: messages::service(served, missing, lang).into(),
         recovery: full_recovery
-            .map(|back| messages::recovery(back, tone == "works", lang))
+            .map(|recovery| messages::recovery(recovery, tone == "works", lang))
             .unwrap_or_default()
             .into(),
     }

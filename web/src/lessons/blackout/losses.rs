@@ -1,7 +1,7 @@
 use crate::article::code;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::{self as messages, Losses as Label};
-use tsunagu_lessons::blackout::state::Lasts;
+use tsunagu_lessons::blackout::state::OutageDuration;
 use tsunagu_lessons::blackout::{Command, Example, Outage};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::Domains;
@@ -24,20 +24,20 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
         // The domain belongs to this cluster, so the command is never rejected.
         let _ = world.apply(&Command::SimulateOutage(Outage {
             failed: Domains::singleton(id),
-            duration: Lasts::Quarter.time(),
+            duration: OutageDuration::FifteenMinutes.to_millis(),
         }));
-        let answer = world.report()?;
-        let steps = answer
+        let report = world.report()?;
+        let steps = report
             .steps
             .iter()
-            .map(|step| html! { <p>{ code(&messages::step(&world, answer, step, lang)) }</p> });
+            .map(|step| html! { <p>{ code(&messages::step(&world, report, step, lang)) }</p> });
         Some(html! {
             <tr key={id.index()}>
                 <td><code>{ &*layout.domains()[id.index()].name }</code></td>
-                <td>{ messages::verdict(&layout, answer, lang).sentence }</td>
+                <td>{ messages::verdict(&layout, report, lang).sentence }</td>
                 <td>
                     { for steps }
-                    if answer.steps.is_empty() {
+                    if report.steps.is_empty() {
                         { Label::Nothing.text(lang) }
                     }
                 </td>

@@ -15,7 +15,7 @@ pub(super) struct PlanProps {
     /// The name of the domain to highlight as the suggested click.
     pub(super) next: Option<AttrValue>,
     /// Called with the name of the clicked domain.
-    pub(super) onlose: Callback<&'static str>,
+    pub(super) ontoggle: Callback<&'static str>,
 }
 
 /// A diagram of the cluster as nested failure domains. Clicking a domain makes it fail.
@@ -25,7 +25,7 @@ pub(super) fn Plan(props: &PlanProps) -> Html {
         off: props
             .demo
             .layout()
-            .affected_by(props.demo.now().failed.union(lost(&props.demo))),
+            .affected_by(props.demo.now().failed.union(failed_domains(&props.demo))),
         props,
     };
     let example = props.demo.scenario().example.as_str();
@@ -36,9 +36,9 @@ pub(super) fn Plan(props: &PlanProps) -> Html {
     }
 }
 
-fn lost(demo: &Demo) -> Domains {
-    demo.answer()
-        .map_or(Domains::EMPTY, |answer| answer.outage.failed)
+fn failed_domains(demo: &Demo) -> Domains {
+    demo.report()
+        .map_or(Domains::EMPTY, |report| report.outage.failed)
 }
 
 struct Diagram<'a> {
@@ -68,7 +68,7 @@ impl Diagram<'_> {
             lang,
             demo,
             next,
-            onlose,
+            ontoggle,
         } = self.props;
         let domain = &demo.layout().domains()[id.index()];
         let Some(name) = demo.scenario().example.domains().nth(id.index()) else {
@@ -76,8 +76,8 @@ impl Diagram<'_> {
         };
         let off = self.off.contains(id);
         let machine = demo.layout().machine_of(id);
-        let part = machine.map(|index| demo.layout().machines()[index].role);
-        let kind = part.map_or(domain.kind.as_str(), MachineRole::as_str);
+        let role = machine.map(|index| demo.layout().machines()[index].role);
+        let kind = role.map_or(domain.kind.as_str(), MachineRole::as_str);
         let next = next.as_deref() == Some(name);
         // A power feed is drawn long enough to span the racks that it supplies.
         let racks = demo
@@ -97,8 +97,8 @@ impl Diagram<'_> {
                 data-action="lose"
                 data-domain={name}
                 data-failed={off.to_string()}
-                aria-pressed={lost(demo).contains(id).to_string()}
-                onclick={onlose.reform(move |_: MouseEvent| name)}
+                aria-pressed={failed_domains(demo).contains(id).to_string()}
+                onclick={ontoggle.reform(move |_: MouseEvent| name)}
             >
                 <b>{ name }</b>
                 { self.caption(id, *lang) }
@@ -109,9 +109,9 @@ impl Diagram<'_> {
     /// Renders the role of a domain or, for a node, its pods.
     fn caption(&self, id: DomainId, lang: Lang) -> Html {
         let layout = self.props.demo.layout();
-        let position = |part, machine| {
+        let position = |role, machine| {
             layout
-                .machines_with_role(part)
+                .machines_with_role(role)
                 .position(|other| other == machine)
         };
         let label = match layout
@@ -153,8 +153,8 @@ impl Diagram<'_> {
         let Some((node, _)) = node.and_then(|index| demo.now().cluster.nodes().nth(index)) else {
             return Html::default();
         };
-        let pods_on_node = |picture: &Checkpoint, workload| {
-            picture
+        let pods_on_node = |checkpoint: &Checkpoint, workload| {
+            checkpoint
                 .running_nodes(workload)
                 .into_iter()
                 .filter(|&on| on == node)

@@ -1,7 +1,7 @@
 //! The state of the lesson: the reader's clicks, and the simulated outcome that they lead to.
 
 use std::rc::Rc;
-use tsunagu_lessons::blackout::state::{Asked, Press, Saved};
+use tsunagu_lessons::blackout::state::{LessonState, Scenario, UserAction};
 use tsunagu_lessons::blackout::{
     Checkpoint, Command, Example, Layout, Outage, OutageReport, World,
 };
@@ -13,7 +13,7 @@ use yew::Reducible;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// A click in the diagram, or on a setting.
-    Click(Press),
+    Click(UserAction),
     /// Undoes the last click.
     Undo,
     /// Redoes the last undone click.
@@ -25,7 +25,7 @@ pub(super) enum Action {
 /// The click history, and the state after the last applied click.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
-    saved: Saved,
+    state: LessonState,
     /// The number of clicks that are applied. The rest have been undone.
     applied: usize,
     /// The simulated cluster, including the outcome once a domain has failed.
@@ -38,18 +38,18 @@ impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let mut saved = self.saved.clone();
+        let mut state = self.state.clone();
         let applied = match action {
             Action::Click(click) => {
-                saved.presses.truncate(self.applied);
-                saved.presses.push(click);
+                state.actions.truncate(self.applied);
+                state.actions.push(click);
                 self.applied + 1
             }
             Action::Undo => self.applied.saturating_sub(1),
-            Action::Redo => saved.presses.len().min(self.applied + 1),
+            Action::Redo => state.actions.len().min(self.applied + 1),
             Action::Reset => 0,
         };
-        Rc::new(Demo::new(saved, applied))
+        Rc::new(Demo::new(state, applied))
     }
 }
 
@@ -57,19 +57,19 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let saved = Saved::read(body).unwrap_or(Saved {
+        let state = LessonState::parse_permalink(body).unwrap_or(LessonState {
             example: Example::TwoSites,
-            presses: Vec::new(),
+            actions: Vec::new(),
         });
-        let applied = saved.presses.len();
-        Demo::new(saved, applied)
+        let applied = state.actions.len();
+        Demo::new(state, applied)
     }
 
-    fn new(saved: Saved, applied: usize) -> Demo {
-        let world = world(saved.asked(applied));
+    fn new(state: LessonState, applied: usize) -> Demo {
+        let world = world(state.scenario(applied));
         Demo {
             before: world.healthy_checkpoint(),
-            saved,
+            state,
             applied,
             world,
         }
@@ -77,20 +77,20 @@ impl Demo {
 
     /// Returns the selected scenario.
     #[must_use]
-    pub(super) fn scenario(&self) -> Asked {
-        self.saved.asked(self.applied)
+    pub(super) fn scenario(&self) -> Scenario {
+        self.state.scenario(self.applied)
     }
 
     /// Returns the applied clicks.
     #[must_use]
-    pub(super) fn clicks(&self) -> &[Press] {
-        &self.saved.presses[..self.applied]
+    pub(super) fn clicks(&self) -> &[UserAction] {
+        &self.state.actions[..self.applied]
     }
 
     /// Returns the permalink code for the current state.
     #[must_use]
-    pub(super) fn link(&self) -> String {
-        self.saved.link(self.applied)
+    pub(super) fn permalink(&self) -> String {
+        self.state.permalink(self.applied)
     }
 
     /// Returns the layout of the cluster.
@@ -101,41 +101,41 @@ impl Demo {
 
     /// Returns the simulated outcome, or `None` if nothing has failed.
     #[must_use]
-    pub(super) fn answer(&self) -> Option<&OutageReport> {
+    pub(super) fn report(&self) -> Option<&OutageReport> {
         self.world.report()
     }
 
     /// Returns the state of the models just before the outage ends.
     #[must_use]
     pub(super) fn now(&self) -> &Checkpoint {
-        self.answer()
-            .map_or(&self.before, |answer| &answer.during_outage)
+        self.report()
+            .map_or(&self.before, |report| &report.during_outage)
     }
 
     /// Returns the slug of the outcome.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        self.answer()
-            .map_or("ok", |answer| answer.outcome().as_str())
+        self.report()
+            .map_or("ok", |report| report.outcome().as_str())
     }
 }
 
 /// Builds the example cluster and simulates the scenario in it.
 pub(crate) fn world(
-    Asked {
+    Scenario {
         example,
-        lost,
-        lasts,
-    }: Asked,
+        failed_domain,
+        duration,
+    }: Scenario,
 ) -> World {
     let mut world = example.world();
-    if let Some(lost) = lost.and_then(|index| u8::try_from(index).ok()) {
-        let question = Outage {
-            failed: Domains::singleton(DomainId::numbered(lost)),
-            duration: lasts.time(),
+    if let Some(failed_domain) = failed_domain.and_then(|index| u8::try_from(index).ok()) {
+        let outage = Outage {
+            failed: Domains::singleton(DomainId::numbered(failed_domain)),
+            duration: duration.to_millis(),
         };
         // The domain belongs to this cluster, so the command is never rejected.
-        let _ = world.apply(&Command::SimulateOutage(question));
+        let _ = world.apply(&Command::SimulateOutage(outage));
     }
     world
 }
@@ -143,9 +143,9 @@ pub(crate) fn world(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_lessons::blackout::state::Lasts;
+    use tsunagu_lessons::blackout::state::OutageDuration;
 
-    fn press(demo: Rc<Demo>, actions: &[Action]) -> Rc<Demo> {
+    fn apply_all(demo: Rc<Demo>, actions: &[Action]) -> Rc<Demo> {
         actions
             .iter()
             .fold(demo, |demo, action| demo.reduce(*action))
@@ -153,33 +153,33 @@ mod tests {
 
     #[test]
     fn redo_is_available_until_the_next_click() {
-        let lose = |name| Action::Click(Press::Lose(name));
-        let demo = press(Rc::new(Demo::open("")), &[lose("hv-a"), lose("lb-a")]);
+        let lose = |name| Action::Click(UserAction::ToggleFailure(name));
+        let demo = apply_all(Rc::new(Demo::open("")), &[lose("hv-a"), lose("lb-a")]);
         assert_eq!((demo.outcome(), demo.clicks().len()), ("no-service", 2));
-        let demo = press(demo, &[Action::Undo]);
+        let demo = apply_all(demo, &[Action::Undo]);
         assert_eq!(demo.outcome(), "no-quorum");
-        let redone = press(demo.clone(), &[Action::Redo, Action::Redo]);
+        let redone = apply_all(demo.clone(), &[Action::Redo, Action::Redo]);
         assert_eq!(redone.outcome(), "no-service");
-        let other = press(demo, &[lose("site-a"), Action::Redo]);
+        let other = apply_all(demo, &[lose("site-a"), Action::Redo]);
         assert_eq!((other.outcome(), other.clicks().len()), ("neither", 2));
-        assert_eq!(press(other, &[Action::Reset]).outcome(), "ok");
+        assert_eq!(apply_all(other, &[Action::Reset]).outcome(), "ok");
     }
 
     #[test]
     fn permalink_round_trips() {
-        let presses = vec![
-            Press::Lose("site-a"),
-            Press::Example(Example::ThreeSites),
-            Press::Lasts(Lasts::Good),
+        let actions = vec![
+            UserAction::ToggleFailure("site-a"),
+            UserAction::SelectExample(Example::ThreeSites),
+            UserAction::SetDuration(OutageDuration::Permanent),
         ];
         let demo = Demo::new(
-            Saved {
+            LessonState {
                 example: Example::TwoSites,
-                presses,
+                actions,
             },
             3,
         );
-        let link = demo.link();
+        let link = demo.permalink();
         let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
         assert_eq!(body.map(|body| Demo::open(&body)), Ok(demo));
     }

@@ -62,8 +62,8 @@ pub(super) fn Frame(
         children,
     }: &FrameProps,
 ) -> Html {
-    let moment = &run.frames[*index];
-    let world = &moment.world;
+    let frame = &run.frames[*index];
+    let world = &frame.world;
     let before = index.checked_sub(1).map(|index| &run.frames[index].world);
     let next = run.next_pod();
     let now = locations(world, next);
@@ -130,7 +130,7 @@ pub(super) fn Frame(
     html! {
         <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two"))}>
             { children.clone() }
-            <p class="unseen">{ messages::events(world, &moment.events, *lang) }</p>
+            <p class="unseen">{ messages::events(world, &frame.events, *lang) }</p>
             { for pods.map(|(location, id)| pod(location, id)) }
             { for now.into_iter().map(lane) }
             { for pods.into_iter().filter_map(writes) }

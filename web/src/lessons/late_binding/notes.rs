@@ -19,14 +19,14 @@ pub(super) struct NotesProps {
 pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let lang = *lang;
     let head = |columns: &[Note]| html! { <thead><tr>{ for columns.iter().map(|item| html! { <th>{ item.text(lang) }</th> }) }</tr></thead> };
-    let route = |route: TerminationPath| {
+    let path = |path: TerminationPath| {
         let MatrixRow {
             claim,
             pod,
             wiped,
             wiped_unmounted,
             ..
-        } = route.row();
+        } = path.row();
         let files = match (wiped, wiped_unmounted) {
             (false, _) => Note::Kept,
             (true, false) => Note::Lost,
@@ -34,33 +34,33 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         };
         html! {
             <tr>
-                <td>{ messages::route(route, lang) }</td>
-                <td data-head={Note::ClaimFinalizer.text(lang)}>{ messages::help(claim, lang) }</td>
-                <td data-head={Note::PodFinalizer.text(lang)}>{ messages::help(pod, lang) }</td>
+                <td>{ messages::termination_path(path, lang) }</td>
+                <td data-head={Note::ClaimFinalizer.text(lang)}>{ messages::finalizer_effect(claim, lang) }</td>
+                <td data-head={Note::PodFinalizer.text(lang)}>{ messages::finalizer_effect(pod, lang) }</td>
                 <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
     };
-    let part = |PhaseLatency {
-                    phase: stretch,
-                    duration: takes,
-                    basis,
-                    source,
-                }: PhaseLatency| {
+    let phase_row = |PhaseLatency {
+                         phase,
+                         duration,
+                         basis,
+                         source,
+                     }: PhaseLatency| {
         html! {
             <tr>
-                <td>{ messages::stretch(stretch, lang) }</td>
-                <td>{ range(takes) }</td>
+                <td>{ messages::phase_name(phase, lang) }</td>
+                <td>{ range(duration) }</td>
                 <td>{ messages::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.location }</td>
             </tr>
         }
     };
-    let section = |name: Note, parts: Vec<PhaseLatency>| {
-        let sum = range(latency::total(&parts));
+    let section = |name: Note, phases: Vec<PhaseLatency>| {
+        let sum = range(latency::total(&phases));
         html! {
             <tbody>
                 <tr><th>{ name.text(lang) }</th><th>{ sum }</th><th /></tr>
-                { for parts.into_iter().map(part) }
+                { for phases.into_iter().map(phase_row) }
             </tbody>
         }
     };
@@ -71,7 +71,7 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
             <h2>{ Note::Ends.text(lang) }</h2>
             <table>
                 { head(&[Note::End, Note::ClaimFinalizer, Note::PodFinalizer, Note::Files]) }
-                <tbody>{ for TerminationPath::ALL.map(route) }</tbody>
+                <tbody>{ for TerminationPath::ALL.map(path) }</tbody>
             </table>
             <h2>{ Note::Speed.text(lang) }</h2>
             <table>
@@ -84,8 +84,8 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
 }
 
 /// Formats a timing in seconds, as the typical value followed by its range.
-fn range(takes: Timing) -> String {
-    let [early, typical, late] =
-        [takes.earliest, takes.typical, takes.latest].map(|Millis(time)| time as f64 / 1000.0);
+fn range(duration: Timing) -> String {
+    let [early, typical, late] = [duration.earliest, duration.typical, duration.latest]
+        .map(|Millis(time)| time as f64 / 1000.0);
     format!("{typical} s ({early} – {late})")
 }

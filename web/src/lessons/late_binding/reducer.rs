@@ -9,7 +9,7 @@ use yew::Reducible;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Selects a run. Selecting the current one again returns to the run with every step.
-    Change(Variation),
+    Toggle(Variation),
     /// Returns to the previous run.
     Undo,
     /// Redoes the last undone selection.
@@ -28,12 +28,12 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Change(change) => {
-                let already_selected = change == demo.run().variation;
+            Action::Toggle(variation) => {
+                let already_selected = variation == demo.run().variation;
                 demo.0.apply(if already_selected {
                     Variation::None
                 } else {
-                    change
+                    variation
                 });
             }
             Action::Undo => drop(demo.0.undo()),
@@ -58,10 +58,10 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let change = Variation::parse(body).unwrap_or_default();
+        let variation = Variation::parse_permalink(body).unwrap_or_default();
         Demo(Timeline::replay(
             GuideRun::default(),
-            Some(change).filter(|&change| change != Variation::None),
+            Some(variation).filter(|&variation| variation != Variation::None),
         ))
     }
 
@@ -73,14 +73,15 @@ impl Demo {
 
     /// Returns whether a run is in the history.
     #[must_use]
-    pub(super) fn has_visited(&self, change: Variation) -> bool {
-        self.0.past().iter().any(|step| step.command == change)
+    pub(super) fn has_visited(&self, variation: Variation) -> bool {
+        self.0.past().iter().any(|step| step.command == variation)
     }
 
     /// Returns the suggested next run.
     #[must_use]
     pub(super) fn next(&self) -> Option<Variation> {
-        TOUR.into_iter().find(|&change| !self.has_visited(change))
+        TOUR.into_iter()
+            .find(|&variation| !self.has_visited(variation))
     }
 }
 
@@ -101,8 +102,8 @@ mod tests {
     fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = vec![demo.run().outcome()];
-        while let Some(change) = demo.next() {
-            demo = demo.reduce(Action::Change(change));
+        while let Some(variation) = demo.next() {
+            demo = demo.reduce(Action::Toggle(variation));
             outcomes.push(demo.run().outcome());
         }
         let expected = [
@@ -122,7 +123,7 @@ mod tests {
 
     #[test]
     fn clicking_a_skipped_step_restores_it() {
-        let unmount = Action::Change(Variation::Skipped(GuideStep::Unmount));
+        let unmount = Action::Toggle(Variation::Skipped(GuideStep::Unmount));
         assert_eq!(
             after([unmount]).run().variation,
             Variation::Skipped(GuideStep::Unmount)
@@ -141,10 +142,10 @@ mod tests {
 
     #[test]
     fn permalink_opens_its_run() {
-        for change in Variation::all() {
-            let link = change.permalink();
+        for variation in Variation::all() {
+            let link = variation.permalink();
             let (_, body) = permalink::decode(&link).expect("a valid link");
-            assert_eq!(Demo::open(body).run().variation, change);
+            assert_eq!(Demo::open(body).run().variation, variation);
         }
     }
 }

@@ -1,6 +1,6 @@
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
-use tsunagu_lessons::node_death::Saved;
+use tsunagu_lessons::node_death::LessonState;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::volume::AccessMode;
 use yew::prelude::*;
@@ -25,7 +25,7 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
             _ => "",
         };
         let head = messages::fix(outage.fix, Failure::Network).text(lang);
-        html! { <td data-head={head}>{ messages::recovery_time(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
+        html! { <td data-head={head}>{ messages::recovery_time(&LessonState { outage, guess: None }, &outcome, lang) }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
         let mode = if shared {

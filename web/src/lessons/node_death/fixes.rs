@@ -1,7 +1,7 @@
 use super::reducer::Simulation;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
-use tsunagu_lessons::node_death::Saved;
+use tsunagu_lessons::node_death::LessonState;
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
@@ -12,13 +12,13 @@ pub(super) struct FixesProps {
     /// The display language.
     pub(super) lang: Lang,
     /// The current state of the lesson.
-    pub(super) saved: Saved,
+    pub(super) saved: LessonState,
     /// The simulation result.
-    pub(super) answer: std::rc::Rc<Simulation>,
+    pub(super) simulation: std::rc::Rc<Simulation>,
     /// The fix to highlight as the suggested click.
     pub(super) next: Option<Fix>,
     /// Called with the new state when a fix is selected.
-    pub(super) onact: Callback<Saved>,
+    pub(super) onselect: Callback<LessonState>,
 }
 
 /// A card for each fix, showing when the pod runs again and what the fix risks.
@@ -27,14 +27,14 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
     let FixesProps {
         lang,
         saved,
-        answer,
+        simulation,
         next,
-        onact,
+        onselect,
     } = props;
     let card = |fix: Fix| {
         let selected = saved.outage.fix == fix;
-        let [outcome, if_partitioned] = &answer.fixes[fix as usize];
-        let act = Saved {
+        let [outcome, if_partitioned] = &simulation.fixes[fix as usize];
+        let with_fix = LessonState {
             outage: Outage {
                 fix,
                 ..saved.outage
@@ -57,9 +57,9 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
                 data-back={outcome.recovery.is_some().to_string()}
                 data-damage={outcome.damage.map(|damage| damage.as_str())}
                 aria-pressed={selected.to_string()}
-                onclick={onact.reform(move |_: MouseEvent| act)}
+                onclick={onselect.reform(move |_: MouseEvent| with_fix)}
             >
-                <strong>{ messages::recovery_time(&act, outcome, *lang) }</strong>
+                <strong>{ messages::recovery_time(&with_fix, outcome, *lang) }</strong>
                 <span>{ messages::fix(fix, saved.outage.failure).text(*lang) }</span>
                 <small class={classes!(outcome.damage.is_some().then_some("damage"))}>
                     <Icon {shape} />{ risk.text(*lang) }

@@ -28,7 +28,7 @@ pub(super) struct PictureProps {
     /// The outage to draw.
     pub(super) outage: Outage,
     /// The timelines to draw, or `None` until the reader has guessed.
-    pub(super) scenes: Option<OutageTrace>,
+    pub(super) trace: Option<OutageTrace>,
     /// The name of the pod.
     pub(super) pod: AttrValue,
 }
@@ -40,28 +40,28 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps {
         lang,
         outage,
-        scenes,
+        trace,
         pod,
     } = props;
     let lang = *lang;
     let running = messages::with_pod(Label::Runs, pod, lang);
-    let name = |at: usize, name: &'static str| {
-        html! { <text class="name" x="0" y={(BAR_TOPS[at] - 7.0).to_string()}>{ name }</text> }
+    let name = |index: usize, name: &'static str| {
+        html! { <text class="name" x="0" y={(BAR_TOPS[index] - 7.0).to_string()}>{ name }</text> }
     };
     html! {
-        <svg class="lanes" role="img" aria-label={alt_text(scenes.as_ref(), lang)}>
+        <svg class="lanes" role="img" aria-label={alt_text(trace.as_ref(), lang)}>
             { name(0, "node-a") }
             { name(1, "node-b") }
             { bar("free", 0, 0.0, None, "") }
             { bar("free", 1, -MINUTES_BEFORE, None, "") }
             { bar("runs", 0, -MINUTES_BEFORE, Some(0.0), &running) }
-            if let Some(scenes) = scenes {
+            if let Some(trace) = trace {
                 { mark(outage, lang) }
-                { lane(0, outage, scenes, pod, lang) }
-                { for spans(&scenes.wait_reasons).map(|span| waits(span, lang)) }
-                { lane(1, outage, scenes, pod, lang) }
+                { lane(0, outage, trace, pod, lang) }
+                { for spans(&trace.wait_reasons).map(|span| wait_bar(span, lang)) }
+                { lane(1, outage, trace, pod, lang) }
                 if !outage.shared {
-                    { two_writers(scenes, lang) }
+                    { two_writers(trace, lang) }
                 }
             } else {
                 { bar("free", 0, 0.0, None, messages::failed_node_label(outage.failure, false).text(lang)) }
@@ -72,10 +72,10 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
 }
 
 /// Returns the text alternative of the diagram: each wait, in order.
-fn alt_text(scenes: Option<&OutageTrace>, lang: Lang) -> String {
-    let waits = scenes
+fn alt_text(trace: Option<&OutageTrace>, lang: Lang) -> String {
+    let waits = trace
         .into_iter()
-        .flat_map(|scenes| spans(&scenes.wait_reasons));
+        .flat_map(|trace| spans(&trace.wait_reasons));
     let waits = waits.map(|(from, to, wait)| messages::wait(wait, to.map(|to| to - from), lang));
     let alt_text = [Label::Picture.text(lang).to_owned()]
         .into_iter()
@@ -93,16 +93,16 @@ enum NodeContents {
     Nothing,
 }
 
-fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang) -> Html {
-    let runs = &scenes.running[node as usize];
+fn lane(node: u32, outage: &Outage, trace: &OutageTrace, pod: &str, lang: Lang) -> Html {
+    let runs = &trace.running[node as usize];
     let mut times: Vec<Millis> = runs
         .iter()
         .map(|entry| entry.0)
-        .chain(scenes.attached_to.iter().map(|entry| entry.0))
+        .chain(trace.attached_to.iter().map(|entry| entry.0))
         .collect();
     times.sort();
     times.dedup();
-    let contents = |time| match (at(runs, time), at(&scenes.attached_to, time)) {
+    let contents = |time| match (state_at(runs, time), state_at(&trace.attached_to, time)) {
         (Some(true), _) => NodeContents::Pod,
         (_, Some(Some(holder))) if holder == NodeId::from_index(node) => NodeContents::Disk,
         _ => NodeContents::Nothing,
@@ -151,11 +151,11 @@ fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang)
 }
 
 /// Highlights the period in which a pod runs on both nodes.
-fn two_writers(scenes: &OutageTrace, lang: Lang) -> Html {
-    let [node_a, node_b] = &scenes.running;
+fn two_writers(trace: &OutageTrace, lang: Lang) -> Html {
+    let [node_a, node_b] = &trace.running;
     let both = node_b
         .iter()
-        .find(|(from, runs)| *runs && at(node_a, *from) == Some(true));
+        .find(|(from, runs)| *runs && state_at(node_a, *from) == Some(true));
     let Some(from) = both.map(|both| minutes(both.0)) else {
         return html! {};
     };
@@ -167,7 +167,7 @@ fn two_writers(scenes: &OutageTrace, lang: Lang) -> Html {
     }
 }
 
-fn waits((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> Html {
+fn wait_bar((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> Html {
     let label = messages::wait(wait, to.map(|to| to - from), lang);
     match (wait, to) {
         (WaitReason::Ready, _) => html! {},
@@ -178,7 +178,7 @@ fn waits((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> 
 
 /// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
 fn mark(outage: &Outage, lang: Lang) -> Html {
-    let at = x(minutes(outage.fix_delay));
+    let position = x(minutes(outage.fix_delay));
     let top = if outage.fix == Fix::Wait {
         BAR_TOPS[1] + BAR_HEIGHT
     } else {
@@ -186,23 +186,26 @@ fn mark(outage: &Outage, lang: Lang) -> Html {
     };
     html! {
         <g class="mark">
-            <line x1={at.clone()} x2={at.clone()} y1={top.to_string()} y2="116" />
-            <circle cx={at.clone()} cy="130" r="13" />
-            <text class="handle" x={at.clone()} y="134.5">{ "‹ ›" }</text>
-            <text x={at} dx="22" y="134.5">{ messages::action_time(outage.fix_delay, lang) }</text>
+            <line x1={position.clone()} x2={position.clone()} y1={top.to_string()} y2="116" />
+            <circle cx={position.clone()} cy="130" r="13" />
+            <text class="handle" x={position.clone()} y="134.5">{ "‹ ›" }</text>
+            <text x={position} dx="22" y="134.5">{ messages::action_time(outage.fix_delay, lang) }</text>
         </g>
     }
 }
 
 /// Returns the state at the given time.
-fn at<T: Copy>(course: &TimeSeries<T>, time: Millis) -> Option<T> {
-    course.iter().rfind(|one| one.0 <= time).map(|one| one.1)
+fn state_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
+    series
+        .iter()
+        .rfind(|entry| entry.0 <= time)
+        .map(|entry| entry.1)
 }
 
 /// Iterates over the states with their start and end times. The last state has no end.
-fn spans<T: Copy>(course: &TimeSeries<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
-    let ends = course.iter().skip(1).map(|next| Some(next.0)).chain([None]);
-    course
+fn spans<T: Copy>(series: &TimeSeries<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
+    let ends = series.iter().skip(1).map(|next| Some(next.0)).chain([None]);
+    series
         .iter()
         .zip(ends)
         .map(|(&(from, state), to)| (from, to, state))

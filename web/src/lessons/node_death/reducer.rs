@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::{self, OutageTrace, WaitReason};
-use tsunagu_lessons::node_death::{GUESSES, Saved};
+use tsunagu_lessons::node_death::{GUESSES, LessonState};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
@@ -11,7 +11,7 @@ use yew::Reducible;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Sets the guess, the fix or a setting.
-    Set(Saved),
+    Set(LessonState),
     /// Undoes the last change.
     Undo,
     /// Redoes the last undone change.
@@ -24,11 +24,11 @@ pub(super) enum Action {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Demo {
     /// The current state.
-    pub(super) saved: Saved,
+    pub(super) saved: LessonState,
     /// The earlier states, oldest first.
-    past: Vec<Saved>,
+    past: Vec<LessonState>,
     /// The undone states, newest first.
-    future: Vec<Saved>,
+    future: Vec<LessonState>,
 }
 
 impl Reducible for Demo {
@@ -42,7 +42,7 @@ impl Reducible for Demo {
         } = Rc::unwrap_or_clone(self);
         let next = match action {
             Action::Set(next) => next,
-            Action::Reset => Saved::default(),
+            Action::Reset => LessonState::default(),
             Action::Undo => {
                 let Some(before) = past.pop() else {
                     return Rc::new(Demo {
@@ -75,7 +75,7 @@ impl Reducible for Demo {
             }
         };
         // Consecutive slider movements count as a single undo step.
-        let without_time = |state: &Saved| Saved {
+        let without_time = |state: &LessonState| LessonState {
             outage: Outage {
                 fix_delay: Millis::ZERO,
                 ..state.outage
@@ -106,7 +106,7 @@ impl Demo {
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         Demo {
-            saved: Saved::read(body).unwrap_or_default(),
+            saved: LessonState::parse_permalink(body).unwrap_or_default(),
             ..Demo::default()
         }
     }
@@ -122,7 +122,7 @@ impl Demo {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Simulation {
     /// The timelines to draw.
-    pub(super) scenes: OutageTrace,
+    pub(super) trace: OutageTrace,
     /// For each fix, its outcome and the outcome if the node were still running.
     pub(super) fixes: [[Outcome; 2]; Fix::ALL.len()],
     /// The name of the pod on node-a, and of what should run again. They differ for a Deployment,
@@ -134,7 +134,7 @@ pub(super) struct Simulation {
 
 impl Simulation {
     #[must_use]
-    pub(super) fn new(saved: &Saved) -> Simulation {
+    pub(super) fn new(saved: &LessonState) -> Simulation {
         let outage = saved.outage;
         let fixes = Fix::ALL.map(|fix| {
             let partitioned = Outage {
@@ -157,19 +157,18 @@ impl Simulation {
                 .map(|(_, workload)| workload.name().to_string()),
             Workload::StatefulSet | Workload::Pod => None,
         };
-        let back = fixes[Fix::Wait as usize][0].recovery;
-        let correct =
-            saved
-                .guess
-                .is_some_and(|guess| match (GUESSES[guess].map(Millis::minutes), back) {
-                    (None, None) => true,
-                    (Some(guess), Some((from, to))) => {
-                        from <= guess + Millis::minutes(1) && guess <= to + Millis::minutes(1)
-                    }
-                    _ => false,
-                });
+        let recovery = fixes[Fix::Wait as usize][0].recovery;
+        let correct = saved.guess.is_some_and(|guess| {
+            match (GUESSES[guess].map(Millis::minutes), recovery) {
+                (None, None) => true,
+                (Some(guess), Some((from, to))) => {
+                    from <= guess + Millis::minutes(1) && guess <= to + Millis::minutes(1)
+                }
+                _ => false,
+            }
+        });
         Simulation {
-            scenes: history::trace_outage(&outage),
+            trace: history::trace_outage(&outage),
             fixes,
             names: [pod.clone(), replacement.unwrap_or(pod)],
             correct,
@@ -178,18 +177,18 @@ impl Simulation {
 
     /// Returns the outcome of the selected fix.
     #[must_use]
-    pub(super) fn outcome(&self, saved: &Saved) -> &Outcome {
+    pub(super) fn outcome(&self, saved: &LessonState) -> &Outcome {
         &self.fixes[saved.outage.fix as usize][0]
     }
 
     /// Returns the slug of the outcome: `ok`, the kind of damage, or the rule that blocks recovery.
     #[must_use]
-    pub(super) fn slug(&self, saved: &Saved) -> &'static str {
+    pub(super) fn slug(&self, saved: &LessonState) -> &'static str {
         let outcome = self.outcome(saved);
         match (
             outcome.damage,
             outcome.recovery,
-            self.scenes.wait_reasons.last(),
+            self.trace.wait_reasons.last(),
         ) {
             _ if saved.guess.is_none() => "ok",
             (Some(damage), ..) => damage.as_str(),
@@ -202,9 +201,9 @@ impl Simulation {
     /// Returns the suggested next click: first the common reflex, then the better fix, then the
     /// same fix on a node that was still running.
     #[must_use]
-    pub(super) fn next(&self, saved: &Saved) -> Option<Saved> {
+    pub(super) fn next(&self, saved: &LessonState) -> Option<LessonState> {
         let outage = saved.outage;
-        let next = |outage| Some(Saved { outage, ..*saved });
+        let next = |outage| Some(LessonState { outage, ..*saved });
         saved.guess?;
         match (outage.fix, outage.failure) {
             _ if outage.workload == Workload::Pod => next(Outage {
@@ -244,15 +243,15 @@ mod tests {
     use tsunagu_model::cluster::examples::Fix::{ForceDelete, Wait};
     use tsunagu_model::cluster::examples::Workload::{self, Deployment, Pod, StatefulSet};
 
-    fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> Saved {
-        Saved {
+    fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> LessonState {
+        LessonState {
             outage: Outage::new(workload, failure, fix),
             guess: Some(guess),
         }
     }
 
-    fn shared(state: Saved) -> Saved {
-        Saved {
+    fn shared(state: LessonState) -> LessonState {
+        LessonState {
             outage: Outage {
                 shared: true,
                 ..state.outage
@@ -262,12 +261,12 @@ mod tests {
     }
 
     /// Follows the suggested clicks and returns the outcome of each.
-    fn follow(mut saved: Saved) -> Vec<&'static str> {
+    fn follow(mut saved: LessonState) -> Vec<&'static str> {
         let mut slugs = vec![Simulation::new(&saved).slug(&saved)];
         while let Some(next) = Simulation::new(&saved).next(&saved) {
             saved = next;
             slugs.push(Simulation::new(&saved).slug(&saved));
-            assert_eq!(terminal::cause(&saved.link()), Some(Cause::NodeDead));
+            assert_eq!(terminal::cause(&saved.permalink()), Some(Cause::NodeDead));
             assert!(slugs.len() < 10, "the suggestions loop: {slugs:?}");
         }
         slugs
@@ -288,7 +287,7 @@ mod tests {
 
     #[test]
     fn only_six_minutes_and_never_can_be_correct() {
-        let correct = |state: Saved| Simulation::new(&state).correct;
+        let correct = |state: LessonState| Simulation::new(&state).correct;
         assert!(correct(state(StatefulSet, Power, Wait, 3)));
         assert!(correct(state(Deployment, Power, Wait, 3)));
         assert!(correct(shared(state(Deployment, Power, Wait, 1))));
@@ -301,7 +300,7 @@ mod tests {
     fn dragging_the_slider_is_one_undo_step() {
         let at = |minute| {
             let saved = state(StatefulSet, Power, ForceDelete, 3);
-            Saved {
+            LessonState {
                 outage: Outage {
                     fix_delay: Millis::minutes(minute),
                     ..saved.outage

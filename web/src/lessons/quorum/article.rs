@@ -17,18 +17,18 @@ pub(super) struct BackgroundProps {
 #[component]
 pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let lang = *lang;
-    let row = |&text: &Preset| {
-        let world = text.world();
-        let spared = world
+    let row = |&preset: &Preset| {
+        let world = preset.world();
+        let tolerated = world
             .placement()
             .tolerated_domains(Domains::EMPTY, DomainKind::Site);
         let votes = world.votes();
         html! {
-            <tr key={text.as_str()}>
-                <td><a href={format!("#{}", Plan::text(text).link([]))}>{ messages::placement_name(text, lang) }</a></td>
+            <tr key={preset.as_str()}>
+                <td><a href={format!("#{}", Plan::from_preset(preset).permalink([]))}>{ messages::placement_name(preset, lang) }</a></td>
                 <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.total }</td>
                 <td data-head={Label::SmallestCut.text(lang)}>{ messages::weakness(&world, lang) }</td>
-                <td data-head={Label::SparedSites.text(lang)}>{ messages::domains(&world, spared, lang) }</td>
+                <td data-head={Label::SparedSites.text(lang)}>{ messages::domains(&world, tolerated, lang) }</td>
             </tr>
         }
     };
@@ -45,16 +45,16 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
             .map(|answer| html! { <div>{ answer }</div> });
         html! { <li><strong>{ question.text(lang) }</strong>{ for answers }</li> }
     };
-    let mut all_failed = Plan::text(Preset::OneHypervisor).initial_state();
+    let mut all_failed = Plan::from_preset(Preset::OneHypervisor).initial_state();
     // Failing the domains of a placement is never rejected.
     let _ = all_failed.apply(&Command::Fail(all_failed.placement().domain_ids()));
-    let work = |&work: &ClusterFunction| {
-        let mark = if all_failed.is_available(work) {
+    let function = |&function: &ClusterFunction| {
+        let mark = if all_failed.is_available(function) {
             "✓ "
         } else {
             "✕ "
         };
-        html! { <li>{ mark }{ messages::work(work, lang) }</li> }
+        html! { <li>{ mark }{ messages::cluster_function(function, lang) }</li> }
     };
     html! {
         <>
@@ -74,7 +74,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
             <h2>{ Label::Questions.text(lang) }</h2>
             <ul>{ for questions.into_iter().zip(messages::answers(&two_sites, lang)).map(answer) }</ul>
             <h2>{ Label::KeepsWorking.text(lang) }</h2>
-            <ul class="marked">{ for ClusterFunction::ALL.iter().map(work) }</ul>
+            <ul class="marked">{ for ClusterFunction::ALL.iter().map(function) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
             <pre>{ messages::runbook(&two_sites, lang) }</pre>
             <h2>{ Label::Discrepancies.text(lang) }</h2>

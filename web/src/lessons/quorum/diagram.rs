@@ -176,13 +176,13 @@ mod tests {
 
     #[test]
     fn every_domain_and_member_is_drawn_once() {
-        for text in Preset::ALL {
-            let placement = text.placement();
+        for preset in Preset::ALL {
+            let placement = preset.placement();
             let diagram = Diagram::new(&placement);
             assert_eq!(
                 domains(&diagram),
                 placement.domain_ids().iter().collect::<Vec<_>>(),
-                "{text:?}"
+                "{preset:?}"
             );
             let members: Vec<MemberId> = diagram
                 .groups
@@ -190,7 +190,11 @@ mod tests {
                 .flat_map(|group| &group.slots)
                 .map(|slot| slot.member)
                 .collect();
-            assert_eq!(members.len(), placement.current_members().len(), "{text:?}");
+            assert_eq!(
+                members.len(),
+                placement.current_members().len(),
+                "{preset:?}"
+            );
         }
     }
 

@@ -8,7 +8,7 @@ use tsunagu_model::quorum::DomainId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Suggestion {
     /// Fail a domain in the diagram.
-    Lose(DomainId),
+    Fail(DomainId),
     /// Switch to another placement.
     Choose(Preset),
 }
@@ -21,17 +21,17 @@ impl Suggestion {
     pub(super) fn for_demo(demo: &Demo) -> Option<Suggestion> {
         let world = demo.world();
         let writes = world.leader().is_some();
-        let tried = |text| demo.tried.contains(&text);
-        let lose = |name| {
+        let tried = |preset| demo.tried.contains(&preset);
+        let fail = |name| {
             world
                 .placement()
                 .domain_named(name)
                 .filter(|&id| !world.failed().contains(id))
-                .map(Suggestion::Lose)
+                .map(Suggestion::Fail)
         };
-        match demo.picture()? {
-            Preset::OneHypervisor if writes => lose("host-1"),
-            Preset::TwoSites if writes => lose("site-a"),
+        match demo.preset()? {
+            Preset::OneHypervisor if writes => fail("host-1"),
+            Preset::TwoSites if writes => fail("site-a"),
             Preset::OneHypervisor if !tried(Preset::TwoSites) => {
                 Some(Suggestion::Choose(Preset::TwoSites))
             }
@@ -39,14 +39,14 @@ impl Suggestion {
                 Some(Suggestion::Choose(Preset::ThreeSites))
             }
             Preset::ThreeSites if !writes => None,
-            Preset::ThreeSites if world.failed().is_empty() => lose("site-a"),
+            Preset::ThreeSites if world.failed().is_empty() => fail("site-a"),
             Preset::ThreeSites if tried(Preset::FourVoters) => {
-                lose("line-bc").or_else(|| lose("site-b"))
+                fail("line-bc").or_else(|| fail("site-b"))
             }
             Preset::ThreeSites => Some(Suggestion::Choose(Preset::FourVoters)),
-            Preset::FourVoters if writes => lose("site-a"),
+            Preset::FourVoters if writes => fail("site-a"),
             Preset::FourVoters => Some(Suggestion::Choose(Preset::ThreeSites)),
-            Preset::SharedHypervisor | Preset::HubAndSpoke => lose("site-a"),
+            Preset::SharedHypervisor | Preset::HubAndSpoke => fail("site-a"),
         }
     }
 }
@@ -67,11 +67,11 @@ mod tests {
         let mut observed = Vec::new();
         while let Some(next) = demo.next() {
             demo = demo.reduce(match next {
-                Suggestion::Lose(domain) => Action::Click(domain, Dependencies::all([domain])),
-                Suggestion::Choose(text) => Action::Choose(text),
+                Suggestion::Fail(domain) => Action::Click(domain, Dependencies::all([domain])),
+                Suggestion::Choose(preset) => Action::Choose(preset),
             });
-            observed.push((demo.picture(), demo.world().leader().is_some()));
-            let lost = terminal::cause(&demo.link()) == Some(Cause::QuorumLost);
+            observed.push((demo.preset(), demo.world().leader().is_some()));
+            let lost = terminal::cause(&demo.permalink()) == Some(Cause::QuorumLost);
             assert_eq!(lost, demo.world().leader().is_none());
             assert!(observed.len() < 20, "the suggestions loop: {observed:?}");
         }
@@ -98,11 +98,11 @@ mod tests {
 
     #[test]
     fn suggestions_terminate_from_every_placement() {
-        for text in Preset::ALL {
-            let code = tsunagu_lessons::quorum::Plan::text(text).link([]);
+        for preset in Preset::ALL {
+            let code = tsunagu_lessons::quorum::Plan::from_preset(preset).permalink([]);
             let (_, body) =
                 tsunagu_lessons::permalink::decode(&code).expect("the permalink should decode");
-            assert!(!follow(body).is_empty(), "{text:?}");
+            assert!(!follow(body).is_empty(), "{preset:?}");
         }
     }
 }

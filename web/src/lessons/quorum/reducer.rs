@@ -61,13 +61,13 @@ impl Reducible for Demo {
             Action::Click(domain, needs) => {
                 demo.apply(toggle(domain, &needs, demo.world().failed()))
             }
-            Action::Choose(text) if demo.picture() == Some(text) => return Rc::new(demo),
-            Action::Choose(text) => {
-                let before = demo.picture().map(|before| (before, demo.world().clone()));
-                let lost = demo.failed_in(text);
-                demo.timeline = Timeline::from_start(Plan::text(text));
-                if !lost.is_empty() {
-                    demo.apply(Command::Fail(lost));
+            Action::Choose(preset) if demo.preset() == Some(preset) => return Rc::new(demo),
+            Action::Choose(preset) => {
+                let before = demo.preset().map(|before| (before, demo.world().clone()));
+                let failed = demo.failed_in(preset);
+                demo.timeline = Timeline::from_start(Plan::from_preset(preset));
+                if !failed.is_empty() {
+                    demo.apply(Command::Fail(failed));
                     demo.before = before;
                     return Rc::new(demo);
                 }
@@ -85,8 +85,8 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (plan, commands) =
-            Plan::read(body).unwrap_or_else(|_| (Plan::text(Preset::TwoSites), Vec::new()));
+        let (plan, commands) = Plan::parse_permalink(body)
+            .unwrap_or_else(|_| (Plan::from_preset(Preset::TwoSites), Vec::new()));
         let mut demo = Demo {
             timeline: Timeline::from_start(plan),
             before: None,
@@ -100,19 +100,17 @@ impl Demo {
 
     fn apply(&mut self, command: Command) {
         self.timeline.apply(command);
-        if let Some(picture) = self
-            .picture()
-            .filter(|picture| !self.tried.contains(picture))
-        {
-            self.tried.push(picture);
+        if let Some(preset) = self.preset().filter(|preset| !self.tried.contains(preset)) {
+            self.tried.push(preset);
         }
     }
 
     /// Maps the currently failed domains to another placement by name.
-    fn failed_in(&self, text: Preset) -> Domains {
-        let (old, new) = (self.world().placement(), text.placement());
-        let lost = self.world().failed().iter().filter_map(|id| old.domain(id));
-        lost.filter_map(|domain| new.domain_named(&domain.name))
+    fn failed_in(&self, preset: Preset) -> Domains {
+        let (old, new) = (self.world().placement(), preset.placement());
+        let failed = self.world().failed().iter().filter_map(|id| old.domain(id));
+        failed
+            .filter_map(|domain| new.domain_named(&domain.name))
             .collect()
     }
 
@@ -124,16 +122,16 @@ impl Demo {
 
     /// Returns which of the article's placements this is, if any.
     #[must_use]
-    pub(super) fn picture(&self) -> Option<Preset> {
-        self.timeline.start().picture()
+    pub(super) fn preset(&self) -> Option<Preset> {
+        self.timeline.start().preset()
     }
 
     /// Returns the permalink code for the current state.
     #[must_use]
-    pub(super) fn link(&self) -> String {
+    pub(super) fn permalink(&self) -> String {
         self.timeline
             .start()
-            .link(self.timeline.past().iter().map(|step| &step.command))
+            .permalink(self.timeline.past().iter().map(|step| &step.command))
     }
 
     /// Returns the outcome of the last step: `ok`, or the slug of the rule that rejected it.
@@ -215,9 +213,9 @@ mod tests {
         assert_eq!(demo.world().failed(), Domains::singleton(site));
         assert!(demo.world().leader().is_some());
         assert!(
-            demo.before
-                .as_ref()
-                .is_some_and(|(text, world)| *text == Preset::TwoSites && world.leader().is_none())
+            demo.before.as_ref().is_some_and(
+                |(preset, world)| *preset == Preset::TwoSites && world.leader().is_none()
+            )
         );
         // A failure is dropped if the new placement has no such domain.
         let demo = click(Rc::new(Demo::open("")), "vpn").reduce(Action::Choose(Preset::ThreeSites));

@@ -2,7 +2,7 @@
 
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
-use tsunagu_lessons::reclaim::{self as link, DataLocation, UserAction};
+use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
 use tsunagu_model::volume::ReclaimPolicy;
 use yew::Reducible;
@@ -66,12 +66,12 @@ impl Demo {
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let (reclaim, clicks) =
-            link::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
+            reclaim::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
         Demo::replay(reclaim, clicks.into())
     }
 
     fn replay(reclaim: ReclaimPolicy, clicks: ClickHistory<UserAction>) -> Demo {
-        let mut world = link::world(reclaim);
+        let mut world = reclaim::world(reclaim);
         for click in clicks.applied() {
             click.apply(&mut world);
         }
@@ -104,8 +104,8 @@ impl Demo {
     /// empty disk, and finally recover the data.
     #[must_use]
     pub(super) fn next(&self) -> Option<Suggestion> {
-        let claim = link::current_claim(&self.world).is_some();
-        let pod = link::current_pod(&self.world).is_some();
+        let claim = reclaim::current_claim(&self.world).is_some();
+        let pod = reclaim::current_pod(&self.world).is_some();
         Some(match DataLocation::from_world(&self.world) {
             DataLocation::Claimed if self.world.claims().count() > 1 => {
                 return (!pod).then_some(Suggestion::Click(UserAction::TogglePod));
@@ -138,14 +138,14 @@ mod tests {
                 Suggestion::Choose(reclaim) => Action::Choose(reclaim),
             });
             outcomes.push(demo.outcome());
-            let exists = link::current_claim(&demo.world).is_some()
-                || link::current_pod(&demo.world).is_some();
+            let exists = reclaim::current_claim(&demo.world).is_some()
+                || reclaim::current_pod(&demo.world).is_some();
             let cause = if demo.outcome() == "claim-in-use" {
                 Cause::InUseProtection
             } else {
                 Cause::Healthy
             };
-            let code = link::permalink_for(demo.reclaim, demo.clicks());
+            let code = reclaim::permalink(demo.reclaim, demo.clicks());
             assert_eq!(terminal::cause(&code), exists.then_some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }

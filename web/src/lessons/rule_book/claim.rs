@@ -20,7 +20,7 @@ pub(super) struct ClaimCardProps {
     /// The current spec of the PVC and its pod.
     pub(super) request: Request,
     /// The binding result, or `None` before the first click.
-    pub(super) answer: Option<MatchResult>,
+    pub(super) result: Option<MatchResult>,
     /// The click to highlight as the suggestion.
     pub(super) next: Option<UserAction>,
     /// Called when the reader changes a field.
@@ -33,7 +33,7 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
     let ClaimCardProps {
         lang,
         request,
-        answer,
+        result,
         next,
         onclick,
     } = props;
@@ -137,13 +137,13 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             request.selected_options[Field::Selector as usize] > 0,
         ),
     ];
-    let claim = answer.as_ref().map(|answer| match answer.outcome {
+    let claim = result.as_ref().map(|result| match result.outcome {
         Outcome::Bound(_) | Outcome::Provisioned => (true, "Bound"),
         Outcome::Pending(_) => (false, "Pending"),
         Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => (false, "Invalid"),
     });
-    let pod = answer.as_ref().map(|answer| {
-        if answer.pod.is_ok() {
+    let pod = result.as_ref().map(|result| {
+        if result.pod.is_ok() {
             (true, "Running")
         } else {
             (false, "Pending")

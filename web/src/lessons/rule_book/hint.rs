@@ -16,8 +16,8 @@ pub(super) fn next(clicks: &[UserAction]) -> Option<UserAction> {
         return Some(UserAction::Guess(0));
     }
     let request = Request::from_actions(clicks);
-    let answer = request.evaluate();
-    match answer.outcome {
+    let result = request.evaluate();
+    match result.outcome {
         Outcome::InvalidQuantity(_) | Outcome::Invalid(Rule::InvalidSize) => {
             return Some(UserAction::SetSize("10Gi".into()));
         }
@@ -29,7 +29,7 @@ pub(super) fn next(clicks: &[UserAction]) -> Option<UserAction> {
         }
         Outcome::Pending(Rule::SelectorUnsupported) => return None,
         Outcome::Pending(_) => return Some(UserAction::SelectOption(Field::Class, CLASS_OMITTED)),
-        Outcome::Bound(_) if answer.pod.is_err() => {
+        Outcome::Bound(_) if result.pod.is_err() => {
             return Some(UserAction::SelectOption(Field::Binding, 1));
         }
         Outcome::Provisioned => {
@@ -56,7 +56,7 @@ mod tests {
     use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
-    use tsunagu_lessons::rule_book::permalink_for;
+    use tsunagu_lessons::rule_book::permalink;
     use yew::Reducible;
 
     #[test]
@@ -71,7 +71,7 @@ mod tests {
                 "volume-affinity" => Cause::ZoneConflict,
                 _ => Cause::Healthy,
             };
-            assert_eq!(terminal::cause(&permalink_for(demo.clicks())), Some(cause));
+            assert_eq!(terminal::cause(&permalink(demo.clicks())), Some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
         let expected = [

@@ -4,7 +4,7 @@ use super::hint;
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
 use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Outcome, Request, VolumeMatch};
-use tsunagu_lessons::rule_book::{self as link, UserAction};
+use tsunagu_lessons::rule_book::{self, UserAction};
 use yew::Reducible;
 
 /// An action that the reader can take.
@@ -43,7 +43,7 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        Demo(link::parse_permalink(body).unwrap_or_default().into())
+        Demo(rule_book::parse_permalink(body).unwrap_or_default().into())
     }
 
     /// Returns the applied clicks.
@@ -60,7 +60,7 @@ impl Demo {
 
     /// Returns the binding result.
     #[must_use]
-    pub(super) fn answer(&self) -> MatchResult {
+    pub(super) fn result(&self) -> MatchResult {
         self.request().evaluate()
     }
 
@@ -76,14 +76,14 @@ impl Demo {
     pub(super) fn outcome(&self) -> &'static str {
         let MatchResult {
             outcome,
-            matches: fits,
+            matches,
             pod,
-        } = self.answer();
+        } = self.result();
         match (self.clicks().last(), outcome) {
             (None, _) => "ok",
             (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
-            (Some(&UserAction::Guess(index)), _) if fits[index] != VolumeMatch::NotChecked => {
-                match fits[index] {
+            (Some(&UserAction::Guess(index)), _) if matches[index] != VolumeMatch::NotChecked => {
+                match matches[index] {
                     VolumeMatch::Mismatch(rule) => rule.as_str(),
                     _ => "ok",
                 }

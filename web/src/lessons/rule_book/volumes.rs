@@ -16,7 +16,7 @@ pub(super) struct VolumeListProps {
     /// The current spec of the PVC.
     pub(super) request: Request,
     /// The binding result for each PV, or `None` before the first click.
-    pub(super) answer: Option<MatchResult>,
+    pub(super) result: Option<MatchResult>,
     /// The index of the PV that the reader just asked about.
     pub(super) inspected: Option<usize>,
     /// The click to highlight as the suggestion.
@@ -32,7 +32,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
     let VolumeListProps {
         lang,
         request,
-        answer,
+        result,
         inspected,
         next,
         onclick,
@@ -50,14 +50,14 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
         .filter(|&bytes| bytes > 0);
     let beyond = requested.is_some_and(|bytes| bytes > largest);
     let volume = |(index, volume): (usize, &StaticVolume)| {
-        let fit = answer.map_or(VolumeMatch::NotChecked, |answer| answer.matches[index]);
-        let (slug, shape, violated_rule) = match fit {
+        let volume_match = result.map_or(VolumeMatch::NotChecked, |result| result.matches[index]);
+        let (slug, shape, violated_rule) = match volume_match {
             VolumeMatch::NotChecked => ("unseen", None, None),
             // The PVC may be bound to a PV that its pod cannot use.
             VolumeMatch::Chosen => (
                 "ok",
                 Some(Shape::Check),
-                answer.and_then(|answer| answer.pod.err()),
+                result.and_then(|result| result.pod.err()),
             ),
             VolumeMatch::Outranked(_) => ("after", None, None),
             VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
@@ -84,7 +84,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                         if let Some(shape) = shape {
                             <Icon {shape} />
                         }
-                        { messages::note(fit, *lang) }
+                        { messages::note(volume_match, *lang) }
                     </span>
                     <span class="facts">
                         { fact(Rule::AccessModesMismatch, modes.into()) }
@@ -110,7 +110,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             </li>
         }
     };
-    let outcome = answer.map(|answer| answer.outcome);
+    let outcome = result.map(|result| result.outcome);
     let provisioned = outcome == Some(Outcome::Provisioned);
     html! {
         <ul class="volumes" aria-label={Label::Volumes.text(*lang)}>

@@ -140,7 +140,7 @@ mod tests {
                 "zone-mismatch" => Cause::ZoneConflict,
                 _ => Cause::Healthy,
             };
-            assert_eq!(terminal::cause(&demo.link()), Some(cause));
+            assert_eq!(terminal::cause(&demo.permalink()), Some(cause));
         }
         outcomes
     }

@@ -138,7 +138,7 @@ fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
         }
     };
     mounted
-        .map(pod(PodState::Uses))
+        .map(pod(PodState::Using))
         .chain(unconfirmed.map(pod(PodState::Unconfirmed)))
         .collect()
 }

@@ -109,7 +109,7 @@ impl Demo {
 
     /// Returns the permalink code for the current state.
     #[must_use]
-    pub(super) fn link(&self) -> String {
+    pub(super) fn permalink(&self) -> String {
         self.settings.permalink(self.clicks())
     }
 

@@ -42,11 +42,11 @@ impl Playback {
         // `LESSON.validate` has already validated the body.
         let Script {
             title,
-            initial_state: given,
+            initial_state,
             steps,
             expectations,
-        } = Script::read(body).unwrap_or_default();
-        let mut timeline = Timeline::from_start(given);
+        } = Script::parse_permalink(body).unwrap_or_default();
+        let mut timeline = Timeline::from_start(initial_state);
         for command in steps {
             timeline.apply(command);
         }
@@ -60,7 +60,7 @@ impl Playback {
         }
     }
 
-    fn link(&self) -> String {
+    fn permalink(&self) -> String {
         let script = Script {
             title: self.title.clone(),
             initial_state: self.timeline.start().clone(),
@@ -192,7 +192,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={story.link()}
+                    code={story.permalink()}
                     onundo={action(|| Action::Undo)}
                     onredo={action(|| Action::Redo)}
                     onreset={action(|| Action::Reset)}

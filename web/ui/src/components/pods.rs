@@ -24,8 +24,8 @@ pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
     let hidden = pods.len().saturating_sub(MAX_VISIBLE_PODS);
     let pod = |(index, pod): (usize, &PodPicture)| {
         let (shape, class, label) = match pod.state {
-            PodState::Uses => (Shape::Check, None, None),
-            PodState::Waits => (Shape::Clock, Some("waits"), Some(Label::Waits)),
+            PodState::Using => (Shape::Check, None, None),
+            PodState::Waiting => (Shape::Clock, Some("waits"), Some(Label::Waits)),
             PodState::Unconfirmed => (
                 Shape::Question,
                 Some("unconfirmed"),

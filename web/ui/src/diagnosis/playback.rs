@@ -79,10 +79,10 @@ pub fn TimelineView(
         .rfind(|frame| frame.at <= *time)
         .map_or(now, |frame| &frame.picture);
     let waits = |node: &NodePicture| {
-        node.disk.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waits)
+        node.volume.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waiting)
     };
     let blocked =
-        matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
+        matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.volume.is_some()));
     let oninput = {
         let time = time.setter();
         move |event: InputEvent| {
@@ -132,12 +132,12 @@ pub fn TimelineView(
 fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html {
     let name_or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
     let (kind, trouble) = match node.state {
-        NodeState::Well if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
+        NodeState::Healthy if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
             (Label::Elsewhere, None)
         }
-        NodeState::Well => (Label::SomeNode, None),
-        NodeState::Silent => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
-        NodeState::Gone => (Label::SomeNode, Some(Label::Gone.text(lang))),
+        NodeState::Healthy => (Label::SomeNode, None),
+        NodeState::Unreachable => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
+        NodeState::Deleted => (Label::SomeNode, Some(Label::Gone.text(lang))),
         NodeState::Unscheduled => (Label::Unscheduled, None),
         NodeState::Storage => (Label::Storage, None),
     };
@@ -149,6 +149,6 @@ fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html
             ..*pod
         })
         .collect();
-    let volume = node.disk.as_ref().map(|disk| name_or(disk, "PV"));
+    let volume = node.volume.as_ref().map(|disk| name_or(disk, "PV"));
     html! { <NodeCard key={index} {lang} name={name_or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
 }

@@ -108,16 +108,17 @@ pub(super) fn pictures(
         },
         _ => return None,
     };
-    let unreachable = diagnostic.cause == Cause::NodeDead && diagnostic.ends != Resolution::Unknown;
+    let unreachable =
+        diagnostic.cause == Cause::NodeDead && diagnostic.resolution != Resolution::Unknown;
     let (holder, holds) = if unreachable {
-        (NodeState::Silent, PodState::Unconfirmed)
+        (NodeState::Unreachable, PodState::Unconfirmed)
     } else {
-        (NodeState::Well, PodState::Uses)
+        (NodeState::Healthy, PodState::Using)
     };
     let card = |node: &str, state, disk: Option<&str>, pod: Option<(&str, PodState)>| NodePicture {
         name: node.into(),
         state,
-        disk: disk.map(Into::into),
+        volume: disk.map(Into::into),
         pods: pod
             .into_iter()
             .map(|(name, state)| PodPicture {
@@ -130,14 +131,14 @@ pub(super) fn pictures(
     let own = |disk| {
         let state = match own_node {
             "" if unscheduled => NodeState::Unscheduled,
-            _ if waiting => NodeState::Well,
+            _ if waiting => NodeState::Healthy,
             _ => holder,
         };
         card(
             own_node,
             state,
             disk,
-            pod.map(|_| (name, if waiting { PodState::Waits } else { holds })),
+            pod.map(|_| (name, if waiting { PodState::Waiting } else { holds })),
         )
     };
     let nodes = match disk {
@@ -175,9 +176,9 @@ pub(super) fn pictures(
     let end = |after: Option<[u64; 2]>| {
         let node = card(
             if moves { "" } else { own_node },
-            NodeState::Well,
+            NodeState::Healthy,
             Some(label),
-            Some((name, PodState::Uses)),
+            Some((name, PodState::Using)),
         );
         let storage = matches!(disk, VolumeLocation::Nowhere | VolumeLocation::Storage)
             .then(|| card("", NodeState::Storage, None, None));
@@ -188,8 +189,8 @@ pub(super) fn pictures(
     };
     Some(Pictures {
         now: Picture { nodes },
-        itself: end(diagnostic.within),
-        ways: diagnostic.ways.iter().map(|fix| end(fix.after)).collect(),
+        without_action: end(diagnostic.within),
+        fixes: diagnostic.fixes.iter().map(|fix| end(fix.after)).collect(),
     })
 }
 

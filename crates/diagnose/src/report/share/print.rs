@@ -58,7 +58,7 @@ pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> S
             };
             format!(
                 "$ kubectl get {} {selection}\n{}",
-                kind.short(),
+                kind.short_name(),
                 table(header, rows, "  ")
             )
         }
@@ -140,7 +140,7 @@ pub(super) fn items(
         ) {
             out.text(format!(
                 "$ kubectl get {} -A\nNo resources found\n",
-                kind.short()
+                kind.short_name()
             ));
         }
     }
@@ -216,7 +216,7 @@ impl Printer<'_> {
         let (header, cells) = all
             .filter_map(|(column, cell)| Some((column, cell?)))
             .unzip();
-        let needed = self.named.contains(&(kind.short(), &meta.name));
+        let needed = self.named.contains(&(kind.short_name(), &meta.name));
         self.items.push(Item {
             needed,
             output: Output::Row {
@@ -230,7 +230,7 @@ impl Printer<'_> {
 
     fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
         let name = self.names.anonymize(&meta.name);
-        let command = format!("$ kubectl describe {} {name}\n", kind.short());
+        let command = format!("$ kubectl describe {} {name}\n", kind.short_name());
         let first = [
             ("Name", Some(name)),
             ("Namespace", self.namespace(&meta.namespace)),
@@ -278,8 +278,9 @@ impl Printer<'_> {
             ("Node", node),
             (
                 "Controlled By",
-                owner
-                    .map(|(kind, name)| format!("{}/{}", kind.short(), self.names.anonymize(name))),
+                owner.map(|(kind, name)| {
+                    format!("{}/{}", kind.short_name(), self.names.anonymize(name))
+                }),
             ),
             (
                 "Conditions",
@@ -482,8 +483,8 @@ impl Printer<'_> {
             };
             let cells = [
                 ("NAMESPACE", self.namespace(&event.namespace)),
-                ("LAST SEEN", Some(ago(event.last))),
-                ("FIRST SEEN", Some(ago(event.first))),
+                ("LAST SEEN", Some(ago(event.last_seen))),
+                ("FIRST SEEN", Some(ago(event.first_seen))),
                 (
                     "TYPE",
                     Some(
@@ -500,7 +501,7 @@ impl Printer<'_> {
                     "OBJECT",
                     Some(format!(
                         "{}/{}",
-                        event.kind.short(),
+                        event.kind.short_name(),
                         self.names.anonymize(&event.name)
                     )),
                 ),

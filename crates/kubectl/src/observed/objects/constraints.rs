@@ -45,7 +45,7 @@ pub struct Constraints {
     pub edited: bool,
     pub(crate) has_deadline: bool,
     /// The pod's `terminationGracePeriodSeconds`.
-    pub grace: u32,
+    pub grace_period_seconds: u32,
     /// Whether the pod has an `emptyDir` volume, whose contents an eviction deletes.
     pub has_empty_dir: bool,
     /// Whether a `hostPath` volume is written to or must already exist, which ties the pod to its
@@ -72,7 +72,7 @@ impl Constraints {
     }
 
     /// Returns how long the pod tolerates an unreachable node.
-    pub fn tolerates(&self) -> NoExecuteToleration {
+    pub fn unreachable_toleration(&self) -> NoExecuteToleration {
         let toleration = |key, value| {
             self.scheduling
                 .toleration(key, value, TaintEffect::NoExecute)

@@ -22,9 +22,9 @@ pub struct Event {
     /// The parsed message.
     pub message: Message,
     /// When it was last seen.
-    pub last: When,
+    pub last_seen: When,
     /// When it was first seen.
-    pub first: When,
+    pub first_seen: When,
     /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does;
     /// then `first_seen` is only a lower bound.
     pub count: Option<u32>,
@@ -36,20 +36,20 @@ pub struct Event {
 
 impl Event {
     /// Returns whether it is too old to be about an ongoing error.
-    pub fn outdated(&self) -> bool {
-        self.last.ago > Some(REPEAT_INTERVAL)
+    pub fn is_outdated(&self) -> bool {
+        self.last_seen.ago > Some(REPEAT_INTERVAL)
     }
 
     /// Returns whether it reports a failure with an unrecognized message.
-    pub fn unrecognized_failure(&self) -> bool {
+    pub fn is_unrecognized_failure(&self) -> bool {
         self.message.kind == MessageKind::Other && self.reason.contains("Failed")
     }
 
     /// Returns whether it is known to have last occurred before `other`.
-    pub fn older_than(&self, other: &Event) -> bool {
-        self.last
+    pub fn is_older_than(&self, other: &Event) -> bool {
+        self.last_seen
             .ago
-            .zip(other.last.ago)
+            .zip(other.last_seen.ago)
             .is_some_and(|(ours, theirs)| ours > theirs)
     }
 }

@@ -20,7 +20,7 @@ pub struct Meta {
     /// Whether the input has its `kubectl describe` output, down to the events.
     pub described: bool,
     /// Whether the input has its YAML or JSON as stored by the API server.
-    pub dumped: bool,
+    pub has_manifest: bool,
     /// The paths of its fields that the simulator does not model. A pod has them in its
     /// constraints.
     pub unmodelled: Vec<String>,

@@ -13,7 +13,7 @@ objects! {
         /// `spec.taints`
         taints: Option<Vec<Fact<NodeTaint>>>,
         /// The last transition time of its Ready condition.
-        since: When,
+        last_transition: When,
         /// In a hypothetical state, whether the scheduler filters it out for the blocked pod for a
         /// reason other than storage.
         filtered_out: bool,
@@ -24,7 +24,7 @@ objects! {
         /// Its labels.
         labels: Vec<(String, String)>,
         /// Its `status.volumesInUse`.
-        in_use: Option<Vec<Fact<String>>>,
+        volumes_in_use: Option<Vec<Fact<String>>>,
         /// The CSI drivers that are registered on it, each with its volume limit.
         drivers: Option<Fact<Vec<(String, Option<u32>)>>>,
     }

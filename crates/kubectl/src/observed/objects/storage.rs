@@ -107,7 +107,7 @@ objects! {
     /// A CSIDriver.
     Driver: CsiDriver {
         /// Whether its volumes have to be attached.
-        attaches: Option<bool>,
+        attach_required: Option<bool>,
     }
 }
 

@@ -46,7 +46,7 @@ objects! {
         /// The node on which lower-priority pods are being preempted for it (`nominatedNodeName`).
         nominated: TextFact,
         /// When its last container terminated.
-        ended: Option<When>,
+        finished_at: Option<When>,
         /// Whether its containers are ready but the pod is not, as on an unreachable node.
         node_unreachable: Option<Fact<bool>>,
         /// Its `nodeSelector`.
@@ -58,7 +58,7 @@ objects! {
         /// The reason why it is not scheduled, or why a container is waiting.
         message: TextFact,
         /// Whether a scheduler has ever processed it.
-        considered: Option<bool>,
+        seen_by_scheduler: Option<bool>,
         /// Whether `kubectl describe node` lists it among the non-terminated pods.
         listed_by_node: bool,
         /// Its other scheduling, admission and eviction constraints.
@@ -223,7 +223,7 @@ impl Workload {
     }
 
     /// Whether a pod is known to come from the current template.
-    pub fn created(&self, pod: &Pod) -> bool {
+    pub fn is_source_of(&self, pod: &Pod) -> bool {
         match pod.controller() {
             Some((Kind::StatefulSet, _)) => {
                 self.update_revision.is_some()

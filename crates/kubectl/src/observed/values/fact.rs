@@ -131,9 +131,9 @@ impl When {
     }
 
     pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
-        if let (None, Some(index), Some(now)) = (self.ago, self.at, now) {
+        if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
             (self.ago, self.uncertainty) =
-                (Some(u64::try_from(now - index).unwrap_or(0)), uncertainty);
+                (Some(u64::try_from(now - at).unwrap_or(0)), uncertainty);
         }
     }
 }

@@ -84,14 +84,14 @@ impl Kind {
     pub fn object(self, name: &str) -> String {
         format!(
             "{}/{}",
-            self.short(),
+            self.short_name(),
             placeholder::or(placeholder::observed_name(name), "?")
         )
     }
 
     /// Returns the name of the kind for use in kubectl commands.
     #[must_use]
-    pub const fn short(self) -> &'static str {
+    pub const fn short_name(self) -> &'static str {
         match self {
             Kind::Pod => "pod",
             Kind::Pvc => "pvc",

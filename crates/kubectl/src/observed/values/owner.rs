@@ -30,6 +30,6 @@ impl Owner {
 
 impl fmt::Display for Owner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.kind.short(), self.name)
+        write!(f, "{}/{}", self.kind.short_name(), self.name)
     }
 }

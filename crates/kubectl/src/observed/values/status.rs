@@ -211,10 +211,10 @@ impl From<&str> for NodeStatus {
     fn from(text: &str) -> Self {
         // In a damaged table, the next column can run into this one.
         let readiness = match text.split(',').next().unwrap_or_default() {
-            suffix if suffix.starts_with("Ready") => Readiness::Ready,
-            suffix if suffix.starts_with("NotReady") => Readiness::NotReady,
-            suffix if suffix.starts_with("Unknown") => Readiness::Unknown,
-            suffix => Readiness::Other(suffix.into()),
+            word if word.starts_with("Ready") => Readiness::Ready,
+            word if word.starts_with("NotReady") => Readiness::NotReady,
+            word if word.starts_with("Unknown") => Readiness::Unknown,
+            word => Readiness::Other(word.into()),
         };
         Self {
             readiness,

@@ -42,7 +42,7 @@ impl Constraints {
                 .is_some(),
             edited: pod.parsed_at::<u64>(&["metadata", "generation"]) > Some(1),
             has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
-            grace: spec
+            grace_period_seconds: spec
                 .parsed_at(&["terminationGracePeriodSeconds"])
                 .unwrap_or(30),
             has_empty_dir: volumes

@@ -130,7 +130,7 @@ fn is_identifying(text: &str) -> bool {
 }
 
 fn starts_flow(lines: &[Line<'_>]) -> bool {
-    let is_bracket = |letter| matches!(letter, '{' | '[' | ' ');
+    let is_bracket = |c| matches!(c, '{' | '[' | ' ');
     let Some(first) = lines
         .first()
         .map(|line| content(line.trimmed()))

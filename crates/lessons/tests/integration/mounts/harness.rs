@@ -32,13 +32,13 @@ pub(crate) fn linux_template(id: &str) -> Template {
 }
 
 impl Harness {
-    pub(crate) fn new(template: Template, access: MountMethod) -> Harness {
-        Harness::with_options(template, access, true, false)
+    pub(crate) fn new(template: Template, mount_method: MountMethod) -> Harness {
+        Harness::with_options(template, mount_method, true, false)
     }
 
     pub(crate) fn with_options(
         template: Template,
-        access: MountMethod,
+        mount_method: MountMethod,
         shared: bool,
         squash: bool,
     ) -> Harness {
@@ -47,7 +47,7 @@ impl Harness {
             setup.template,
             setup.storage.mount_method,
             setup.storage.root_squash,
-        ) = (template, access, squash);
+        ) = (template, mount_method, squash);
         setup.nodes.truncate(1);
         setup.nodes[0].shared_mounts = shared;
         let mut world = World::new(setup);
@@ -152,10 +152,10 @@ impl Harness {
         })
     }
 
-    pub(crate) fn signal_ready(&mut self, mark: ReadyLocation) {
+    pub(crate) fn signal_ready(&mut self, location: ReadyLocation) {
         self.apply(Command::SignalReady {
             pod: self.pod,
-            mark,
+            location,
         });
     }
 
@@ -163,7 +163,7 @@ impl Harness {
     pub(crate) fn start_agent(&mut self, pod: PodId) {
         self.apply(Command::SignalReady {
             pod,
-            mark: ReadyLocation::Directory,
+            location: ReadyLocation::Directory,
         });
         self.apply(Command::WakeAgent { pod });
     }
@@ -172,10 +172,10 @@ impl Harness {
         self.try_apply(Command::Write { pod })
     }
 
-    pub(crate) fn tamper(&mut self, tamper_kind: TamperAction) -> &'static str {
+    pub(crate) fn tamper(&mut self, action: TamperAction) -> &'static str {
         self.try_apply(Command::Tamper {
             pod: self.pod,
-            action: tamper_kind,
+            action,
         })
     }
 

@@ -1,7 +1,7 @@
 //! Maps each row ID to its steps and to the measurements that the model can reproduce.
 
 use super::harness::{Harness, linux_template};
-use super::storage::{nfs, others};
+use super::storage::{miscellaneous, nfs};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::{
     Command, Event, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Runtime,
@@ -33,7 +33,7 @@ pub(crate) fn replay(id: &str, result: &Value) -> Comparisons {
             tampering(id, result, &mut comparisons)
         }
         _ if id.starts_with("NFSv") => nfs(id, result, &mut comparisons),
-        _ => others(id, result, &mut comparisons),
+        _ => miscellaneous(id, result, &mut comparisons),
     }
     comparisons
 }
@@ -75,12 +75,12 @@ fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
         .trim_start_matches("RM-")
         .trim_end_matches("-go119")
         .trim_end_matches("-go124");
-    let access = if kind == "sub-direct-fs" {
+    let mount_method = if kind == "sub-direct-fs" {
         MountMethod::Nfs
     } else {
         MountMethod::Bind
     };
-    let mut harness = Harness::new(linux_template("rslave"), access);
+    let mut harness = Harness::new(linux_template("rslave"), mount_method);
     let (a, b) = (harness.volume("a", 4, true), harness.volume("b", 2, true));
     let two = ["stack2-umount1-diff", "stack2-umount0", "ro-over-rw"].contains(&kind);
     let sub = MountTarget::Subdirectory;
@@ -125,7 +125,7 @@ fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
         "symlink" => {
             harness.apply(Command::SignalReady {
                 pod: harness.pod,
-                mark: ReadyLocation::Directory,
+                location: ReadyLocation::Directory,
             });
             compare(
                 comparisons,

@@ -176,12 +176,12 @@ pub(crate) fn nfs(id: &str, result: &Value, comparisons: &mut Comparisons) {
 }
 
 fn stack(kind: &str, result: &Value, comparisons: &mut Comparisons) {
-    let access = if kind == "STACK" {
+    let mount_method = if kind == "STACK" {
         MountMethod::Nfs
     } else {
         MountMethod::Bind
     };
-    let mut harness = Harness::new(linux_template("rslave"), access);
+    let mut harness = Harness::new(linux_template("rslave"), mount_method);
     let (a, b) = (harness.volume("a", 1, true), harness.volume("b", 1, true));
     harness.bind(a);
     harness.bind(a);
@@ -349,7 +349,7 @@ fn down(harness: &mut Harness, result: &Value, comparisons: &mut Comparisons) {
     );
 }
 
-pub(crate) fn others(id: &str, result: &Value, comparisons: &mut Comparisons) {
+pub(crate) fn miscellaneous(id: &str, result: &Value, comparisons: &mut Comparisons) {
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
     let volume = harness.volume("a", 1, true);
     let pod = harness.pod;
@@ -527,17 +527,17 @@ pub(crate) fn others(id: &str, result: &Value, comparisons: &mut Comparisons) {
     }
 }
 
-fn timing_of(access: MountMethod, stretch: Phase) -> tsunagu_model::time::Timing {
-    let parts = latency::warm_start(access, 1_000, ReadyLocation::Directory);
+fn timing_of(mount_method: MountMethod, phase: Phase) -> tsunagu_model::time::Timing {
+    let parts = latency::warm_start(mount_method, 1_000, ReadyLocation::Directory);
     parts
         .iter()
-        .find(|entry| entry.phase == stretch)
+        .find(|entry| entry.phase == phase)
         .unwrap()
         .duration
 }
 
-fn within(access: MountMethod, stretch: Phase, millis: &Value) -> bool {
-    let timing = timing_of(access, stretch);
+fn within(mount_method: MountMethod, phase: Phase, millis: &Value) -> bool {
+    let timing = timing_of(mount_method, phase);
     let millis = millis.as_f64().unwrap();
     timing.earliest.0 as f64 <= millis && millis <= timing.latest.0 as f64
 }

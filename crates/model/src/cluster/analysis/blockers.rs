@@ -150,7 +150,7 @@ impl World {
             .filter(|_| self.api_outage_since.is_some())
         {
             last.resolution = Resolution::WithNext;
-            chain.push_resolved(
+            chain.push_with_resolution(
                 Rule::ApiNotWritable,
                 ObjectRefs::default(),
                 Resolution::Never,
@@ -177,7 +177,7 @@ impl World {
             .heartbeat_missing_since(node)
             .filter(|_| pod.phase == PodPhase::Running && node.ready())
         {
-            chain.push_resolved(
+            chain.push_with_resolution(
                 Rule::NodeMonitorGracePeriod,
                 refs,
                 Resolution::after(since, self.timings.node_unreachable),
@@ -189,7 +189,7 @@ impl World {
             .filter(|_| !pod.process_running && node.is_reachable())
         {
             if !self.explain_stall(Operation::Start(id), Some(node_id), chain) {
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::ContainerCreating,
                     refs,
                     Resolution::after(since, self.timings.container_start),
@@ -208,7 +208,7 @@ impl World {
         let resolution = node
             .heartbeat_resumes_at
             .map_or(Resolution::Never, |time| Resolution::Between(time, time));
-        chain.push_resolved(Rule::NodeUnreachable, refs, resolution);
+        chain.push_with_resolution(Rule::NodeUnreachable, refs, resolution);
     }
 
     /// Appends the reason why a pod is stuck Terminating.
@@ -247,7 +247,7 @@ impl World {
                 Resolution::Between(time, time + resolution)
             })
         };
-        chain.push_resolved(Rule::TerminationUnconfirmed, refs, resolution);
+        chain.push_with_resolution(Rule::TerminationUnconfirmed, refs, resolution);
     }
 
     /// Appends the reason why a pod on an unreachable node has not been evicted yet.
@@ -262,18 +262,18 @@ impl World {
         match (pod.spec.unreachable_toleration, node.no_execute_since) {
             _ if node.removed_at.is_some() => {
                 let since = node.removed_at.unwrap_or_default();
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::NodeDeleted,
                     refs(),
                     Resolution::after(since, self.timings.orphaned_pod_gc),
                 );
             }
             (NoExecuteToleration::Forever, _) => {
-                chain.push_resolved(Rule::TaintTolerated, refs(), Resolution::Never)
+                chain.push_with_resolution(Rule::TaintTolerated, refs(), Resolution::Never)
             }
             (NoExecuteToleration::For(toleration), Some(since)) => {
                 let time = since.max(pod.node.map_or(since, |(_, bound_at)| bound_at)) + toleration;
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::TaintTolerated,
                     refs(),
                     Resolution::Between(time, time),
@@ -282,11 +282,11 @@ impl World {
             (_, None)
                 if zone.is_some_and(|zone_status| zone_status.eviction_interval.is_none()) =>
             {
-                chain.push_resolved(Rule::EvictionStopped, refs(), Resolution::Never);
+                chain.push_with_resolution(Rule::EvictionStopped, refs(), Resolution::Never);
             }
             (NoExecuteToleration::For(toleration), None) => {
                 let time = self.now + toleration;
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::TaintTolerated,
                     refs(),
                     Resolution::Between(time, time + Millis::secs(10)),
@@ -309,7 +309,7 @@ impl World {
             return;
         }
         if let Some(since) = pod.missed_event_at.filter(|_| self.find_node(id).is_ok()) {
-            chain.push_resolved(
+            chain.push_with_resolution(
                 Rule::SchedulerEventMissed,
                 ObjectRefs::pod(id),
                 Resolution::after(since, self.timings.scheduler_flush),
@@ -364,9 +364,11 @@ impl World {
                 chain.push(Rule::SourceNotReady, ObjectRefs::claim(id));
                 self.explain_data_source(claim, chain);
             }
-            (Some(rule), _) => chain.push_resolved(rule, ObjectRefs::claim(id), Resolution::Never),
+            (Some(rule), _) => {
+                chain.push_with_resolution(rule, ObjectRefs::claim(id), Resolution::Never)
+            }
             (None, Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _))) => {
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::VolumesPending,
                     ObjectRefs::claim(id),
                     Resolution::Between(time, time),
@@ -395,7 +397,7 @@ impl World {
                 let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
                 match self.claims_of(pod).flatten().find(unbound) {
                     Some(claim) => self.explain_unbound_claim(claim, chain),
-                    None => chain.push_resolved(
+                    None => chain.push_with_resolution(
                         Rule::ClaimMissing,
                         ObjectRefs::pod(id),
                         Resolution::Never,
@@ -407,7 +409,7 @@ impl World {
                     .status_dirty_since
                     .unwrap_or(self.now)
                     .max(node.connected_since);
-                chain.push_resolved(
+                chain.push_with_resolution(
                     rule,
                     refs,
                     Resolution::after(since, self.timings.node_status_update),
@@ -419,18 +421,18 @@ impl World {
             }
             (Rule::NodeDeleted, _) => {
                 let removed_at = node.removed_at.unwrap_or_default();
-                chain.push_resolved(
+                chain.push_with_resolution(
                     rule,
                     refs,
                     Resolution::after(removed_at, self.timings.orphaned_pod_gc),
                 );
             }
-            (Rule::ReadWriteOncePodInUse, Some(volume)) => chain.push_resolved(
+            (Rule::ReadWriteOncePodInUse, Some(volume)) => chain.push_with_resolution(
                 rule,
                 refs.with_holder(None, self.pods_mounting(volume, node).next()),
                 Resolution::Never,
             ),
-            _ => chain.push_resolved(rule, refs, Resolution::Never),
+            _ => chain.push_with_resolution(rule, refs, Resolution::Never),
         }
     }
 
@@ -456,13 +458,13 @@ impl World {
         }
         let holder = self
             .attachments_of(volume)
-            .find(|item| item.attached_in_backend && item.node != node);
+            .find(|attachment| attachment.attached_in_backend && attachment.node != node);
         match (last_error, holder) {
             (Some(rule), Some(other)) => {
                 chain.push(rule, refs().with_holder(Some(other.node), None));
                 match other.last_error {
                     Some(rule) => {
-                        chain.push_resolved(
+                        chain.push_with_resolution(
                             rule,
                             ObjectRefs::volume(volume).with_node(Some(other.node)),
                             Resolution::Never,
@@ -474,16 +476,24 @@ impl World {
             (Some(Rule::CallFailed), None) => {
                 chain.push(Rule::CallFailed, refs());
                 if !self.explain_pending_call(volume, node, chain) {
-                    chain.push_resolved(Rule::BackOff, refs(), self.next_reconcile_resolution());
+                    chain.push_with_resolution(
+                        Rule::BackOff,
+                        refs(),
+                        self.next_reconcile_resolution(),
+                    );
                 }
             }
             (Some(rule), None) if rule != Rule::PublishedToAnotherNode => {
-                chain.push_resolved(rule, refs(), Resolution::Never)
+                chain.push_with_resolution(rule, refs(), Resolution::Never)
             }
             // Nothing holds the volume any more, so the attach will be retried.
             (_, None) | (None, _) => {
                 if !self.explain_pending_call(volume, node, chain) {
-                    chain.push_resolved(Rule::BackOff, refs(), self.next_reconcile_resolution());
+                    chain.push_with_resolution(
+                        Rule::BackOff,
+                        refs(),
+                        self.next_reconcile_resolution(),
+                    );
                 }
             }
         }
@@ -502,7 +512,12 @@ impl World {
     /// Returns the pods on a node that have the volume mounted.
     fn pods_mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
         let has_mounted = move |pod: &Pod| {
-            pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|item| *item == volume)
+            pod.mounted_at.is_some()
+                && pod
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .any(|mounted| *mounted == volume)
         };
         node.pods
             .iter()
@@ -537,7 +552,7 @@ impl World {
                 .in_use_mismatch_since
                 .filter(|_| node.status_dirty_since.is_none())
             {
-                chain.push_resolved(
+                chain.push_with_resolution(
                     Rule::StillInUse,
                     refs,
                     Resolution::after(mismatch_since, self.timings.node_status_report),
@@ -563,7 +578,7 @@ impl World {
                     + RECONCILER_LOOP_PERIOD,
             )
         };
-        chain.push_resolved(Rule::StillInUse, refs, resolution);
+        chain.push_with_resolution(Rule::StillInUse, refs, resolution);
     }
 
     /// Appends the reason why a pod keeps a volume that another pod waits for.
@@ -584,9 +599,9 @@ impl World {
             Some(owner) => {
                 chain.push(Rule::StillDesired, refs);
                 let refs = ObjectRefs::workload(owner.workload).with_holder(None, Some(user));
-                chain.push_resolved(Rule::RolloutWaiting, refs, Resolution::Never);
+                chain.push_with_resolution(Rule::RolloutWaiting, refs, Resolution::Never);
             }
-            None => chain.push_resolved(Rule::StillDesired, refs, Resolution::Never),
+            None => chain.push_with_resolution(Rule::StillDesired, refs, Resolution::Never),
         }
     }
 
@@ -622,7 +637,7 @@ impl World {
         } else {
             Rule::OperationPending
         };
-        chain.push_resolved(rule, refs, Resolution::after(in_flight.started_at, timing));
+        chain.push_with_resolution(rule, refs, Resolution::after(in_flight.started_at, timing));
         true
     }
 
@@ -652,7 +667,7 @@ impl World {
             Some(since) => Resolution::after(since, operation.backoff()),
             None => Resolution::Never,
         };
-        chain.push_resolved(
+        chain.push_with_resolution(
             Rule::Stalled,
             operation.object_refs().with_node(node),
             resolution,

@@ -53,10 +53,15 @@ pub(crate) struct BlockerChain {
 impl BlockerChain {
     /// Appends a blocker that resolves with the next one.
     pub(crate) fn push(&mut self, rule: Rule, refs: ObjectRefs) {
-        self.push_resolved(rule, refs, Resolution::WithNext);
+        self.push_with_resolution(rule, refs, Resolution::WithNext);
     }
 
-    pub(crate) fn push_resolved(&mut self, rule: Rule, refs: ObjectRefs, resolution: Resolution) {
+    pub(crate) fn push_with_resolution(
+        &mut self,
+        rule: Rule,
+        refs: ObjectRefs,
+        resolution: Resolution,
+    ) {
         let blocker = Blocker {
             rule,
             refs,

@@ -24,7 +24,7 @@ pub enum LossKind {
     /// detached.
     Deleted,
     /// It will be deleted as soon as no pod holds its PVC. See [`World::is_pending_deletion`].
-    Doomed,
+    PendingDeletion,
     /// Its PVC was recreated and bound to another volume, so pods start without their data.
     Replaced,
     /// Two processes write to it at once, although its access mode or their StatefulSet allows only
@@ -35,8 +35,8 @@ pub enum LossKind {
 impl LossKind {
     /// Returns `true` if the PV and its backing storage are deleted, now or later.
     #[must_use]
-    pub const fn deletes(self) -> bool {
-        matches!(self, LossKind::Deleted | LossKind::Doomed)
+    pub const fn is_deletion(self) -> bool {
+        matches!(self, LossKind::Deleted | LossKind::PendingDeletion)
     }
 }
 
@@ -51,7 +51,7 @@ impl World {
     pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
         let kinds = [
             LossKind::Deleted,
-            LossKind::Doomed,
+            LossKind::PendingDeletion,
             LossKind::Replaced,
             LossKind::ConcurrentWriters,
         ];
@@ -67,8 +67,8 @@ impl World {
     /// owned by a pod that is. Such a deletion cannot be canceled; only changing the policy saves
     /// the data.
     #[must_use]
-    pub fn is_doomed(&self, id: VolumeId) -> bool {
-        let garbage = |claim: &Claim| {
+    pub fn is_pending_deletion(&self, id: VolumeId) -> bool {
+        let has_deleted_owner = |claim: &Claim| {
             claim
                 .owning_pod
                 .is_some_and(|pod| !self.pods[pod.index()].is_active())
@@ -78,7 +78,7 @@ impl World {
             .filter(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Delete);
         let claim = volume.and_then(|volume| self.claim(volume.claim?));
         claim.is_some_and(|claim| {
-            !claim.removed && (claim.deletion_timestamp.is_some() || garbage(claim))
+            !claim.removed && (claim.deletion_timestamp.is_some() || has_deleted_owner(claim))
         })
     }
 
@@ -91,7 +91,7 @@ impl World {
                 volume.should_delete_backing_volume()
                     || !volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete
             }
-            LossKind::Doomed => self.is_doomed(loss.volume),
+            LossKind::PendingDeletion => self.is_pending_deletion(loss.volume),
             LossKind::Replaced => self.replacement(loss.volume, before).is_some(),
             LossKind::ConcurrentWriters => {
                 volume.damage() == Some(Damage::ConcurrentWriters)
@@ -134,7 +134,7 @@ impl World {
 
 #[cfg(test)]
 mod tests {
-    use super::LossKind::{self, ConcurrentWriters, Deleted, Doomed, Replaced};
+    use super::LossKind::{self, ConcurrentWriters, Deleted, PendingDeletion, Replaced};
     use crate::Model;
     use crate::cluster::{ClaimId, Command, PodId, TaintEffect, VolumeId, World, examples};
     use crate::time::Millis;
@@ -172,7 +172,7 @@ mod tests {
             restart,
         ];
         assert_eq!(losses(&commands[2..]), []);
-        assert_eq!(losses(&commands[1..2]), [Doomed]);
+        assert_eq!(losses(&commands[1..2]), [PendingDeletion]);
         assert_eq!(losses(&commands[1..]), [Deleted, Replaced]);
         assert_eq!(losses(&commands), [Replaced]);
     }

@@ -100,9 +100,9 @@ impl World {
     }
 
     fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
-        self.attachments_of(id).find(|candidate| {
+        self.attachments_of(id).find(|attachment| {
             self.controller
-                .scheduled_pods(candidate.node, id)
+                .scheduled_pods(attachment.node, id)
                 .is_empty()
         })
     }
@@ -148,7 +148,7 @@ impl World {
         let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else {
             return Vec::new();
         };
-        let node = self.stale_attachment(id).map(|candidate| candidate.node);
+        let node = self.stale_attachment(id).map(|attachment| attachment.node);
         if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
             match self.volume_delete_blocker(id) {
                 Some(rule) => chain.push(

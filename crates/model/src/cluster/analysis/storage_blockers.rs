@@ -6,7 +6,7 @@ use crate::cluster::api::id::{ClaimId, SnapshotId};
 use crate::cluster::api::object::{Claim, DriverCall};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::api::spec::{ExpansionSupport, Source};
+use crate::cluster::api::spec::{DataSource, ExpansionSupport};
 use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
@@ -22,12 +22,12 @@ impl World {
             return;
         }
         if driver.expansion == ExpansionSupport::Never {
-            chain.push_resolved(Rule::NoResizer, refs, Resolution::Never);
+            chain.push_with_resolution(Rule::NoResizer, refs, Resolution::Never);
         } else if volume.spec.size < claim.spec.size {
             match (claim.last_error, claim.driver_call) {
-                (Some(rule), _) => chain.push_resolved(rule, refs, Resolution::Never),
+                (Some(rule), _) => chain.push_with_resolution(rule, refs, Resolution::Never),
                 (None, Some(DriverCall::InFlight(end))) => {
-                    chain.push_resolved(Rule::Resizing, refs, Resolution::Between(end, end))
+                    chain.push_with_resolution(Rule::Resizing, refs, Resolution::Between(end, end))
                 }
                 (None, _) => {}
             }
@@ -38,13 +38,17 @@ impl World {
                 .min();
             match mounted {
                 Some(_) if driver.expansion == ExpansionSupport::Offline => {
-                    chain.push_resolved(Rule::OfflineExpansionOnly, refs, Resolution::Never);
+                    chain.push_with_resolution(Rule::OfflineExpansionOnly, refs, Resolution::Never);
                 }
                 Some(since) => {
                     let resolution = Resolution::after(since, self.timings.node_expand);
-                    chain.push_resolved(Rule::FileSystemResizePending, refs, resolution);
+                    chain.push_with_resolution(Rule::FileSystemResizePending, refs, resolution);
                 }
-                None => chain.push_resolved(Rule::FileSystemResizePending, refs, Resolution::Never),
+                None => chain.push_with_resolution(
+                    Rule::FileSystemResizePending,
+                    refs,
+                    Resolution::Never,
+                ),
             }
         }
     }
@@ -53,12 +57,12 @@ impl World {
     pub(crate) fn explain_data_source(&self, claim: &Claim, chain: &mut BlockerChain) {
         let namespace = &claim.spec.namespace;
         match &claim.spec.data_source {
-            Some(Source::Snapshot(name)) => {
+            Some(DataSource::Snapshot(name)) => {
                 if let Some(id) = self.snapshot_named(namespace, name) {
                     self.explain_snapshot(id, chain);
                 }
             }
-            Some(Source::Claim(name)) => {
+            Some(DataSource::Claim(name)) => {
                 if let Some(id) = self.claim_named(namespace, name) {
                     self.explain_claim(id, chain);
                 }
@@ -82,7 +86,7 @@ impl World {
         let Some(snapshot) = existing else { return };
         let refs = ObjectRefs::snapshot(id);
         if let Some(DriverCall::InFlight(time)) = snapshot.driver_call {
-            chain.push_resolved(
+            chain.push_with_resolution(
                 Rule::SnapshotInProgress,
                 refs,
                 Resolution::Between(time, time),
@@ -97,7 +101,7 @@ impl World {
                 self.explain_unbound_claim(claim, chain);
             }
         } else if let Some(rule) = snapshot.last_error {
-            chain.push_resolved(rule, refs, Resolution::Never);
+            chain.push_with_resolution(rule, refs, Resolution::Never);
         }
     }
 }

@@ -307,9 +307,13 @@ pub enum EventKind {
     /// All nodes in all zones are unreachable, so evictions have stopped.
     EvictionStopped,
     /// The out-of-service taint was added to a node.
-    OutOfService,
-    /// The out-of-service taint, or another taint set by a user, was removed from a node.
-    InService,
+    OutOfServiceTaintAdded,
+    /// The out-of-service taint was removed from a node.
+    OutOfServiceTaintRemoved,
+    /// Another taint was removed from a node.
+    TaintRemoved,
+    /// A ResourceQuota was deleted.
+    QuotaDeleted,
     /// A node was cordoned.
     Cordoned,
     /// A node was uncordoned.

@@ -225,8 +225,6 @@ pub struct Claim {
     pub last_error: Option<Rule>,
     /// When the PV controller next syncs the PVC after a change.
     pub(crate) next_sync_at: Option<Millis>,
-    /// Whether the event that the PVC is waiting has been reported.
-    pub(crate) pending_reported: bool,
     /// `deletionTimestamp`
     pub deletion_timestamp: Option<Millis>,
     /// The pod in its `ownerReferences`, with which it is garbage-collected.

@@ -104,8 +104,8 @@ impl Quantity {
 
     /// Creates a quantity from a number of bytes.
     #[must_use]
-    pub fn from_bytes(from_bytes: u64) -> Quantity {
-        let (mut digits, mut rest) = (Vec::new(), from_bytes);
+    pub fn from_bytes(bytes: u64) -> Quantity {
+        let (mut digits, mut rest) = (Vec::new(), bytes);
         while rest > 0 {
             digits.insert(0, (rest % 10) as u8);
             rest /= 10;
@@ -218,9 +218,9 @@ impl Quantity {
     }
 
     fn cmp_magnitude(&self, other: &Quantity) -> Ordering {
-        let magnitude = |item: &Quantity| match item.digits.len() as i64 {
+        let magnitude = |quantity: &Quantity| match quantity.digits.len() as i64 {
             0 => i64::MIN,
-            count => count + item.exponent,
+            count => count + quantity.exponent,
         };
         magnitude(self)
             .cmp(&magnitude(other))

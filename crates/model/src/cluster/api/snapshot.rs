@@ -20,7 +20,7 @@ pub struct SnapshotClass {
     /// `deletionPolicy`
     pub deletion_policy: ReclaimPolicy,
     /// Whether this is the default class for snapshots of the driver's volumes.
-    pub default: bool,
+    pub is_default: bool,
 }
 
 /// The spec of a VolumeSnapshot.

@@ -328,7 +328,7 @@ pub struct ClaimSpec {
     /// `volumeMode: Block`
     pub block: bool,
     /// `dataSource`: the snapshot or PVC to copy.
-    pub data_source: Option<Source>,
+    pub data_source: Option<DataSource>,
     /// `volumeAttributesClassName`
     pub attributes_class: Option<Name>,
     /// `selector`: the labels that the PV must have.
@@ -477,7 +477,7 @@ pub enum WorkloadKind {
 
 /// The `dataSource` of a PVC, in the same namespace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Source {
+pub enum DataSource {
     /// A VolumeSnapshot.
     Snapshot(Name),
     /// A PVC to clone.

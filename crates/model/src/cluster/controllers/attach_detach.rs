@@ -10,7 +10,7 @@
 //! volume is detached.
 
 use super::sidecar_backoff::MAX_INTERVAL;
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
@@ -28,14 +28,14 @@ use alloc::vec::Vec;
 const NODE_READ_LATENCY: Millis = Millis(10);
 
 impl World {
-    pub(crate) fn plan_attach(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_attach_detach(&self, queue: &mut WorkQueue) {
         for in_flight in &self.in_flight_calls {
-            plans.add(
+            queue.add(
                 Some(in_flight.ends_at),
                 ControllerAction::CompleteCall(in_flight.call),
             );
         }
-        plans.add(
+        queue.add(
             self.next_reconcile_at(),
             ControllerAction::ReconcileAttachments,
         );
@@ -164,11 +164,11 @@ impl World {
             );
         }
         for call in result.calls {
-            self.begin_call(call, log);
+            self.start_call(call, log);
         }
     }
 
-    fn begin_call(&mut self, call: AttachOperation, log: &mut EventLog) {
+    fn start_call(&mut self, call: AttachOperation, log: &mut EventLog) {
         let AttachOperation {
             kind, volume, node, ..
         } = call;
@@ -231,7 +231,7 @@ impl World {
             && node.volumes_in_use.contains(&call.volume)
     }
 
-    pub(crate) fn end_call(&mut self, call: &AttachOperation, log: &mut EventLog) {
+    pub(crate) fn complete_call(&mut self, call: &AttachOperation, log: &mut EventLog) {
         let Some(index) = self
             .in_flight_calls
             .iter()

@@ -209,13 +209,16 @@ impl World {
     /// diagram does not have.
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
-        let attaches = self.is_attachable(volume);
+        let attachable = self.is_attachable(volume);
         let attached = self
             .attachment_index(volume, node)
-            .is_ok_and(|at| self.attachments[at].attached_in_backend);
-        match (self.is_published(volume, node, None), attached || !attaches) {
+            .is_ok_and(|index| self.attachments[index].attached_in_backend);
+        match (
+            self.is_published(volume, node, None),
+            attached || !attachable,
+        ) {
             (true, reachable) => reachable.then_some(VolumeState::Published),
-            (false, true) if attaches => Some(VolumeState::NodeReady),
+            (false, true) if attachable => Some(VolumeState::NodeReady),
             (false, _) => Some(VolumeState::Created),
         }
     }

@@ -10,7 +10,7 @@
 pub(crate) mod page_cache;
 pub(crate) mod writers;
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
@@ -24,13 +24,13 @@ use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
 impl World {
-    pub(crate) fn plan_kubelets(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_kubelets(&self, queue: &mut WorkQueue) {
         for (id, node) in self.nodes() {
-            plans.add(
+            queue.add(
                 self.heartbeat_resumes_at(id),
                 ControllerAction::ResumeHeartbeat(id),
             );
-            plans.add(
+            queue.add(
                 self.volume_report_at(id),
                 ControllerAction::ReportVolumesInUse(id),
             );
@@ -38,16 +38,16 @@ impl World {
                 continue;
             }
             if !self.disks.is_empty() {
-                plans.add(self.write_back_at(id), ControllerAction::WriteBack(id));
+                queue.add(self.write_back_at(id), ControllerAction::WriteBack(id));
             }
             for &pod in &node.pods {
                 let is_steady =
                     self.pods[pod.index()].process_running && self.pods[pod.index()].is_active();
                 if !is_steady {
-                    plans.add(self.mount_at(pod), ControllerAction::Mount(pod));
-                    plans.add(self.start_at(pod), ControllerAction::StartContainer(pod));
-                    plans.add(self.stop_at(pod), ControllerAction::StopContainer(pod));
-                    plans.add(self.unmount_at(pod), ControllerAction::Unmount(pod));
+                    queue.add(self.mount_at(pod), ControllerAction::Mount(pod));
+                    queue.add(self.start_at(pod), ControllerAction::StartContainer(pod));
+                    queue.add(self.stop_at(pod), ControllerAction::StopContainer(pod));
+                    queue.add(self.unmount_at(pod), ControllerAction::Unmount(pod));
                 }
             }
         }
@@ -303,7 +303,7 @@ impl World {
         let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
         let mounted = pod.mounted_at.take().is_some();
-        let (node, gone, terminating) =
+        let (node, removed, terminating) =
             (pod.node_id(), pod.removed, pod.deletion_timestamp.is_some());
         if mounted {
             self.record_event(
@@ -315,7 +315,7 @@ impl World {
             self.flush_on_last_unmount(id, log);
             self.record_staging(id, EventKind::Unstaged, log);
         }
-        if gone || connected && terminating {
+        if removed || connected && terminating {
             self.remove_pod(id, Actor::Kubelet, log);
         }
         node.into_iter()

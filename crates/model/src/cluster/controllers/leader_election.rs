@@ -14,7 +14,7 @@
 //! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
 //! their result can be written.
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::state::world::{EventLog, World};
@@ -35,8 +35,8 @@ impl World {
         self.api_outage_since.is_some() || self.next_leader_at.is_some()
     }
 
-    pub(crate) fn plan_leader_election(&self, plans: &mut Agenda) {
-        plans.add(
+    pub(crate) fn enqueue_leader_election(&self, queue: &mut WorkQueue) {
+        queue.add(
             self.leader_elected_at(),
             ControllerAction::AcquireLeadership,
         );

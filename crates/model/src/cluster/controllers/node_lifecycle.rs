@@ -3,7 +3,7 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::object::{Node, PodPhase};
@@ -17,13 +17,13 @@ use alloc::vec::Vec;
 const NODE_EVICTION_PERIOD: Millis = Millis(100);
 
 impl World {
-    pub(crate) fn plan_lifecycle(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_node_lifecycle(&self, queue: &mut WorkQueue) {
         for (id, _) in self.nodes() {
-            plans.add(
+            queue.add(
                 self.unreachable_at(id),
                 ControllerAction::MarkNodeUnreachable(id),
             );
-            plans.add(self.taint_at(id), ControllerAction::TaintNode(id));
+            queue.add(self.taint_at(id), ControllerAction::TaintNode(id));
         }
     }
 
@@ -110,9 +110,9 @@ impl World {
         let was_unreachable = node.not_ready_since.take().is_some();
         node.taint_queued_at = None;
         let tainted = node.no_execute_since.take().is_some();
-        let gone = node.removed_at.is_some();
+        let removed = node.removed_at.is_some();
         self.resync_pod_statuses(id);
-        if gone {
+        if removed {
             return;
         }
         self.controller.set_node_ready(id, true);

@@ -4,18 +4,18 @@
 //! Source: Kubernetes v1.36 `pkg/controller/podgc/gc_controller.go`. It does not delete a
 //! Terminating pod on a node that is merely unreachable, so that pod stays.
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::id::PodId;
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 
 impl World {
-    pub(crate) fn plan_pod_gc(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_pod_gc(&self, queue: &mut WorkQueue) {
         for (_, node) in self.nodes() {
             if node.removed_at.is_some() || node.out_of_service.is_some() {
                 node.pods.iter().for_each(|&pod| {
-                    plans.add(
+                    queue.add(
                         self.pod_gc_at(pod),
                         ControllerAction::GarbageCollectPod(pod),
                     )

@@ -17,7 +17,7 @@ pub(crate) mod topology;
 pub(crate) mod volume_restrictions;
 pub(crate) mod volume_zone;
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
@@ -56,7 +56,7 @@ struct PreFilterState<'w> {
 type VolumeBindings = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
-    pub(crate) fn plan_scheduler(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_scheduler(&self, work_queue: &mut WorkQueue) {
         let order = |id: PodId| {
             (
                 Reverse(self.pods[id.index()].spec.priority),
@@ -64,15 +64,15 @@ impl World {
                 id,
             )
         };
-        let mut queue = Vec::new();
+        let mut pending = Vec::new();
         for &id in &self.live_pods {
             if let Some(due_at) = self.schedule_at(id) {
-                insert_sorted(&mut queue, (order(id), due_at));
+                insert_sorted(&mut pending, (order(id), due_at));
             }
         }
-        queue
-            .into_iter()
-            .for_each(|((.., id), due_at)| plans.add(Some(due_at), ControllerAction::Schedule(id)));
+        pending.into_iter().for_each(|((.., id), due_at)| {
+            work_queue.add(Some(due_at), ControllerAction::Schedule(id))
+        });
     }
 
     /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
@@ -373,10 +373,10 @@ impl World {
     /// Finds a node on which the pod would fit without some lower-priority pods, and terminates
     /// them. As many as possible are spared, starting with the highest priority.
     fn preempt(&mut self, id: PodId, log: &mut EventLog) {
-        let Some((node, select_victims)) = self.select_victims(id) else {
+        let Some((node, victims)) = self.select_victims(id) else {
             return;
         };
-        for victim in select_victims {
+        for victim in victims {
             if self.pods[victim.index()].is_active() {
                 let refs = ObjectRefs::pod(victim)
                     .with_node(Some(node))
@@ -399,32 +399,30 @@ impl World {
                 !other.is_finished_or_removed() && other.spec.priority < state.pod.spec.priority
             };
             // Sort by descending priority.
-            let mut select_victims: Vec<PodId> = Vec::new();
+            let mut victims: Vec<PodId> = Vec::new();
             for &pod in node_object.pods.iter().filter(has_lower_priority) {
                 let priority = |pod: PodId| self.pods[pod.index()].spec.priority;
-                let index =
-                    select_victims.partition_point(|&other| priority(other) >= priority(pod));
-                select_victims.insert(index, pod);
+                let index = victims.partition_point(|&other| priority(other) >= priority(pod));
+                victims.insert(index, pod);
             }
-            if select_victims.is_empty() || self.filter_node(&state, node, &select_victims).is_err()
-            {
+            if victims.is_empty() || self.filter_node(&state, node, &victims).is_err() {
                 continue;
             }
-            for pod in select_victims.clone() {
-                let reduced: Vec<PodId> = select_victims
+            for pod in victims.clone() {
+                let reduced: Vec<PodId> = victims
                     .iter()
                     .copied()
                     .filter(|&other| other != pod)
                     .collect();
                 if self.filter_node(&state, node, &reduced).is_ok() {
-                    select_victims = reduced;
+                    victims = reduced;
                 }
             }
             if best
                 .as_ref()
-                .is_none_or(|best| select_victims.len() < best.1.len())
+                .is_none_or(|best| victims.len() < best.1.len())
             {
-                best = Some((node, select_victims));
+                best = Some((node, victims));
             }
         }
         best

@@ -5,7 +5,7 @@
 //! sets a deletion timestamp and never removes a pod. Its timers are held in memory, so a restart
 //! resets them.
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::ControllerAction;
 use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::TaintEffect;
@@ -14,12 +14,12 @@ use crate::cluster::state::world::World;
 use crate::time::Millis;
 
 impl World {
-    pub(crate) fn plan_eviction(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_taint_eviction(&self, queue: &mut WorkQueue) {
         for (_, node) in self.nodes() {
             let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
             if has_no_execute || node.no_execute_since.is_some() {
                 node.pods.iter().for_each(|&pod| {
-                    plans.add(self.eviction_at(pod), ControllerAction::Evict(pod))
+                    queue.add(self.eviction_at(pod), ControllerAction::Evict(pod))
                 });
             }
         }

@@ -6,7 +6,7 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// The upcoming actions of a controller.
-pub(crate) struct Agenda<'w> {
+pub(crate) struct WorkQueue<'w> {
     pub(crate) world: &'w World,
     /// The actions that are due now, in a fixed order of controllers and objects.
     pub(crate) due: Vec<ControllerAction>,
@@ -17,7 +17,7 @@ pub(crate) struct Agenda<'w> {
     pub(crate) idle: bool,
 }
 
-impl Agenda<'_> {
+impl WorkQueue<'_> {
     pub(crate) fn add(&mut self, due_at: Option<Millis>, action: ControllerAction) {
         if self.idle && action.is_control_plane() {
             return;

@@ -9,7 +9,7 @@
 
 pub(crate) mod pvc_retention;
 
-use super::work_queue::Agenda;
+use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, WorkloadId};
@@ -25,6 +25,7 @@ use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
+use pvc_retention::template_claim_name;
 
 /// The next step of a workload's controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,9 +43,9 @@ enum SyncStep {
 }
 
 impl World {
-    pub(crate) fn plan_workloads(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_workloads(&self, queue: &mut WorkQueue) {
         for (id, _) in self.workloads() {
-            plans.add(
+            queue.add(
                 self.workload_sync_at(id),
                 ControllerAction::SyncWorkload(id),
             );
@@ -391,11 +392,11 @@ impl World {
     ) {
         let workload = &mut self.workloads[id.index()];
         workload.pods_created += 1;
-        let stateful_set_step = workload.spec.kind == WorkloadKind::StatefulSet;
+        let is_stateful_set = workload.spec.kind == WorkloadKind::StatefulSet;
         let pod_number = workload.pods_created as usize;
         let prefix = String::from(workload.name().as_str()) + "-";
         let workload = &self.workloads[id.index()];
-        let name = if stateful_set_step {
+        let name = if is_stateful_set {
             Name::numbered(&prefix, ordinal as usize)
         } else {
             let namespace = &workload.spec.template.namespace;
@@ -418,7 +419,7 @@ impl World {
             Arc::make_mut(&mut spec).claims.extend(claim_names);
         }
         // Pods without labels, as in lessons and stories, keep sharing the template.
-        if stateful_set_step && !spec.scheduling.labels.is_empty() {
+        if is_stateful_set && !spec.scheduling.labels.is_empty() {
             let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
             labels.retain(|label| ![POD_NAME_LABEL, POD_INDEX_LABEL].contains(&&*label.key));
             labels.extend([
@@ -553,14 +554,14 @@ impl World {
         let node = pod.node_id().or(pod.selected_node.take());
         if !pod.removed {
             (pod.removed, pod.ready) = (true, false);
-            let (owner, alive) = (pod.owner, pod.process_running);
+            let (owner, process_running) = (pod.owner, pod.process_running);
             self.record_event(
                 log,
                 actor,
                 EventKind::PodDeleted,
                 ObjectRefs::pod(id).with_node(node),
             );
-            if alive {
+            if process_running {
                 self.record_event(
                     log,
                     actor,
@@ -587,9 +588,4 @@ impl World {
             .for_each(|node| self.mark_node_status_dirty(node));
         self.bump_generation();
     }
-}
-
-/// Returns the name of a pod's PVC from a template, such as `data-web-0`.
-pub(crate) fn template_claim_name(template: &ClaimSpec, pod: &Name) -> Name {
-    Name::new_unchecked(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
 }

@@ -25,7 +25,7 @@ impl World {
             Command::CreateClaim(spec) => self.create_claim(spec, log),
             Command::DeleteClaim(id) => self.delete_claim(*id, log),
             Command::ResizeClaim(id, size) => self.resize_claim(*id, size, log),
-            Command::ResizeClaimTemplate(id, size) => self.resize_template(*id, size, log),
+            Command::ResizeClaimTemplate(id, size) => self.resize_claim_template(*id, size, log),
             Command::SetAllowVolumeExpansion(id, allow) => {
                 self.set_allow_volume_expansion(*id, *allow, log)
             }
@@ -45,14 +45,14 @@ impl World {
             Command::Write {
                 pod,
                 claim,
-                record: data,
+                record,
                 sync,
-            } => self.write((*pod, claim, data), *sync, log),
+            } => self.write((*pod, claim, record), *sync, log),
             Command::DeletePod(id) => self.delete_pod(*id, log),
             Command::ForceDeletePod(id) => self.force_delete_pod(*id, log),
             Command::CreateWorkload(spec) => self.create_workload(spec, log),
             Command::Rollout(id) => self.rollout(*id, log),
-            Command::RolloutUndo(id) => self.undo(*id, log),
+            Command::RolloutUndo(id) => self.rollout_undo(*id, log),
             Command::ReplaceWorkload(id, spec, revision) => {
                 self.replace_workload(*id, spec, *revision, log)
             }
@@ -71,12 +71,17 @@ impl World {
             Command::DeleteQuota(namespace, name) => {
                 self.quotas
                     .retain(|quota| quota.namespace != *namespace || quota.name != *name);
+                let refs = ObjectRefs {
+                    name: Some(name.clone()),
+                    ..ObjectRefs::default()
+                };
+                self.record_event(log, Actor::User, EventKind::QuotaDeleted, refs);
                 Ok(())
             }
             Command::Cordon(id) => self.cordon(*id, true, log),
             Command::Uncordon(id) => self.cordon(*id, false, log),
             Command::DeleteNode(id) => self.delete_node(*id, log),
-            Command::RegisterNode(spec) => self.join(spec, log),
+            Command::RegisterNode(spec) => self.register_node(spec, log),
             Command::RestartControllers => {
                 self.restart_controllers(log);
                 Ok(())
@@ -90,7 +95,7 @@ impl World {
                 Ok(())
             }
             Command::RemoveAttachment(volume, node) => self.remove_attachment(*volume, *node, log),
-            Command::DropSchedulerEvent(id) => self.miss_event(*id, log),
+            Command::DropSchedulerEvent(id) => self.drop_scheduler_event(*id, log),
             Command::DropCallResponse(volume, node) => {
                 self.inject_call_fault(*volume, *node, CallFault::ResponseLost, log)
             }
@@ -314,7 +319,7 @@ impl World {
         Ok(())
     }
 
-    fn undo(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
+    fn rollout_undo(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
         self.require_workload(id)?;
         let workload = &self.workloads[id.index()];
         let others = self
@@ -371,7 +376,12 @@ impl World {
 
     /// Rejects any change to a StatefulSet's `volumeClaimTemplates`. Only the PVCs themselves can
     /// be expanded.
-    fn resize_template(&self, id: WorkloadId, size: &Quantity, log: &mut EventLog) -> ApiResult {
+    fn resize_claim_template(
+        &self,
+        id: WorkloadId,
+        size: &Quantity,
+        log: &mut EventLog,
+    ) -> ApiResult {
         self.require_workload(id)?;
         if self.workloads[id.index()]
             .spec
@@ -507,9 +517,9 @@ impl World {
         self.controller
             .set_node_out_of_service(id, effect.is_some());
         let kind = if effect.is_some() {
-            EventKind::OutOfService
+            EventKind::OutOfServiceTaintAdded
         } else {
-            EventKind::InService
+            EventKind::OutOfServiceTaintRemoved
         };
         self.record_event(log, Actor::User, kind, ObjectRefs::node(id));
         self.request_reconcile();
@@ -523,7 +533,12 @@ impl World {
             .spec
             .taints
             .retain(|taint| *taint.key != *key);
-        self.record_event(log, Actor::User, EventKind::InService, ObjectRefs::node(id));
+        self.record_event(
+            log,
+            Actor::User,
+            EventKind::TaintRemoved,
+            ObjectRefs::node(id),
+        );
         self.bump_generation();
         Ok(())
     }
@@ -577,7 +592,7 @@ impl World {
     }
 
     /// Registers a node. Pods that are still bound to its name start on the new machine.
-    fn join(&mut self, spec: &NodeSpec, log: &mut EventLog) -> ApiResult {
+    fn register_node(&mut self, spec: &NodeSpec, log: &mut EventLog) -> ApiResult {
         let old = self.node_named(&spec.name);
         let id = old.unwrap_or(NodeId(self.nodes.len() as u32));
         match old {
@@ -594,9 +609,9 @@ impl World {
                 self.discard_page_cache(id, log);
                 self.stop_processes(id);
                 let old = &self.nodes[id.index()];
-                let (require_machine, pods) = (old.machine_generation + 1, old.pods.clone());
+                let (machine_generation, pods) = (old.machine_generation + 1, old.pods.clone());
                 let created = Node {
-                    machine_generation: require_machine,
+                    machine_generation,
                     pods,
                     connected_since: self.now,
                     ..Node::new(spec.clone())
@@ -643,7 +658,7 @@ impl World {
         Ok(())
     }
 
-    fn miss_event(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
+    fn drop_scheduler_event(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
         self.require_pod(id)?;
         let now = self.now;
         let pod = &mut self.pods[id.index()];

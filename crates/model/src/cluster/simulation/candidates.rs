@@ -12,41 +12,40 @@ impl Explorable for World {
     /// deletion for each pod, clearing the `claimRef` of each released PV, and finally advancing
     /// time.
     fn candidate_commands(&self) -> Vec<Command> {
-        let mut list_candidate_commands = Vec::new();
+        let mut commands = Vec::new();
         for (id, node) in self.nodes() {
-            list_candidate_commands.push(if node.powered {
+            commands.push(if node.powered {
                 Command::PowerOff(id)
             } else {
                 Command::PowerOn(id)
             });
-            list_candidate_commands.push(if node.connected {
+            commands.push(if node.connected {
                 Command::Disconnect(id)
             } else {
                 Command::Connect(id)
             });
             if node.removed_at.is_none() {
-                list_candidate_commands.push(match node.out_of_service {
+                commands.push(match node.out_of_service {
                     None => Command::TaintOutOfService(id, TaintEffect::NoExecute),
                     Some(_) => Command::RemoveOutOfServiceTaint(id),
                 });
-                list_candidate_commands.push(Command::DeleteNode(id));
+                commands.push(Command::DeleteNode(id));
             } else {
-                list_candidate_commands.push(Command::RegisterNode(node.spec.clone()));
+                commands.push(Command::RegisterNode(node.spec.clone()));
             }
         }
         for &id in &self.live_pods {
             if !self.pods[id.index()].removed {
-                list_candidate_commands
-                    .extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
+                commands.extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
             }
         }
         let released = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
         let released = self.volumes().filter(|(_, volume)| released(volume.phase));
-        list_candidate_commands.extend(released.map(|(id, _)| Command::ClearClaimRef(id, false)));
-        list_candidate_commands.extend([
+        commands.extend(released.map(|(id, _)| Command::ClearClaimRef(id, false)));
+        commands.extend([
             Command::Settle(Millis::hours(1)),
             Command::Advance(Millis::minutes(1)),
         ]);
-        list_candidate_commands
+        commands
     }
 }

@@ -4,26 +4,26 @@ use crate::Model;
 use crate::cluster::api::command::{Actor, Command, ControllerAction};
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::rule::Rejection;
-use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// Adds the upcoming actions of one controller to a work queue.
-type Planner = fn(&World, &mut Agenda);
+type Enqueue = fn(&World, &mut WorkQueue);
 
 /// The controllers, in the order in which [`World::due_actions`] lists their actions.
-const CONTROLLERS: [Planner; 10] = [
-    World::plan_leader_election,
-    World::plan_lifecycle,
-    World::plan_eviction,
-    World::plan_pod_gc,
-    World::plan_workloads,
-    World::plan_volumes,
-    World::plan_snapshots,
-    World::plan_scheduler,
-    World::plan_attach,
-    World::plan_kubelets,
+const CONTROLLERS: [Enqueue; 10] = [
+    World::enqueue_leader_election,
+    World::enqueue_node_lifecycle,
+    World::enqueue_taint_eviction,
+    World::enqueue_pod_gc,
+    World::enqueue_workloads,
+    World::enqueue_volumes,
+    World::enqueue_snapshots,
+    World::enqueue_scheduler,
+    World::enqueue_attach_detach,
+    World::enqueue_kubelets,
 ];
 
 /// The maximum number of rounds at one instant. More would mean that the controllers are in a
@@ -44,15 +44,15 @@ impl World {
         world
     }
 
-    fn agenda_for(&self, planner: Planner) -> Agenda<'_> {
-        let mut agenda_for = Agenda {
+    fn work_queue(&self, enqueue: Enqueue) -> WorkQueue<'_> {
+        let mut queue = WorkQueue {
             world: self,
             idle: self.is_control_plane_idle(),
             due: Vec::new(),
             next_wakeup: None,
         };
-        planner(self, &mut agenda_for);
-        agenda_for
+        enqueue(self, &mut queue);
+        queue
     }
 
     /// Returns all controller actions that are due now, in a fixed order.
@@ -60,7 +60,7 @@ impl World {
     pub fn due_actions(&self) -> Vec<ControllerAction> {
         CONTROLLERS
             .iter()
-            .flat_map(|&planner| self.agenda_for(planner).due)
+            .flat_map(|&enqueue| self.work_queue(enqueue).due)
             .collect()
     }
 
@@ -70,7 +70,7 @@ impl World {
     pub fn next_wakeup(&self) -> Option<Millis> {
         CONTROLLERS
             .iter()
-            .filter_map(|&planner| self.agenda_for(planner).next_wakeup)
+            .filter_map(|&enqueue| self.work_queue(enqueue).next_wakeup)
             .min()
     }
 
@@ -80,16 +80,16 @@ impl World {
             let mut wakeup = None;
             for _ in 0..MAX_ROUNDS {
                 wakeup = None;
-                let mut quiet = true;
-                for planner in CONTROLLERS {
-                    let agenda_for = self.agenda_for(planner);
-                    wakeup = wakeup.into_iter().chain(agenda_for.next_wakeup).min();
-                    for action in agenda_for.due {
+                let mut is_stable = true;
+                for enqueue in CONTROLLERS {
+                    let queue = self.work_queue(enqueue);
+                    wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
+                    for action in queue.due {
                         // An earlier action in this round may have made this one obsolete.
-                        quiet &= !self.run_action(action, log);
+                        is_stable &= !self.run_action(action, log);
                     }
                 }
-                if quiet {
+                if is_stable {
                     break;
                 }
             }
@@ -146,7 +146,7 @@ impl World {
             ControllerAction::Reclaim(id) => self.reclaim(id, log),
             ControllerAction::Schedule(id) => self.schedule(id, log),
             ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),
-            ControllerAction::CompleteCall(call) => self.end_call(&call, log),
+            ControllerAction::CompleteCall(call) => self.complete_call(&call, log),
             ControllerAction::ResumeHeartbeat(id) => self.resume_heartbeat(id, log),
             ControllerAction::ReportVolumesInUse(id) => self.report_volumes_in_use(id, log),
             ControllerAction::WriteBack(id) => self.write_back(id, log),

@@ -20,7 +20,7 @@ impl World {
     /// Returns the observable state of the cluster, from which [`World::from_snapshot`] can
     /// continue.
     #[must_use]
-    pub fn observe(&self) -> ClusterSnapshot {
+    pub fn to_snapshot(&self) -> ClusterSnapshot {
         let mut volume_ids = Vec::new();
         let mut volumes = Vec::new();
         for (id, volume) in self.volumes().filter(|(_, volume)| volume.exists()) {
@@ -255,17 +255,17 @@ fn observe_workload(workload: &object::Workload) -> Workload {
 /// Renumbers the snapshot's volume by its index among the existing volumes. A deleted volume gets
 /// an invalid index.
 fn observe_snapshot(snapshot: &Snapshot, volume_ids: &[VolumeId]) -> Snapshot {
-    let taken = snapshot.content.clone().map(|taken| {
+    let content = snapshot.content.clone().map(|content| {
         let index = volume_ids
-            .binary_search(&taken.volume)
+            .binary_search(&content.volume)
             .unwrap_or(u32::MAX as usize);
         SnapshotContent {
             volume: VolumeId(index as u32),
-            ..taken
+            ..content
         }
     });
     Snapshot {
-        content: taken,
+        content,
         ..snapshot.clone()
     }
 }

@@ -130,7 +130,7 @@ impl World {
         observed
             .attachments
             .iter()
-            .try_for_each(|item| world.restore_attachment(item))?;
+            .try_for_each(|attachment| world.restore_attachment(attachment))?;
         world.restore_volume_usage(&observed.nodes);
         world.restore_controller_state();
         Ok(world)
@@ -320,14 +320,14 @@ impl World {
             None => None,
         };
         let powered = node.is_some_and(|(node, _)| self.nodes[node.index()].powered);
-        let alive = powered
+        let process_running = powered
             && observed
                 .process_running
                 .unwrap_or(observed.phase == PodPhase::Running);
         let since = observed
             .started_at
             .or(node.map(|(_, since)| since))
-            .filter(|_| alive);
+            .filter(|_| process_running);
         let stopped_at = observed
             .deletion_requested_at
             .filter(|_| observed.phase == PodPhase::Stopped && powered);
@@ -344,7 +344,7 @@ impl World {
             removed: observed.removed,
             volumes: None,
             in_desired_state: false,
-            process_running: alive,
+            process_running,
             mounted_at: observed
                 .mounted_at
                 .filter(|_| powered)
@@ -387,10 +387,9 @@ impl World {
         };
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let attached_in_backend = observed.attached_in_backend.unwrap_or(observed.attached);
-        if let Some(other) = self
-            .attachments_of(volume)
-            .find(|item| item.attached_in_backend && attached_in_backend && !multi_attach_allowed)
-        {
+        if let Some(other) = self.attachments_of(volume).find(|attachment| {
+            attachment.attached_in_backend && attached_in_backend && !multi_attach_allowed
+        }) {
             let other = self.nodes[other.node.index()].spec.name.clone();
             return invalid(
                 referrer.0,
@@ -464,11 +463,11 @@ impl World {
                 }
                 None => {
                     in_use = self.volumes_in_use(id);
-                    let attachments = self
-                        .attachments
-                        .iter()
-                        .filter(|item| item.node == id && node.unreachable_since.is_some());
-                    attachments.for_each(|item| _ = insert_sorted(&mut in_use, item.volume));
+                    let attachments = self.attachments.iter().filter(|attachment| {
+                        attachment.node == id && node.unreachable_since.is_some()
+                    });
+                    attachments
+                        .for_each(|attachment| _ = insert_sorted(&mut in_use, attachment.volume));
                 }
             }
             self.controller.set_volumes_in_use(id, &in_use);

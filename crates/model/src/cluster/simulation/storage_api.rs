@@ -164,17 +164,17 @@ impl World {
     pub(crate) fn set_reclaim_policy(
         &mut self,
         id: VolumeId,
-        reclaim: ReclaimPolicy,
+        policy: ReclaimPolicy,
         log: &mut EventLog,
     ) -> ApiResult {
         self.require_volume(id)?;
         let volume = &mut self.volumes[id.index()];
-        let kind = if volume.spec.reclaim_policy == reclaim {
+        let kind = if volume.spec.reclaim_policy == policy {
             EventKind::NothingToDo
         } else {
             EventKind::ReclaimPolicyChanged
         };
-        volume.spec.reclaim_policy = reclaim;
+        volume.spec.reclaim_policy = policy;
         self.record_event(log, Actor::User, kind, ObjectRefs::volume(id));
         Ok(())
     }

@@ -271,11 +271,13 @@ impl World {
     /// Returns the existing VolumeSnapshot with this name.
     #[must_use]
     pub fn snapshot_named(&self, namespace: &Name, name: &Name) -> Option<SnapshotId> {
-        let is_match = |item: &Snapshot| {
-            !item.removed && item.spec.name == *name && item.spec.namespace == *namespace
+        let is_match = |snapshot: &Snapshot| {
+            !snapshot.removed
+                && snapshot.spec.name == *name
+                && snapshot.spec.namespace == *namespace
         };
         self.snapshots()
-            .find(|(_, item)| is_match(item))
+            .find(|(_, snapshot)| is_match(snapshot))
             .map(|(id, _)| id)
     }
 
@@ -292,11 +294,13 @@ impl World {
     /// Returns the existing workload with this name.
     #[must_use]
     pub fn workload_named(&self, namespace: &Name, name: &Name) -> Option<WorkloadId> {
-        let is_match = |item: &Workload| {
-            !item.removed && item.name() == name && item.spec.template.namespace == *namespace
+        let is_match = |workload: &Workload| {
+            !workload.removed
+                && workload.name() == name
+                && workload.spec.template.namespace == *namespace
         };
         self.workloads()
-            .find(|(_, item)| is_match(item))
+            .find(|(_, workload)| is_match(workload))
             .map(|(id, _)| id)
     }
 
@@ -338,7 +342,6 @@ impl World {
             driver_call: None,
             last_error: None,
             next_sync_at: None,
-            pending_reported: false,
             deletion_timestamp: None,
             owning_pod: None,
             owning_workload: None,
@@ -367,17 +370,19 @@ impl World {
 
     pub(crate) fn attachment_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
         self.attachments
-            .binary_search_by_key(&(volume, node), |item| (item.volume, item.node))
+            .binary_search_by_key(&(volume, node), |attachment| {
+                (attachment.volume, attachment.node)
+            })
     }
 
     /// Returns the VolumeAttachments of a PV.
     pub fn attachments_of(&self, volume: VolumeId) -> impl Iterator<Item = &VolumeAttachment> {
         let start = self
             .attachments
-            .partition_point(|item| item.volume < volume);
+            .partition_point(|attachment| attachment.volume < volume);
         self.attachments[start..]
             .iter()
-            .take_while(move |item| item.volume == volume)
+            .take_while(move |attachment| attachment.volume == volume)
     }
 
     pub(crate) fn record_event(

@@ -56,7 +56,7 @@ pub enum Command {
     },
     /// Asks the daemon to write `.ready`.
     #[strum(serialize = "signal")]
-    SignalReady { pod: PodId, mark: ReadyLocation },
+    SignalReady { pod: PodId, location: ReadyLocation },
     /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
     #[strum(serialize = "verify")]
     VerifyMount { pod: PodId },

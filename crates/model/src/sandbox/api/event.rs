@@ -119,7 +119,7 @@ pub enum Event {
     /// `.ready` was written.
     ReadySignaled {
         pod: PodId,
-        mark: ReadyLocation,
+        location: ReadyLocation,
         on_volume: Option<VolumeId>,
     },
     /// The agent found `.ready` and started working. `delayed_by_cache` is `true` if it first had

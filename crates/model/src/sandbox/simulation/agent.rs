@@ -183,11 +183,12 @@ impl World {
             MountView::Volume(mount) => Cwd::Volume(mount.volume, mount.mode.is_writable()),
             MountView::Directory | MountView::Internal => Cwd::Directory,
         };
-        let late = pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume(..));
+        let delayed_by_cache =
+            pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume(..));
         events.emit(Event::AgentStarted {
             pod: id,
             cwd,
-            delayed_by_cache: late,
+            delayed_by_cache,
         });
     }
 

@@ -103,7 +103,7 @@ impl World {
             });
             commands.push(Command::SignalReady {
                 pod: id,
-                mark: ReadyLocation::Directory,
+                location: ReadyLocation::Directory,
             });
         }
         if !pod.mounts.is_empty() {

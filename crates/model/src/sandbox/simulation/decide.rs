@@ -53,8 +53,8 @@ impl Model for World {
         check_invariants(self)
     }
 
-    fn slug(refusal: &Rejection) -> &'static str {
-        refusal.rule.as_str()
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule.as_str()
     }
 }
 
@@ -67,10 +67,7 @@ fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
 impl World {
     fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
         match command {
-            Command::BypassGuard {
-                guard: check_guard,
-                bypass,
-            } => self.set_guard(*check_guard, *bypass, events),
+            Command::BypassGuard { guard, bypass } => self.set_guard(*guard, *bypass, events),
             Command::Settle => self.settle(events),
             Command::EditTemplate { template } => self.edit_template(template, events),
             Command::EditPool { replicas, strategy } => {
@@ -89,8 +86,8 @@ impl World {
                 Ok(())
             }
             Command::CreateClaim { spec } => self.create_claim(spec, events),
-            Command::CreateVolume { spec } => self.provision(spec, events),
-            Command::SelectVolume { claim, volume } => self.select(*claim, *volume, events),
+            Command::CreateVolume { spec } => self.decide_create_volume(spec, events),
+            Command::SelectVolume { claim, volume } => self.select_volume(*claim, *volume, events),
             Command::AddFinalizer { pod } => self.add_finalizer(*pod, events),
             Command::BindMount {
                 pod,
@@ -98,8 +95,8 @@ impl World {
                 mode,
                 target,
             } => self.bind_mount(*pod, *volume, *mode, *target, events),
-            Command::SignalReady { pod, mark } => self.signal(*pod, *mark, events),
-            Command::VerifyMount { pod } => self.verify(*pod, events),
+            Command::SignalReady { pod, location } => self.signal_ready(*pod, *location, events),
+            Command::VerifyMount { pod } => self.verify_mount(*pod, events),
             Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
             Command::StopAgent { pod } => self.stop_agent(*pod, events),
             Command::Unmount { pod, lazy } => self.decide_unmount(*pod, *lazy, events),
@@ -121,7 +118,7 @@ impl World {
             Command::DeletePod { pod, force } => self.delete_pod(*pod, *force, events),
             Command::Drain { node } => self.drain(*node, events),
             Command::Evict { pod } => self.evict(*pod, events),
-            Command::RestartContainer { pod } => self.restart(*pod, events),
+            Command::RestartContainer { pod } => self.restart_container(*pod, events),
             Command::PowerOff { node } => self.fail_node(*node, NodeHealth::PoweredOff, events),
             Command::Disconnect { node } => self.fail_node(*node, NodeHealth::Partitioned, events),
             Command::RestoreNode { node } => self.decide_restore_node(*node, events),
@@ -138,28 +135,25 @@ impl World {
     /// instead.
     pub(super) fn check_guard(
         &self,
-        check_guard: Rule,
+        guard: Rule,
         harmful: bool,
         refs: ObjectRefs,
         events: &mut Events,
     ) -> CheckResult {
         match harmful {
             false => Ok(()),
-            true if self.is_bypassed(check_guard) => {
-                events.emit(Event::GuardBypassed { guard: check_guard });
+            true if self.is_bypassed(guard) => {
+                events.emit(Event::GuardBypassed { guard });
                 Ok(())
             }
-            true => reject(check_guard, refs),
+            true => reject(guard, refs),
         }
     }
 
-    fn set_guard(&self, check_guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
-        let changes = check_guard.is_guard() && self.is_bypassed(check_guard) != bypass;
+    fn set_guard(&self, guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
+        let changes = guard.is_guard() && self.is_bypassed(guard) != bypass;
         events.emit(if changes {
-            Event::GuardBypassChanged {
-                guard: check_guard,
-                bypass,
-            }
+            Event::GuardBypassChanged { guard, bypass }
         } else {
             Event::NothingToDo
         });

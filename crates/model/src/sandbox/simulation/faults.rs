@@ -31,7 +31,7 @@ impl World {
 
     /// Restarts a container. The emptyDir, `.ready` and the node's mounts remain. Without mount
     /// propagation, the container gets a private copy of the current mount.
-    pub(super) fn restart(&self, id: PodId, events: &mut Events) -> CheckResult {
+    pub(super) fn restart_container(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         if !self.is_running(pod) {
             return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));

@@ -33,7 +33,11 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn provision(&self, spec: &VolumeSpec, events: &mut Events) -> CheckResult {
+    pub(super) fn decide_create_volume(
+        &self,
+        spec: &VolumeSpec,
+        events: &mut Events,
+    ) -> CheckResult {
         if let Some(volume) = self.volume_named(&spec.name) {
             return reject(Rule::VolumeExists, ObjectRefs::for_volume(volume));
         }
@@ -48,7 +52,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn select(
+    pub(super) fn select_volume(
         &self,
         claim: ClaimId,
         volume: VolumeId,
@@ -230,10 +234,10 @@ impl World {
         })
     }
 
-    pub(super) fn signal(
+    pub(super) fn signal_ready(
         &self,
         id: PodId,
-        mark: ReadyLocation,
+        location: ReadyLocation,
         events: &mut Events,
     ) -> CheckResult {
         let (pod, _) = self.require_daemon(id)?;
@@ -253,7 +257,7 @@ impl World {
         )?;
         self.check_guard(
             Rule::ReadyOnVolume,
-            mark != ReadyLocation::Directory,
+            location != ReadyLocation::Directory,
             refs,
             events,
         )?;
@@ -268,19 +272,19 @@ impl World {
             .iter()
             .rev()
             .find(|mount| mount.location == MountTarget::Subdirectory);
-        let on_volume = match mark {
+        let on_volume = match location {
             ReadyLocation::Volume | ReadyLocation::Server => subdirectory_mount.or(root_mount),
             ReadyLocation::Directory => root_mount,
         };
         events.emit(Event::ReadySignaled {
             pod: id,
-            mark,
+            location,
             on_volume: on_volume.map(|mount| mount.volume),
         });
         Ok(())
     }
 
-    pub(super) fn verify(&self, id: PodId, events: &mut Events) -> CheckResult {
+    pub(super) fn verify_mount(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         let refs = ObjectRefs {
             volume: self.volume_for(id),

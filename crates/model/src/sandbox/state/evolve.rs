@@ -57,14 +57,14 @@ impl World {
             }
             Event::ClaimCreated { spec, .. } => {
                 let finalizer = spec.finalizer;
-                let (spec, deleting, picked, sandbox, volume) =
+                let (spec, deletion, picked, sandbox, volume) =
                     (spec.clone(), None, None, None, None);
-                let (gone, expired) = (false, false);
+                let (removed, expired) = (false, false);
                 self.claims.push(Claim {
                     spec,
                     finalizer,
-                    deletion: deleting,
-                    removed: gone,
+                    deletion,
+                    removed,
                     expired,
                     picked,
                     sandbox,
@@ -155,12 +155,12 @@ impl World {
             }
             Event::ReadySignaled {
                 pod,
-                mark,
+                location,
                 on_volume,
             } => {
                 let pod = self.pod_mut(*pod);
-                (pod.signaled, pod.signaled_remotely) = (true, *mark == ReadyLocation::Server);
-                pod.has_ready_file |= *mark == ReadyLocation::Directory && on_volume.is_none();
+                (pod.signaled, pod.signaled_remotely) = (true, *location == ReadyLocation::Server);
+                pod.has_ready_file |= *location == ReadyLocation::Directory && on_volume.is_none();
                 if let Some(volume) = on_volume {
                     self.volume_mut(*volume).has_ready_file = true;
                 }
@@ -267,12 +267,12 @@ impl World {
 
     fn create_sandbox(&mut self, name: Name, owner: SandboxOwner) {
         let template = self.template;
-        let (warm, life, stale, pod) = (None, SandboxPhase::Running, false, None);
+        let (warm, phase, stale, pod) = (None, SandboxPhase::Running, false, None);
         self.sandboxes.push(Sandbox {
             name,
             owner,
             warm,
-            phase: life,
+            phase,
             template,
             stale,
             pod,
@@ -280,18 +280,18 @@ impl World {
     }
 
     fn create_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
-        let (files_owner, initial_files, written) = (spec.owner, spec.files, Vec::new());
-        let (ready, wiped, destroyed) = (false, Wiped::No, false);
+        let (files_owner, initial_files, written_by) = (spec.owner, spec.files, Vec::new());
+        let (has_ready_file, wiped, deleted_while_mounted) = (false, Wiped::No, false);
         self.volumes.push(Volume {
             spec,
             owner,
             phase,
             files_owner,
             initial_files,
-            written_by: written,
-            has_ready_file: ready,
+            written_by,
+            has_ready_file,
             wiped,
-            deleted_while_mounted: destroyed,
+            deleted_while_mounted,
         });
     }
 

@@ -77,11 +77,11 @@ fn multi_node_access_modes_map_to_multi_node_csi_modes() {
             .collect();
         let modes = AccessModes::from_slice(&modes);
         if let Ok(mode) = modes.to_csi(true) {
-            let many = matches!(
+            let is_multi_node = matches!(
                 mode,
                 CsiAccessMode::MultiNodeReaderOnly | CsiAccessMode::MultiNodeMultiWriter
             );
-            assert_eq!(many, modes.is_multi_attach_allowed(), "{modes:?}");
+            assert_eq!(is_multi_node, modes.is_multi_attach_allowed(), "{modes:?}");
         }
     }
 }

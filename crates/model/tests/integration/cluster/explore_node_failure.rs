@@ -48,12 +48,12 @@ fn non_forcing_actions(world: &World) -> Vec<Command> {
         .pods()
         .filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
     moves.extend(pods.map(|(id, _)| Command::DeletePod(id)));
-    for flight in world
+    for in_flight in world
         .in_flight_calls()
         .iter()
-        .filter(|flight| flight.fault.is_none())
+        .filter(|in_flight| in_flight.fault.is_none())
     {
-        let (volume, node) = (flight.call.volume, flight.call.node);
+        let (volume, node) = (in_flight.call.volume, in_flight.call.node);
         moves.extend([
             Command::DropCallResponse(volume, node),
             Command::FailCall(volume, node),
@@ -70,8 +70,9 @@ fn search(moves: Moves, max_actions: u32) -> Search {
     }
 }
 
-fn settled(never_force: bool) -> World {
-    let mut world = examples::unsettled_world(Workload::Deployment, Pace::Typical, never_force);
+fn settled(force_detach_disabled: bool) -> World {
+    let mut world =
+        examples::unsettled_world(Workload::Deployment, Pace::Typical, force_detach_disabled);
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     world
 }
@@ -91,7 +92,10 @@ fn faults_and_user_actions_at_every_point() {
         EventKind::ConcurrentWriters,
         EventKind::DetachedWhileWriting,
     ] {
-        assert!(result.seen.contains(&kind), "{kind:?} never occurred");
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
     }
     assert_eq!(
         result.outside_csi, 342,
@@ -154,7 +158,7 @@ fn single_writer_without_force_detach() {
         14,
     );
     assert_eq!(result.damage, []);
-    assert!(!result.seen.contains(&EventKind::ForceDetaching));
+    assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
     assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
 }
 
@@ -176,11 +180,11 @@ fn force_detach_timeout_alone_allows_two_writers() {
 }
 
 fn two_writers(result: &Exploration) -> Option<&Vec<Command>> {
-    let both = result
+    let entry = result
         .damage
         .iter()
         .find(|(damage, _)| *damage == Damage::ConcurrentWriters);
-    both.map(|(_, history)| history)
+    entry.map(|(_, history)| history)
 }
 
 /// "At most one writer" is not an invariant. These are the shortest counterexamples, each with one

@@ -177,7 +177,10 @@ fn static_volumes_and_their_claims() {
         EventKind::Mounted,
         EventKind::Finished,
     ] {
-        assert!(result.seen.contains(&kind), "{kind:?} never occurred");
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
     }
     assert_counts("static volumes, 4 actions", &result, 18_880, 31_367, 152);
 }

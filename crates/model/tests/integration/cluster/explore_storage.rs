@@ -4,9 +4,9 @@
 use super::explorer::{Moves, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodId,
-    PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec, Source, StorageClass, VolumePhase,
-    VolumeSpec, World,
+    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind, InitialState,
+    NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec, StorageClass,
+    VolumePhase, VolumeSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -21,7 +21,7 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn claim(claim_name: &str, source: Option<Source>) -> ClaimSpec {
+fn claim(claim_name: &str, source: Option<DataSource>) -> ClaimSpec {
     ClaimSpec {
         namespace: name("default"),
         name: name(claim_name),
@@ -72,7 +72,7 @@ fn start() -> World {
         name: name("kept"),
         driver: name("disk"),
         deletion_policy: ReclaimPolicy::Delete,
-        default: true,
+        is_default: true,
     };
     let mut world = World::new(InitialState {
         drivers: vec![CsiDriver::disk(name("disk"))],
@@ -99,11 +99,11 @@ fn start() -> World {
 
 /// Returns the actions that expand, write, snapshot, clone and delete.
 fn storage_actions(world: &World) -> Vec<Command> {
-    let spec = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
-    let write = |word, sync| Command::Write {
+    let find_claim = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
+    let write = |record, sync| Command::Write {
         pod: WEB,
         claim: name("data"),
-        record: name(word),
+        record: name(record),
         sync,
     };
     let mut moves = vec![
@@ -122,19 +122,19 @@ fn storage_actions(world: &World) -> Vec<Command> {
             class: None,
         }));
     }
-    if spec("restored").is_none() {
+    if find_claim("restored").is_none() {
         moves.push(Command::CreateClaim(claim(
             "restored",
-            Some(Source::Snapshot(name("snap"))),
+            Some(DataSource::Snapshot(name("snap"))),
         )));
     }
-    if spec("cloned").is_none() {
+    if find_claim("cloned").is_none() {
         moves.push(Command::CreateClaim(claim(
             "cloned",
-            Some(Source::Claim(name("data"))),
+            Some(DataSource::Claim(name("data"))),
         )));
     }
-    moves.extend(spec("restored").map(Command::DeleteClaim));
+    moves.extend(find_claim("restored").map(Command::DeleteClaim));
     let node = world.node(NODE_A).unwrap();
     moves.push(if node.powered {
         Command::PowerOff(NODE_A)
@@ -192,14 +192,14 @@ fn check_invariants(before: &World, after: &World) {
                 snapshot.deletion_timestamp.is_some()
                     && new.content_deleted == snapshot.content.is_some()
             );
-            let from = Some(Source::Snapshot(snapshot.spec.name.clone()));
-            let waits = |claim: &tsunagu_model::cluster::Claim| {
+            let from = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
+            let is_restoring = |claim: &tsunagu_model::cluster::Claim| {
                 claim.spec.data_source == from && !claim.bound
             };
             assert!(
                 !after
                     .claims()
-                    .any(|(_, claim)| !claim.removed && waits(claim)),
+                    .any(|(_, claim)| !claim.removed && is_restoring(claim)),
                 "a snapshot was deleted while a PVC was restoring from it"
             );
         }
@@ -212,7 +212,7 @@ fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
         claim.capacity.as_ref() >= Some(&claim.spec.size),
         "a PVC got less than it requested"
     );
-    if let Some(Source::Snapshot(source)) = &claim.spec.data_source {
+    if let Some(DataSource::Snapshot(source)) = &claim.spec.data_source {
         let snapshot = before
             .snapshot_named(&claim.spec.namespace, source)
             .unwrap();
@@ -246,7 +246,10 @@ fn stored_data_survives_every_interleaving() {
         EventKind::WritesFlushed,
         EventKind::WritesLost,
     ] {
-        assert!(result.seen.contains(&kind), "{kind:?} never occurred");
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
     }
     assert_eq!((result.damage, result.outside_csi), (Vec::new(), 0));
 }

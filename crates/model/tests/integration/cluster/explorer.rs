@@ -35,7 +35,7 @@ pub(crate) struct Exploration {
     pub(crate) moves: usize,
     /// The number of histories that were truncated at the horizon.
     pub(crate) truncated: usize,
-    pub(crate) seen: BTreeSet<EventKind>,
+    pub(crate) event_kinds: BTreeSet<EventKind>,
     /// The number of states in which a disk was detached from a node where a pod still mounts it.
     /// The CSI state diagram has no such state.
     pub(crate) outside_csi: usize,
@@ -96,7 +96,9 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
             );
             check_step(&world, &command, &events, &after);
             (search.check)(&world, &after);
-            result.seen.extend(events.iter().map(|event| event.kind));
+            result
+                .event_kinds
+                .extend(events.iter().map(|event| event.kind));
             let actions = actions + cost;
             let mut hasher = DefaultHasher::new();
             after.canonicalize().hash(&mut hasher);
@@ -171,11 +173,12 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
             .node(node)
             .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
         // If the volume is in use, the controller reads the Node again and aborts the call.
-        let mut flights = after
+        let mut in_flight_calls = after
             .in_flight_calls()
             .iter()
-            .filter(|flight| flight.call.volume == volume);
-        let rejected = flights.any(|flight| flight.ends_at - flight.started_at < Millis(100));
+            .filter(|in_flight| in_flight.call.volume == volume);
+        let rejected =
+            in_flight_calls.any(|in_flight| in_flight.ends_at - in_flight.started_at < Millis(100));
         assert!(
             !used || rejected,
             "a volume in use is detached without force or taint"
@@ -262,14 +265,16 @@ pub(crate) fn assert_counts(
     truncated: usize,
 ) {
     let Exploration {
-        states: w,
-        moves: m,
-        truncated: c,
+        states: actual_states,
+        moves: actual_moves,
+        truncated: actual_truncated,
         ..
     } = result;
-    println!("{name}: {w} states, {m} transitions, {c} histories truncated at the horizon");
+    println!(
+        "{name}: {actual_states} states, {actual_moves} transitions, {actual_truncated} histories truncated at the horizon"
+    );
     assert_eq!(
-        (*w, *m, *c),
+        (*actual_states, *actual_moves, *actual_truncated),
         (states, moves, truncated),
         "{name}: states, transitions, truncated histories"
     );

@@ -69,18 +69,19 @@ fn outcomes_match_table() {
     let mut table = String::new();
     for (workload, failure, fix) in all_cases() {
         let Outcome {
-            recovery: back,
+            recovery,
             writers,
             damage,
             ..
         } = Outage::new(workload, failure, fix).outcome();
         let tenths = |time: Millis| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100);
-        let back = back.map_or("never".into(), |(from, to)| {
+        let recovery = recovery.map_or("never".into(), |(from, to)| {
             format!("{}..{}", tenths(from), tenths(to))
         });
         let damage = damage.map_or("none", |damage| damage.as_str());
         let [workload, failure, fix] = [workload.as_str(), failure.as_str(), fix.as_str()];
-        table += &format!("{workload:<12} {failure:<8} {fix:<15} {back:<15} {writers} {damage}\n");
+        table +=
+            &format!("{workload:<12} {failure:<8} {fix:<15} {recovery:<15} {writers} {damage}\n");
     }
     assert_eq!(table, TABLE, "actual table:\n{table}");
 }

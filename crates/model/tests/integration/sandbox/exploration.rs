@@ -208,7 +208,7 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
         if !state.signaled {
             moves.extend(
                 [ReadyLocation::Directory, ReadyLocation::Volume]
-                    .map(|mark| Command::SignalReady { pod, mark }),
+                    .map(|location| Command::SignalReady { pod, location }),
             );
         }
         if matches!(state.agent, Agent::Working(_)) {
@@ -670,20 +670,20 @@ fn each_guard_is_needed() {
 /// The other ways in which a template can be unsuitable.
 #[test]
 fn each_part_of_the_template_is_needed() {
-    let late = presets::setup().template;
+    let late_binding = presets::setup().template;
     let wait = "claim pick adopt protect bind signal";
-    let beside = "claim pick adopt protect bind signal wake";
+    let outside_volume = "claim pick adopt protect bind signal wake";
     for (template, shared, harm, moves) in [
         (
             Template {
                 force_shared: false,
-                ..late
+                ..late_binding
             },
             true,
             "ReadyNotVisible",
             wait,
         ),
-        (late, false, "WorkingOutsideVolume", beside),
+        (late_binding, false, "WorkingOutsideVolume", outside_volume),
     ] {
         let mut setup = presets::setup();
         setup.template = template;

@@ -64,7 +64,7 @@ fn explore(
     let mut queue = VecDeque::from([start]);
     while let Some(world) = next(&mut queue) {
         let commands = moves(setting, &world);
-        properties::world(&world, &commands, &mut result.covered);
+        properties::check_state(&world, &commands, &mut result.covered);
         let current_key = key(&world);
         let mut edges = Vec::new();
         let mut after = world.clone();
@@ -85,7 +85,13 @@ fn explore(
                     edges.push((slug, Some(current_key)));
                 }
                 Ok(events) => {
-                    properties::step(&world, &command, &events, &after, &mut result.covered);
+                    properties::check_transition(
+                        &world,
+                        &command,
+                        &events,
+                        &after,
+                        &mut result.covered,
+                    );
                     if after == world {
                         edges.push(("ok", Some(current_key)));
                         continue;

@@ -391,11 +391,11 @@ struct DataSource {
 impl Claim {
     pub(super) fn to_model(&self) -> model::ClaimSpec {
         let data_source = |data_source: &DataSource| match &data_source.snapshot {
-            Some(snapshot) => Some(model::Source::Snapshot(snapshot.get())),
+            Some(snapshot) => Some(model::DataSource::Snapshot(snapshot.get())),
             None => data_source
                 .claim
                 .as_ref()
-                .map(|claim| model::Source::Claim(claim.get())),
+                .map(|claim| model::DataSource::Claim(claim.get())),
         };
         model::ClaimSpec {
             namespace: self.namespace.get(),
@@ -431,7 +431,7 @@ impl SnapshotClass {
             name: self.name.get(),
             driver: self.driver.get(),
             deletion_policy: Keyword::or(self.deletion_policy, ReclaimPolicy::Delete),
-            default: self.default,
+            is_default: self.default,
         }
     }
 }

@@ -14,7 +14,7 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::rule::{Rejection, Rule};
-use crate::cluster::api::spec::Source;
+use crate::cluster::api::spec::DataSource;
 use crate::cluster::state::disk::{CachedWrite, DiskContents};
 use crate::cluster::state::world::{EventLog, World, reject};
 use crate::place::{Name, NodeId};
@@ -42,13 +42,13 @@ impl World {
             .filter(|_| reachable)
             .into_iter()
             .flat_map(|disk| &disk.records);
-        let cached_write_count = disk
+        let cached_writes = disk
             .into_iter()
             .flat_map(|disk| &disk.cached)
             .filter(|cached_write| cached_write.node == node);
         Some(
             records
-                .chain(cached_write_count.map(|cached_write| &cached_write.record))
+                .chain(cached_writes.map(|cached_write| &cached_write.record))
                 .collect(),
         )
     }
@@ -156,8 +156,8 @@ impl World {
 
     /// Returns when the node next writes back expired dirty pages.
     pub(crate) fn write_back_at(&self, id: NodeId) -> Option<Millis> {
-        let cached_write_count = self.disks.iter().flat_map(|disk| &disk.cached);
-        let flushable = cached_write_count.filter(|cached_write| {
+        let cached_writes = self.disks.iter().flat_map(|disk| &disk.cached);
+        let flushable = cached_writes.filter(|cached_write| {
             cached_write.node == id && self.is_disk_reachable(cached_write.volume, id)
         });
         Some(
@@ -244,12 +244,12 @@ impl World {
 
     /// Discards all unflushed writes of a node.
     pub(crate) fn discard_page_cache(&mut self, node: NodeId, log: &mut EventLog) {
-        let cached_write_count = self
+        let cached_writes = self
             .disks
             .iter()
             .flat_map(|disk| &disk.cached)
             .filter(|cached_write| cached_write.node == node);
-        let volumes: Vec<VolumeId> = cached_write_count
+        let volumes: Vec<VolumeId> = cached_writes
             .map(|cached_write| cached_write.volume)
             .collect();
         volumes
@@ -269,15 +269,15 @@ impl World {
         let spec = &self.claims[id.index()].spec;
         let records = match &spec.data_source {
             None => return,
-            Some(Source::Snapshot(name)) => {
+            Some(DataSource::Snapshot(name)) => {
                 let source = self
                     .snapshot_named(&spec.namespace, name)
                     .and_then(|id| self.snapshot(id));
                 source
                     .and_then(|snapshot| snapshot.content.as_ref())
-                    .map(|taken| taken.records.clone())
+                    .map(|content| content.records.clone())
             }
-            Some(Source::Claim(name)) => {
+            Some(DataSource::Claim(name)) => {
                 let source = self.claim_named(&spec.namespace, name);
                 source
                     .and_then(|id| self.claims[id.index()].volume)

@@ -31,7 +31,7 @@ impl Damage {
 
 impl WriteSession {
     pub(crate) fn overlaps(&self, other: &WriteSession) -> bool {
-        self.end.is_none_or(|to| other.start < to) && other.end.is_none_or(|to| self.start < to)
+        self.end.is_none_or(|end| other.start < end) && other.end.is_none_or(|end| self.start < end)
     }
 }
 

@@ -75,8 +75,8 @@ impl World {
         }
         attached.retain(|volume_key| used.binary_search(volume_key).is_err());
         for limit in &node_object.spec.limits {
-            let count = |disks: &[VolumeKey]| {
-                disks
+            let count = |volumes: &[VolumeKey]| {
+                volumes
                     .iter()
                     .filter(|volume_key| *volume_key.0 == limit.driver)
                     .count()

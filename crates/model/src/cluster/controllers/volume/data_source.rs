@@ -12,7 +12,7 @@ use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::selector::{NodeSelectorTerm, matches_any_term};
 use crate::cluster::api::snapshot::Snapshot;
-use crate::cluster::api::spec::{CsiDriver, Source};
+use crate::cluster::api::spec::{CsiDriver, DataSource};
 use crate::cluster::state::world::World;
 use crate::place::Name;
 
@@ -35,14 +35,14 @@ impl World {
         let namespace = &claim.spec.namespace;
         match &claim.spec.data_source {
             None => Ok(None),
-            Some(Source::Snapshot(name)) => {
+            Some(DataSource::Snapshot(name)) => {
                 let id = self
                     .snapshot_named(namespace, name)
                     .ok_or(Rule::SourceMissing)?;
                 self.resolve_snapshot_source(&self.snapshots[id.index()])
                     .map(Some)
             }
-            Some(Source::Claim(name)) => {
+            Some(DataSource::Claim(name)) => {
                 let id = self
                     .claim_named(namespace, name)
                     .ok_or(Rule::SourceMissing)?;
@@ -94,8 +94,8 @@ impl World {
     /// Returns why a volume cannot be provisioned from the PVC's data source.
     pub(crate) fn data_source_error(&self, claim: &Claim, driver: &CsiDriver) -> Option<Rule> {
         let supported = match claim.spec.data_source.as_ref()? {
-            Source::Snapshot(_) => driver.snapshots,
-            Source::Claim(_) => driver.clones,
+            DataSource::Snapshot(_) => driver.snapshots,
+            DataSource::Claim(_) => driver.clones,
         };
         if !supported {
             return Some(Rule::SourceUnsupported);
@@ -129,7 +129,7 @@ impl World {
                 && snapshot.spec.claim == source.name
         };
         let is_cloning = |claim: &Claim| {
-            let is_clone = matches!(&claim.spec.data_source, Some(Source::Claim(name)) if *name == source.name);
+            let is_clone = matches!(&claim.spec.data_source, Some(DataSource::Claim(name)) if *name == source.name);
             is_clone
                 && claim.spec.namespace == source.namespace
                 && !claim.removed

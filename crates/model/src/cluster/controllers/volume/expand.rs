@@ -16,7 +16,7 @@ use crate::cluster::api::object::{Claim, DriverCall, Volume};
 use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::{CsiDriver, ExpansionSupport};
-use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::state::world::{EventLog, World, reject};
 use crate::time::Millis;
 
@@ -96,15 +96,15 @@ impl World {
         Ok(())
     }
 
-    pub(crate) fn plan_expansion(&self, id: ClaimId, claim: &Claim, plans: &mut Agenda) {
+    pub(crate) fn enqueue_expansion(&self, id: ClaimId, claim: &Claim, queue: &mut WorkQueue) {
         if claim.needs_expansion() {
-            plans.add(
+            queue.add(
                 self.controller_expand_at(id),
                 ControllerAction::ControllerExpand(id),
             );
         }
         if claim.fs_resize_pending_since.is_some() {
-            plans.add(self.node_expand_at(id), ControllerAction::NodeExpand(id));
+            queue.add(self.node_expand_at(id), ControllerAction::NodeExpand(id));
         }
     }
 
@@ -173,7 +173,7 @@ impl World {
         if driver
             .max_size
             .as_ref()
-            .is_some_and(|largest| largest < size)
+            .is_some_and(|max_size| max_size < size)
         {
             return Some(Rule::SizeOutOfRange);
         }

@@ -86,19 +86,16 @@ impl ClaimMatcher<'_> {
         candidates: impl Iterator<Item = (VolumeId, &'v Volume)>,
         fits: impl Fn(&Volume) -> bool,
     ) -> Option<(VolumeId, &'v Volume)> {
-        let mut best_candidate: Option<(VolumeId, &Volume)> = None;
+        let mut best: Option<(VolumeId, &Volume)> = None;
         for (id, volume) in candidates {
             if volume.is_reserved_for(self) {
                 return Some((id, volume));
             }
-            if fits(volume)
-                && best_candidate
-                    .is_none_or(|(_, best_candidate)| volume.spec.size < best_candidate.spec.size)
-            {
-                best_candidate = Some((id, volume));
+            if fits(volume) && best.is_none_or(|(_, best)| volume.spec.size < best.spec.size) {
+                best = Some((id, volume));
             }
         }
-        best_candidate
+        best
     }
 
     /// The checks that apply to both reserved and unclaimed PVs.

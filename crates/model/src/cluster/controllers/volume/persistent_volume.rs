@@ -15,7 +15,7 @@ use crate::cluster::api::selector::{matches_any_term, terms_for_any_label};
 use crate::cluster::api::spec::{Label, StorageClass, VolumeSpec};
 use crate::cluster::controllers::csi::Code;
 use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
-use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
@@ -35,19 +35,19 @@ const PROVISIONER_ERRORS: [Rule; 8] = [
 ];
 
 impl World {
-    pub(crate) fn plan_volumes(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_volumes(&self, queue: &mut WorkQueue) {
         for (id, claim) in self.claims() {
             if !claim.removed
                 && (!claim.bound || claim.deletion_timestamp.is_some() || claim.claim_ref_mismatch)
             {
-                plans.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
-                plans.add(self.provision_at(id), ControllerAction::Provision(id));
+                queue.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
+                queue.add(self.provision_at(id), ControllerAction::Provision(id));
             }
-            self.plan_expansion(id, claim, plans);
+            self.enqueue_expansion(id, claim, queue);
         }
         for (id, volume) in self.volumes() {
             if volume.phase == VolumePhase::Released || volume.deletion_timestamp.is_some() {
-                plans.add(self.reclaim_at(id), ControllerAction::Reclaim(id));
+                queue.add(self.reclaim_at(id), ControllerAction::Reclaim(id));
             }
         }
     }

@@ -11,8 +11,8 @@ use crate::cluster::api::id::{ClaimId, SnapshotId, VolumeId};
 use crate::cluster::api::object::DriverCall;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
-use crate::cluster::api::spec::{ClaimSpec, Source};
-use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::api::spec::{ClaimSpec, DataSource};
+use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::state::world::{EventLog, World, reject};
 use crate::place::Name;
 use crate::time::Millis;
@@ -76,11 +76,11 @@ impl World {
         Ok(())
     }
 
-    pub(crate) fn plan_snapshots(&self, plans: &mut Agenda) {
+    pub(crate) fn enqueue_snapshots(&self, queue: &mut WorkQueue) {
         for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.removed) {
             let is_steady = snapshot.ready && snapshot.deletion_timestamp.is_none();
             if !is_steady {
-                plans.add(
+                queue.add(
                     self.snapshot_sync_at(id),
                     ControllerAction::SyncSnapshot(id),
                 );
@@ -171,7 +171,7 @@ impl World {
         if let Some(name) = &spec.class {
             return classes.find(|class| class.name == *name);
         }
-        let mut defaults = classes.filter(|class| class.default && class.driver == *driver);
+        let mut defaults = classes.filter(|class| class.is_default && class.driver == *driver);
         defaults.next().filter(|_| defaults.next().is_none())
     }
 
@@ -242,8 +242,7 @@ impl World {
     pub(crate) fn claim_restoring_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
         let uses_snapshot = |claim: &ClaimSpec| {
-            let is_source =
-                matches!(&claim.data_source, Some(Source::Snapshot(name)) if *name == spec.name);
+            let is_source = matches!(&claim.data_source, Some(DataSource::Snapshot(name)) if *name == spec.name);
             is_source && claim.namespace == spec.namespace
         };
         let mut waiting = self

@@ -8,11 +8,11 @@
 //! Not modeled: changing the policy; foreground deletion; adoption of a Deployment's orphaned pods
 //! by a ReplicaSet.
 
-use super::template_claim_name;
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
 use crate::cluster::api::object::{MissedDeletion, Owner, SyncTriggers, Workload};
+use crate::cluster::api::spec::ClaimSpec;
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
@@ -112,13 +112,13 @@ impl World {
     pub(crate) fn cascade_workload_deletion(
         &mut self,
         id: WorkloadId,
-        find_orphan: bool,
+        orphan: bool,
         log: &mut EventLog,
     ) {
         let workload = &mut self.workloads[id.index()];
         workload.removed = true;
         let pods = core::mem::take(&mut workload.pods);
-        if find_orphan {
+        if orphan {
             let stateful = workload.spec.kind == WorkloadKind::StatefulSet;
             let name = Some(workload.name().clone()).filter(|_| stateful);
             for pod in pods {
@@ -229,4 +229,9 @@ impl World {
             self.bump_generation();
         }
     }
+}
+
+/// Returns the name of a pod's PVC from a template, such as `data-web-0`.
+pub(crate) fn template_claim_name(template: &ClaimSpec, pod: &Name) -> Name {
+    Name::new_unchecked(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
 }

@@ -88,8 +88,8 @@ impl AttachDetachController {
             .operations
             .backoff_deadlines(now)
             .map(|until| until + Millis(1));
-        let wake = retries.chain(result.requeue_at).min();
-        result.requeue_at = wake.map(next_loop_tick);
+        let next_wakeup = retries.chain(result.requeue_at).min();
+        result.requeue_at = next_wakeup.map(next_loop_tick);
         result
     }
 

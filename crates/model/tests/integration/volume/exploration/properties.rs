@@ -10,7 +10,11 @@ use tsunagu_model::volume::{
     VolumePhase, World,
 };
 
-pub(crate) fn world(world: &World, commands: &[Command], covered: &mut BTreeSet<&'static str>) {
+pub(crate) fn check_state(
+    world: &World,
+    commands: &[Command],
+    covered: &mut BTreeSet<&'static str>,
+) {
     let candidates = world.candidate_commands();
     for (index, candidate) in candidates.iter().enumerate() {
         assert!(
@@ -78,7 +82,7 @@ pub(crate) fn world(world: &World, commands: &[Command], covered: &mut BTreeSet<
     }
 }
 
-pub(crate) fn step(
+pub(crate) fn check_transition(
     before: &World,
     command: &Command,
     events: &[Event],

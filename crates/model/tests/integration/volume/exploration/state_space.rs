@@ -77,8 +77,8 @@ impl Setting {
 
     /// Returns exactly the conditions that the search must cover; no others may occur.
     pub(crate) fn expected(self, force: bool) -> BTreeSet<&'static str> {
-        let many = self.mode.is_multi_attach_allowed();
-        let pod = self.mode == AccessMode::ReadWriteOncePod;
+        let multi_attach = self.mode.is_multi_attach_allowed();
+        let single_pod = self.mode == AccessMode::ReadWriteOncePod;
         let retain = self.reclaim == ReclaimPolicy::Retain;
         let rows = [
             // Rejections.
@@ -90,23 +90,23 @@ impl Setting {
                 self.binding == VolumeBindingMode::WaitForFirstConsumer,
             ),
             ("zone-mismatch", self.zones),
-            ("attached-elsewhere", !many && self.reaches_both()),
+            ("attached-elsewhere", !multi_attach && self.reaches_both()),
             ("not-attached-here", true),
-            ("single-pod-only", pod),
+            ("single-pod-only", single_pod),
             ("still-mounted", true),
             ("not-released", true),
             // States.
-            ("two pods share a volume on one node", !pod),
+            ("two pods share a volume on one node", !single_pod),
             (
                 "a volume is attached to two nodes",
-                many && self.reaches_both(),
+                multi_attach && self.reaches_both(),
             ),
             ("a Released volume is still attached", true),
             ("an Available volume is still attached", retain),
             ("a pod's termination is unconfirmed", force),
             (
                 "two pods may be writing",
-                force && !many && (pod || self.reaches_both()),
+                force && !multi_attach && (single_pod || self.reaches_both()),
             ),
             // Transitions.
             ("a PVC is deleted after its last unmount", true),

@@ -9,7 +9,7 @@ use tsunagu_kubectl::read;
 fn all(lang: Lang) -> Vec<(String, String, Diagnostics)> {
     let cases = all_cases()
         .into_iter()
-        .filter(|case| case.want["object"] != "etcd");
+        .filter(|case| case.expected["object"] != "etcd");
     let forms = cases.flat_map(|case| {
         case.forms()
             .into_iter()
@@ -35,7 +35,7 @@ fn placeholder_names_never_appear_in_output() {
         // A name may be wrapped across lines.
         let text = text.replace([' ', '\n', '│'], "");
         let objects = diagnostics
-            .answers
+            .items
             .iter()
             .flat_map(|diagnostic| &diagnostic.because)
             .flat_map(|reason| &reason.objects);
@@ -50,11 +50,11 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     let mut lacking = Vec::new();
     for (name, _, diagnostics) in all(Lang::En) {
         // An object that the API server rejected does not exist, so it cannot be simulated.
-        for diagnostic in diagnostics.answers.iter().filter(|candidate| {
-            candidate.ends == Resolution::Never && !candidate.sentence.contains("API server")
+        for diagnostic in diagnostics.items.iter().filter(|candidate| {
+            candidate.resolution == Resolution::Never && !candidate.sentence.contains("API server")
         }) {
             let complete = diagnostic
-                .ways
+                .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
             let cites_lines = diagnostic.because.iter().all(|reason| {
@@ -77,13 +77,13 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
 fn following_the_next_steps_makes_a_diagnostic_conclusive() {
     let (mut rounds, mut unresolved) = ([0; 3], Vec::new());
     for case in cases().iter().filter(|case| {
-        case.section("yaml").is_some() && case.judge(&case.forms()[0].1, false) == Verdict::Correct
+        case.section("yaml").is_some() && case.grade(&case.forms()[0].1, false) == Verdict::Correct
     }) {
         for (form, mut text, _) in case.forms() {
             let round = (0..rounds.len()).find(|_| {
-                let right = case.judge(&text, false) == Verdict::Correct;
-                for ask in diagnose_all(&read(&text), Lang::En).ask {
-                    let words: Vec<&str> = ask.command.split(' ').collect();
+                let correct = case.grade(&text, false) == Verdict::Correct;
+                for step in diagnose_all(&read(&text), Lang::En).next_steps {
+                    let words: Vec<&str> = step.command.split(' ').collect();
                     let section = if words.contains(&"yaml") {
                         "yaml".into()
                     } else if words[1] == "get" {
@@ -98,7 +98,7 @@ fn following_the_next_steps_makes_a_diagnostic_conclusive() {
                             .unwrap_or_default()
                     );
                 }
-                right
+                correct
             });
             match round {
                 Some(round) => rounds[round] += 1,

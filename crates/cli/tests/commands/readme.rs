@@ -1,6 +1,6 @@
 //! Checks that the command-line example in the README matches the actual output.
 
-use crate::support::{program, stdout};
+use crate::support::{cli, out};
 
 #[test]
 fn example_matches_the_actual_output() {
@@ -12,6 +12,6 @@ fn example_matches_the_actual_output() {
     let (args, expected) = example.split_once('\n').expect("output");
 
     let args: Vec<&str> = args.split(' ').collect();
-    let output = program(&args).output().expect("tsunagu should start");
-    assert_eq!(stdout(&output), expected);
+    let output = cli(&args).output().expect("tsunagu should start");
+    assert_eq!(out(&output), expected);
 }

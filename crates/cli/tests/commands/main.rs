@@ -2,6 +2,7 @@
 // A failure to start the binary should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
+mod readme;
 mod support;
 
 use serde_json::{Value, json};
@@ -117,7 +118,7 @@ fn full_disk_is_an_error() {
         .unwrap();
     assert_eq!(code(&output), 2);
     assert!(
-        err(&output).starts_with("error: standard output cannot be written: "),
+        err(&output).starts_with("error: cannot write to standard output: "),
         "{}",
         err(&output)
     );

@@ -1,7 +1,5 @@
 //! Checks that at every step of every story, diagnosing the `kubectl` output gives the same result
 //! as the model.
-// An unreadable file should fail the test, so helpers may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -159,40 +157,40 @@ fn difference(
     fixes_checked: &mut usize,
 ) -> Option<String> {
     let forecast = Forecast::from(world);
-    let overlaps = |when, claimed: [u64; 2]| matches!(when, Eta::Within(from, to) if claimed[0] <= to.as_secs() && from.as_secs() <= claimed[1]);
-    let (when, last) = (forecast.eta(goal), world.goal_blockers(goal).pop());
-    let correct = match (when, diagnosis.ends) {
-        (Eta::Within(_, Millis::ZERO), ends) => ends == Resolution::Healthy,
+    let overlaps = |eta, predicted: [u64; 2]| matches!(eta, Eta::Within(from, to) if predicted[0] <= to.as_secs_ceil() && from.as_secs_ceil() <= predicted[1]);
+    let (eta, last) = (forecast.eta(goal), world.goal_blockers(goal).pop());
+    let correct = match (eta, diagnosis.resolution) {
+        (Eta::Within(_, Millis::ZERO), resolution) => resolution == Resolution::Healthy,
         (Eta::Never, Resolution::Healthy) => diagnosis.cause == Cause::WaitsForFirstConsumer,
         (Eta::Never, Resolution::Never) => last.as_ref().is_none_or(|last| {
             !last.resolution.is_never() || causes(last.rule).contains(&diagnosis.cause)
         }),
-        (_, ends) => {
-            ends == Resolution::Itself
+        (_, resolution) => {
+            resolution == Resolution::Automatic
                 && diagnosis
                     .within
-                    .is_some_and(|claimed| overlaps(when, claimed))
+                    .is_some_and(|predicted| overlaps(eta, predicted))
         }
     };
     if !correct {
         return Some(format!(
-            "{when:?} {:?}, diagnosed {:?} {:?}: {}",
+            "{eta:?} {:?}, diagnosed {:?} {:?}: {}",
             last.map(|blocker| blocker.rule),
-            diagnosis.ends,
+            diagnosis.resolution,
             diagnosis.within,
             diagnosis.sentence
         ));
     }
-    if let (Goal::Pod(pod), Resolution::Never) = (goal, diagnosis.ends)
+    if let (Goal::Pod(pod), Resolution::Never) = (goal, diagnosis.resolution)
         && !diagnosis
-            .ways
+            .fixes
             .iter()
             .any(|fix| !fix.manual || !fix.manual_steps.is_empty())
         && let Some(fix) = fix_search::search_fixes(&forecast, pod).first()
     {
         return Some(format!("no fix offered, although {:?} works", fix.commands));
     }
-    diagnosis.ways.iter().find_map(|fix| {
+    diagnosis.fixes.iter().find_map(|fix| {
         // Only single commands are translated back.
         let ([line], false) = (&fix.commands[..], fix.commands.concat().contains('\n')) else {
             return None;
@@ -200,11 +198,11 @@ fn difference(
         let command = command(world, &Name::new(&diagnosis.namespace).unwrap(), line)
             .filter(|_| !fix.manual)?;
         // A fix without a duration still has to work.
-        let claimed = fix.after.unwrap_or([0, u64::MAX]);
-        let when = fix_search::evaluate_fix(&forecast, goal, vec![command])
+        let predicted = fix.after.unwrap_or([0, u64::MAX]);
+        let eta = fix_search::evaluate_fix(&forecast, goal, vec![command])
             .map_or(Eta::Never, |fix| fix.ready);
         *fixes_checked += 1;
-        (!overlaps(when, claimed)).then(|| format!("{line}: {when:?}, predicted {claimed:?}"))
+        (!overlaps(eta, predicted)).then(|| format!("{line}: {eta:?}, predicted {predicted:?}"))
     })
 }
 
@@ -246,18 +244,20 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                         format!("pvc/{}", claim.spec.name),
                     )
                 });
-                let overall = diagnose_all(&state, Lang::En).answers;
+                let overall = diagnose_all(&state, Lang::En).items;
                 for (goal, namespace, object) in pods.chain(claims) {
                     let targeted = diagnose_objects(&state, &[&object], Lang::En)
                         .unwrap()
-                        .answers;
+                        .items;
                     let Some(diagnosis) = overall.iter().chain(&targeted).find(|candidate| {
                         candidate.object == object && candidate.namespace == namespace.as_str()
                     }) else {
                         continue;
                     };
-                    *counts.entry(format!("{:?}", diagnosis.ends)).or_insert(0) += 1;
-                    if diagnosis.ends != Resolution::Unknown
+                    *counts
+                        .entry(format!("{:?}", diagnosis.resolution))
+                        .or_insert(0) += 1;
+                    if diagnosis.resolution != Resolution::Unknown
                         && let Some(difference) =
                             difference(&world, goal, diagnosis, &mut fixes_checked)
                     {
