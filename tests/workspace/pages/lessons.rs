@@ -110,7 +110,7 @@ fn invalid_link_shows_an_alert_and_resets_the_lesson() {
             &permalink::create("volumes", &"not a state"),
             "invalid state",
         ),
-        ("nowhere", "", "no lesson"),
+        ("nowhere", "", "does not exist"),
     ];
     for (name, link, expected) in cases {
         let html = lesson(name, link, Lang::En, true);

@@ -139,7 +139,7 @@ fn events_and_rejections_have_distinct_messages() {
         for event in events() {
             let sentence = messages::event(&world, &event, lang);
             assert_well_formed(&sentence, lang);
-            let subjects = ["m1", "site-a", "クォーラム", "quorum"];
+            let subjects = ["m1", "site-a", "クォーラム", "quorum", "Quorum"];
             assert!(
                 subjects.iter().any(|name| sentence.contains(name)),
                 "{event:?}: {sentence}"

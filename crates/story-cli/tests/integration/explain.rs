@@ -35,7 +35,7 @@ fn failed_expectation_is_shown_but_exits_with_0() {
     assert!(
         output
             .stdout
-            .ends_with("\nExpectations: 1 held, 1 failed.\n"),
+            .ends_with("\nExpectations: 1 passed, 1 failed.\n"),
         "{output:?}"
     );
 }
