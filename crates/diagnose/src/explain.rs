@@ -173,7 +173,7 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                     )
                 }
                 (Resolution::Automatic, Some([_, 0])) => {
-                    localized!("問題はありません", "nothing is blocked")
+                    localized!("ブロックされているものはありません", "nothing is blocked")
                 }
                 (resolution, Some([from, to])) => {
                     let [ja, en] =

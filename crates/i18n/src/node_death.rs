@@ -24,7 +24,7 @@ texts! {
         Workload: "Pod の所有者", "Pod owner";
         Volume: "ボリューム", "Volume";
         Failure: "障害の種類", "Failure";
-        Power: "停止", "Shut down";
+        Power: "停止", "Power off";
         Network: "応答なし", "Unreachable";
 
         // Labels in the diagram.
@@ -40,7 +40,7 @@ texts! {
         UnconfirmedForever: "node-a の確認を待ち続ける", "waits for node-a forever";
         Held: "デタッチ待ち {span}", "{span} to detach";
         Cleared: "Pod GC", "pod GC";
-        Misplaced: "node-a に配置", "back on node-a";
+        Misplaced: "node-a に配置", "sent to node-a";
         Unmanaged: "再作成されない", "not recreated";
         Acts: "{span}後に対処", "you act after {span}";
         ActsAtOnce: "すぐに対処", "you act at once";
@@ -94,7 +94,7 @@ texts! {
             "The new pod waits for the volume. Only node-a can confirm the old pod stopped, and it is unreachable.";
         WhyEleven:
             "5 分 + 6 分ではない。6 分は、node-a が古い Pod の停止を報告してから数える。",
-            "Not 5 + 6: the six-minute timer starts once node-a confirms the old pod stopped, and it is unreachable.";
+            "Not 5 + 6: the six minutes start once node-a confirms the old pod stopped, but node-a is unreachable.";
         WhyUnmanaged:
             "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
             "A pod without a Deployment or StatefulSet is not recreated.";
@@ -105,7 +105,7 @@ texts! {
         WhyBoth:
             "node-a の古い Pod も動き続けている。共有ボリュームは同時書き込みを防がない。",
             "The old pod still runs on node-a, and a shared volume lets both write.";
-        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {held}後。", "The new pod is created at once, but the detach from node-a takes {held}.";
+        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {held}後。", "The new pod is created at once, but the detach from node-a waits {held}.";
         WhyForcedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once; a shared volume needs no detach.";

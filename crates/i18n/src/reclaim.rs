@@ -43,7 +43,7 @@ texts! {
         Used: "kubectl delete pvc data を実行すると、どうなる？", "What would kubectl delete pvc data do now?";
         Unused: "PV は Pod ではなく PVC にバインドされる。", "A PV is bound to a PVC, not to a pod.";
         Terminating: "Pod がなくなるまで Terminating のまま。", "It stays Terminating until the pod is gone.";
-        Deleted: "reclaimPolicy のデフォルトは Delete。", "reclaimPolicy defaults to Delete.";
+        Deleted: "StorageClass のデフォルトは Delete。", "StorageClasses default to Delete.";
         Lost: "同名で再作成しても、データは戻らない。", "Reusing the name does not restore deleted data.";
         Released: "同じ名前で PVC を再作成すれば戻る？", "Would a new PVC with the same name get it back?";
         Recreated:

@@ -43,7 +43,7 @@ texts! {
         Forever: "対処しない限りこのまま", "will not recover without action";
         IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
         InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
-        Unreachable: "応答なし", "NotReady";
+        Unreachable: "NotReady", "NotReady";
         Gone: "削除済み", "deleted";
         NextStep: "次のステップ", "Next step";
         PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";

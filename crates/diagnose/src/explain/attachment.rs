@@ -399,8 +399,8 @@ impl DiagnosticBuilder<'_> {
             Some(taint) if self.diagnostic.resolution == Resolution::Automatic => {
                 self.add_reason(
                     localized!(
-                        "{node} には out-of-service taint があるため、ボリュームは待機なしでデタッチされます。",
-                        "{node} has the out-of-service taint, so the volume is detached immediately."
+                        "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",
+                        "{node} has the out-of-service taint, so the volume is detached without the 6-minute wait."
                     ),
                     &involved,
                     &[(taint.line, taint.line)],

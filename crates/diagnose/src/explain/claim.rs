@@ -133,8 +133,8 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod には影響しません。",
-                        "The pv-protection finalizer keeps a PV while it is bound to a PVC. Running pods are not affected."
+                        "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
+                        "The pv-protection finalizer keeps a PV while it is bound to a PVC. Running pods keep running."
                     ),
                     &[],
                     &[lines(&objects.volume.status)],
@@ -215,7 +215,7 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} requests a PV with no StorageClass, and no such PV matches."
                     ),
                     Some(_) => localized!(
-                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass も設定されていません。",
+                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",
                         "PVC {name} has no storageClassName, and was not assigned the default StorageClass."
                     ),
                     None => localized!(
@@ -464,7 +464,7 @@ impl DiagnosticBuilder<'_> {
         if consumer.is_none() {
             self.set_stuck_outlook(localized!(
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
-                "It will be Bound within seconds after such a pod is created."
+                "It will be Bound within seconds after a pod that uses it is created."
             ));
             // No pod is blocked by it.
             if self.diagnostic.resolution == Resolution::Never
@@ -522,7 +522,7 @@ impl DiagnosticBuilder<'_> {
             Cause::InUseProtection,
             localized!(
                 "PVC {name} は、{names} が使用しているため Terminating のままです。",
-                "PVC {name} is Terminating because it is still used by {names}."
+                "PVC {name} remains Terminating because it is still used by {names}."
             ),
         );
         self.add_reason(

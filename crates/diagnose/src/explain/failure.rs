@@ -237,8 +237,8 @@ impl DiagnosticBuilder<'_> {
             (_, MessageKind::ScaleUp, _) => (
                 self.scale_up_cause(&objects.pod),
                 localized!(
-                    "{name} は、Cluster Autoscaler がノードを追加するのを待っています。",
-                    "{name} is waiting for the cluster autoscaler to add a node."
+                    "{name} は、オートスケーラーがノードを追加するのを待っています。",
+                    "{name} is waiting for an autoscaler to add a node."
                 ),
                 localized!(
                     "クラスターのスケールアップが開始されました。",

@@ -284,8 +284,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 self.set_cause(
                     Cause::ZoneConflict,
                     localized!(
-                        "{name} の PV は {node_name} に固定されていますが、そのノードはスケジュール不可です。",
-                        "The PV of {name} is pinned by node affinity to {node_name}, which is unschedulable."
+                        "{name} の PV は {node_name} から利用できますが、そのノードはスケジュール不可です。",
+                        "The PV of {name} is accessible from {node_name}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(
@@ -354,8 +354,8 @@ impl<'a> DiagnosticBuilder<'a> {
         topologies.dedup();
         let sentence = match &topologies[..] {
             [] => localized!(
-                "ボリュームのノードアフィニティが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
-                "{name} has a volume node affinity conflict: its PV is not accessible from any node where the pod can run."
+                "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
+                "{name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
             ),
             [topology] => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {topology} にありますが、Pod はそこでは実行できません。",

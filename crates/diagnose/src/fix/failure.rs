@@ -86,8 +86,8 @@ impl Context<'_> {
                 )
             }
             (Operation::Provision(_), _, Fault::Full) => localized!(
-                "不要なボリューム(Released の PV)を削除して空き容量を確保するか、クォータを引き上げる。",
-                "Free up capacity by deleting volumes that are no longer needed (Released PVs), or raise the storage quota."
+                "Released の PV のうちデータが不要なものを削除して空き容量を確保するか、クォータや容量の上限を引き上げる。",
+                "Free up capacity by deleting Released PVs whose data is no longer needed, or raise the quota or capacity limit."
             ),
             (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => localized!(
                 "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",

@@ -80,8 +80,8 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     .because(reason, &[], &[source_lines])
                     .advice(
                         localized!(
-                            "どちらが正しいデータを持っているかを確認する。もう一方のデータディレクトリを空にし、member remove と member add を実行して、--initial-cluster-state existing で起動する。",
-                            "Determine which side has the correct data. On the other, empty the data directory, run member remove and member add, and start it with --initial-cluster-state existing."
+                            "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
+                            "Determine which side has the correct data. Empty the data directory of the other member, run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
                         ),
                         &["etcdctl member list".into(), "etcdctl endpoint status --cluster -w table".into()],
                         Some(localized!("空にする側を間違えると、データが失われます。先にスナップショットを取得してください。", "Emptying the wrong side loses the data. Take a snapshot first.")),
@@ -419,7 +419,7 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
         Diagnostic::new("etcd".into(), Resolution::Never, Cause::MemberMismatch, sentence)
             .because(
                 localized!(
-                    "残っているメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
+                    "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
                     "A stale member still counts, so quorum is {needed} of {count}."
                 ),
                 &[],

@@ -53,7 +53,7 @@ texts! {
         VolumeIntact: "{what}: リスクはない。", "{what}: not at risk.";
         VolumeHeld:
             "{what}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
-            "{what}: still attached to {nodes} (unreachable). A force detach may interrupt writes.";
+            "{what}: still attached to {nodes} (unreachable). A force detach may lose writes.";
         VolumeStoreDown:
             "{what}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
             "{what}: unavailable while {store} is down. The data is intact and readable once it recovers.";
@@ -166,15 +166,15 @@ texts! {
     pub(super) enum Sentence {
         Healthy: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
-        AvailabilityText: "サービスも変更操作も、すべて使える。", "All apps stay up, and changes still work.";
+        AvailabilityText: "サービスも変更操作も、すべて使える。", "Apps are usable, and changes still work.";
         Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
         InPart: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
-        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot reach {apps}.";
-        Unserved: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but all apps are down.";
+        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot use {apps}.";
+        Unserved: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but no app is usable.";
         Frozen: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
         FrozenInPart: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
-        FrozenDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot reach {apps}.";
-        Neither: "何も変更できず、誰も使えない。", "Changes are blocked, and all apps are down.";
+        FrozenDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot use {apps}.";
+        Neither: "何も変更できず、誰も使えない。", "Changes are blocked, and no app is usable.";
     }
 }
 
@@ -190,8 +190,8 @@ texts! {
             "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
             "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
         Together:
-            "etcd の過半数も唯一の LB も {names} にあった。",
-            "{names} hosted the etcd majority and the only load balancer.";
+            "etcd の過半数も入口も {names} にあった。",
+            "{names} hosted the etcd majority and the only entry point.";
         Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
         Entrance: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
         NoRoute: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";

@@ -25,7 +25,7 @@ texts! {
             "PVC {claim} は、使用する Pod のノードが決まるのを待つ。",
             "PVC {claim} is waiting for its first consumer to be scheduled.";
         ClaimPending: "PVC {claim} は Pending のまま。", "PVC {claim} stays Pending.";
-        Provisioning: "PVC {claim} のプロビジョニングをドライバーに要求した。", "The driver is provisioning a volume for {claim}.";
+        Provisioning: "PVC {claim} のプロビジョニングをドライバーに要求した。", "The driver was asked to provision a volume for {claim}.";
         Provisioned: "PVC {claim} 用に {volume} がプロビジョニングされた。", "{volume} was provisioned for {claim}.";
         ProvisioningFailed:
             "PVC {claim} のプロビジョニングに失敗した。",
@@ -35,7 +35,7 @@ texts! {
         ExpansionAllowed: "StorageClass {name} で拡張が許可された。", "StorageClass {name} now allows expansion.";
         ExpansionForbidden: "StorageClass {name} で拡張が禁止された。", "StorageClass {name} no longer allows expansion.";
         ResizeRequested: "PVC {claim} の要求サイズが変更された。", "The requested size of PVC {claim} changed.";
-        Resizing: "{volume} の拡張をドライバーに要求した。", "The driver is expanding {volume}.";
+        Resizing: "{volume} の拡張をドライバーに要求した。", "The driver was asked to expand {volume}.";
         VolumeResized: "{volume} のディスクが拡張された。", "The disk behind {volume} was expanded.";
         ControllerResizeSkipped:
             "{volume} の容量が更新された。残りの処理はノードが行う。",
@@ -46,7 +46,7 @@ texts! {
             "The file system on {volume} was expanded, increasing the capacity of {claim}.";
         SnapshotCreated: "スナップショット {snapshot} が作成された。", "Snapshot {snapshot} was created.";
         SnapshotPending: "スナップショット {snapshot} はまだ取得できない。", "Snapshot {snapshot} cannot be taken yet.";
-        CreatingSnapshot: "スナップショット {snapshot} の取得をドライバーに要求した。", "The driver is taking snapshot {snapshot}.";
+        CreatingSnapshot: "スナップショット {snapshot} の取得をドライバーに要求した。", "The driver was asked to take snapshot {snapshot}.";
         SnapshotTaken:
             "{volume} のスナップショット {snapshot} を取得した。以降の書き込みは含まれない。",
             "Snapshot {snapshot} of {volume} was taken; later writes are not included.";

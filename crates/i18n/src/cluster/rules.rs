@@ -403,7 +403,7 @@ texts! {
         ReadWriteOncePodInUse: "同じノード内では、kubelet が Pod 数を制限する。", "Within a node, the kubelet enforces the single-pod limit.";
         SecondTargetPath:
             "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。この違いを許容するかはドライバー次第。",
-            "Strictly, SINGLE_NODE_WRITER means one pod, while ReadWriteOnce means one node. Most drivers do not enforce it.";
+            "Strictly, SINGLE_NODE_WRITER means one pod, while ReadWriteOnce means one node. Most drivers do not enforce the one-pod limit.";
         ClaimUnbound: "バインドされていない PVC には、マウントする PV がない。", "An unbound PVC has no volume to mount.";
         NodeUnreachable: "ノード上の処理を実行できるのは、そのノードの kubelet だけ。", "Only a node's own kubelet can perform operations on that node.";
         ContainerCreating: "ボリュームをマウントしてから、コンテナを起動する。", "Volumes are mounted first, then containers start.";
@@ -437,7 +437,7 @@ texts! {
         RolloutWaiting:
             "RollingUpdate は新しい Pod を待ってから古い Pod を削除する。1 つのボリュームを取り合うとデッドロックになる。古い Pod を削除しても、旧リビジョンがボリュームを再取得することがある。",
             "A RollingUpdate waits for the new pod before deleting the old one, so they deadlock over a single volume. If the old pod is deleted, the old revision may take the volume again.";
-        TaintTolerated: "tolerationSeconds のデフォルトは 300 秒。", "The default tolerationSeconds is 300.";
+        TaintTolerated: "デフォルトでは、Pod は到達不能なノードを 300 秒間許容する。", "By default, a pod tolerates an unreachable node for 300 s.";
         NodeMonitorGracePeriod: "ハートビートが 40〜60 秒途絶えると、ノードは到達不能と見なされる。", "A node is marked unreachable after 40 to 60 s without a heartbeat.";
         EvictionStopped:
             "全ノードが応答しないなら、コントロールプレーン側のネットワーク障害かもしれない。",

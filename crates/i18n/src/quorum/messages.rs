@@ -138,8 +138,8 @@ texts! {
             "未起動のメンバーもクォーラムの計算に入る。起動済みが足りないと、変更の取り消しもできなくなる。",
             "Members count before they start. If too few have started, the change cannot even be reverted.";
         UnhealthyCluster:
-            "応答しないメンバーは、先に削除してから追加する。逆の順序ではクォーラムに必要な台数が増える。",
-            "Remove an unresponsive member before adding a new one. Adding first increases the quorum size.";
+            "応答しないメンバーは、先に削除してから追加する。逆の順序では必要な台数が増えることがある。",
+            "Remove an unresponsive member before adding a new one. Adding first can raise the quorum size.";
         NoSnapshot: "復元には、保存済みのスナップショットが必要。", "A restore needs a saved snapshot.";
     }
 }
@@ -154,7 +154,7 @@ texts! {
         WritesStop:
             "書き込めない。残り {count} 台、必要 {needed} 台。",
             "Writes stop: {count} of {all} left, {needed} needed.";
-        NoVote: "書き込めない。全メンバーが停止。", "Writes stop: all members are down.";
+        NoVote: "書き込めない。全投票者が停止。", "Writes stop: all voters are down.";
         OnlyAt: "書き込めるのは {members} だけ。", "Only {members} can write.";
         Apart:
             "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",

@@ -199,7 +199,7 @@ texts! {
         StorageUnreachable:
             "ファイルサーバーが応答しないため、{volume} を操作できない。",
             "The file server for {volume} is not responding.";
-        AgentNotRunning: "{pod} のエージェントは動いていない。", "The agent in {pod} is not running.";
+        AgentNotRunning: "{pod} のエージェントは処理中でない。", "The agent in {pod} is not working.";
         StaleHandle:
             "{volume} はサーバーから削除され、{pod} のファイルハンドルは無効になった。",
             "{volume} was deleted on the server, so {pod} has a stale file handle.";

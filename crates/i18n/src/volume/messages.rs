@@ -247,7 +247,7 @@ texts! {
     pub(crate) enum StatusReason {
         Waiting:
             "ノードが決まってから、そこで実体を作る。",
-            "The PV is provisioned where it runs.";
+            "The PV goes where that pod runs.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が残す。",
             "pvc-protection keeps it while used by {pods}.";

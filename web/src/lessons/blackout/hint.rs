@@ -60,7 +60,7 @@ mod tests {
                 .map(|report| messages::verdict(demo.layout(), report, Lang::En).sentence);
             observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
-        let down = "Changes still work, but users cannot reach db and wiki.";
+        let down = "Changes still work, but users cannot use db and wiki.";
         let expected = [
             (
                 "no-quorum",
@@ -68,14 +68,14 @@ mod tests {
             ),
             (
                 "no-service",
-                "The control plane is healthy, but all apps are down.",
+                "The control plane is healthy, but no app is usable.",
             ),
-            ("neither", "Changes are blocked, and all apps are down."),
+            ("neither", "Changes are blocked, and no app is usable."),
             ("service-in-part", down),
             ("service-in-part", down),
             (
                 "service-in-part",
-                "Changes still work, but users cannot reach wiki.",
+                "Changes still work, but users cannot use wiki.",
             ),
         ];
         assert_eq!(
