@@ -97,7 +97,7 @@ impl Rng {
 }
 
 /// Runs `target` on every seed and then on mutated seeds.
-fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>]) {
+fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>], rounds: usize) {
     let try_one = |input: &[u8]| {
         let passed = catch_unwind(|| target(input)).is_ok();
         assert!(
@@ -108,7 +108,7 @@ fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>]) {
     };
     seeds.iter().for_each(|seed| try_one(seed));
     let mut rng = Rng(0x7473_756e_6167_7521);
-    for _ in 0..ROUNDS {
+    for _ in 0..rounds {
         let mut input = seeds[rng.below(seeds.len())].clone();
         for _ in 0..=rng.below(4) {
             rng.mutate(&mut input, seeds);
@@ -119,11 +119,20 @@ fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>]) {
 
 #[test]
 fn permalink_parser_does_not_panic() {
-    fuzz(targets::permalink, &seeds(&["fuzz/corpus/permalink"]));
+    fuzz(
+        targets::permalink,
+        &seeds(&["fuzz/corpus/permalink"]),
+        ROUNDS,
+    );
 }
 
 #[test]
 fn story_parser_does_not_panic() {
+    let rounds = if tsunagu_tests::is_full_run() {
+        ROUNDS
+    } else {
+        ROUNDS / 10
+    };
     fuzz(
         targets::story,
         &seeds(&[
@@ -131,6 +140,7 @@ fn story_parser_does_not_panic() {
             "tests/stories",
             "crates/story/tests/fixtures",
         ]),
+        rounds,
     );
 }
 
@@ -141,7 +151,7 @@ fn finds_a_planted_bug() {
         b"ReadWriteMany.xx".to_vec(),
     ];
     let faulty = |input: &[u8]| assert!(!input.ends_with(b"xqx"), "planted");
-    let found = catch_unwind(|| fuzz(faulty, &seeds));
+    let found = catch_unwind(|| fuzz(faulty, &seeds, ROUNDS));
     assert!(
         found.is_err(),
         "none of {ROUNDS} mutated inputs triggered the planted bug"

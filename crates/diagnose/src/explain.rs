@@ -446,7 +446,11 @@ impl DiagnosticBuilder<'_> {
                 &[],
                 &[source_lines],
             ),
-            _ => self.add_reason(localized!("最新のイベント: {text}", "Latest event: {text}"), &[], &[source_lines]),
+            _ => self.add_reason(
+                localized!("最新のイベント: {text}", "Latest event: {text}"),
+                &[],
+                &[source_lines],
+            ),
         }
     }
 

@@ -104,7 +104,7 @@ pub(crate) fn announce_data_loss(
             0,
             Fix {
                 manual: true,
-                ..context.to_fix(retain)
+                ..context.build_fix(retain)
             },
         );
     }
@@ -515,7 +515,7 @@ impl Context<'_> {
             .map(Action::extra_delay)
             .max()
             .unwrap_or(0);
-        let mut fix = self.to_fix(plan);
+        let mut fix = self.build_fix(plan);
         fix.deletes = losses.iter().filter_map(Loss::deletes).collect();
         fix.deletes.dedup();
         fix.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
@@ -569,7 +569,7 @@ impl Context<'_> {
             .flatten()
     }
 
-    fn to_fix(&self, mut plan: Plan) -> Fix {
+    fn build_fix(&self, mut plan: Plan) -> Fix {
         let script = Script::new(self.input, &plan.actions);
         if script.waits_for_node {
             plan.warn(localized!(

@@ -54,12 +54,14 @@ impl Binaries {
             )));
         }
         let existing = Binaries::on_path().filter(|binaries| binaries.version == version);
-        existing.map_or_else(|| install(version), Ok).map_err(|reason| {
-            let required = REQUIRED.join(", ");
-            MissingBinaries(format!(
-                "Kubernetes {version} is not available ({reason}): install micromamba, or put {required} on the PATH"
-            ))
-        })
+        existing
+            .map_or_else(|| install(version), Ok)
+            .map_err(|reason| {
+                let required = REQUIRED.join(", ");
+                MissingBinaries(format!(
+                    "Kubernetes {version} is not available ({reason}): install micromamba, or put {required} on the PATH"
+                ))
+            })
     }
 
     /// Returns the version that the binaries report, without the `v` prefix.

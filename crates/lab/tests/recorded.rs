@@ -25,8 +25,11 @@ struct Reason {
 /// The comparisons by story file and Kubernetes version.
 static COMPARISONS: LazyLock<BTreeMap<String, BTreeMap<&str, Comparison>>> = LazyLock::new(|| {
     let mut comparisons: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
-    for version in VERSIONS {
-        for (file, comparison) in recordings(version).lines().map(compare_line) {
+    let threads = VERSIONS.map(|version| {
+        std::thread::spawn(move || Vec::from_iter(recordings(version).lines().map(compare_line)))
+    });
+    for (version, thread) in VERSIONS.into_iter().zip(threads) {
+        for (file, comparison) in thread.join().expect("every recording should be comparable") {
             comparisons
                 .entry(file)
                 .or_default()

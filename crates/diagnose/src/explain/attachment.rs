@@ -367,22 +367,28 @@ impl DiagnosticBuilder<'_> {
                 ),
             );
         } else if self.kind == Kind::Pod {
+            // A node that was deleted or tainted out-of-service need not be NotReady.
+            let (ja_state, en_state) = if objects.node.is_not_ready() {
+                ("NotReady の", "NotReady")
+            } else {
+                ("利用できない", "unavailable")
+            };
             let sentence = match (is_subject, terminating) {
                 (true, _) if objects.node.status.is_none() => localized!(
                     "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
                     "{name} was on {node}, which no longer exists, and no controller will recreate the pod."
                 ),
                 (true, true) => localized!(
-                    "{name} は、NotReady の {node} で Terminating のままになっています。",
-                    "{name} is stuck Terminating on {node}, which is NotReady."
+                    "{name} は、{ja_state} {node} で Terminating のままになっています。",
+                    "{name} is stuck Terminating on {node}, which is {en_state}."
                 ),
                 (true, false) => localized!(
-                    "{name} は、NotReady になった {node} 上にあります。",
-                    "{name} is on {node}, which is NotReady."
+                    "{name} は、{ja_state} {node} 上にあります。",
+                    "{name} is on {node}, which is {en_state}."
                 ),
                 (false, _) => localized!(
-                    "{name} は、NotReady の {node} にアタッチされたままのボリュームを待っています。",
-                    "{name} is waiting for a volume that is still attached to {node}, which is NotReady."
+                    "{name} は、{ja_state} {node} にアタッチされたままのボリュームを待っています。",
+                    "{name} is waiting for a volume that is still attached to {node}, which is {en_state}."
                 ),
             };
             self.set_cause(Cause::NodeDead, sentence);
@@ -393,8 +399,18 @@ impl DiagnosticBuilder<'_> {
         ));
         match objects.node.out_of_service() {
             _ if objects.node.status.is_none() => {
-                let source_lines = [lines(&objects.pod.node), self.attachment_lines(&objects.volume.meta.name, node)];
-                self.add_reason(localized!("{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。", "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."), &involved, &source_lines);
+                let source_lines = [
+                    lines(&objects.pod.node),
+                    self.attachment_lines(&objects.volume.meta.name, node),
+                ];
+                self.add_reason(
+                    localized!(
+                        "{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。",
+                        "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."
+                    ),
+                    &involved,
+                    &source_lines,
+                );
             }
             Some(taint) if self.diagnostic.resolution == Resolution::Automatic => {
                 self.add_reason(
@@ -431,7 +447,10 @@ impl DiagnosticBuilder<'_> {
                 .iter()
                 .all(|volume| volume.spec.access_modes.is_multi_attach_allowed())
         {
-            self.set_stuck_outlook(localized!("この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。", "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."));
+            self.set_stuck_outlook(localized!(
+                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
+                "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."
+            ));
         }
         true
     }

@@ -260,8 +260,14 @@ impl DiagnosticBuilder<'_> {
         });
         if let Some(volume) = other_class {
             let (pv, other) = (&volume.meta.name, text(&volume.class).unwrap_or_default());
-            self.add_reason(localized!("PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
-"PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."), &[(Kind::Pv, pv)], &[lines(&volume.class)]);
+            self.add_reason(
+                localized!(
+                    "PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
+                    "PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."
+                ),
+                &[(Kind::Pv, pv)],
+                &[lines(&volume.class)],
+            );
         }
         if !observed.lists(Kind::Pv) {
             self.set_next_step(

@@ -128,8 +128,14 @@ impl DiagnosticBuilder<'_> {
                 "{name} is stuck Terminating, likely because {node} cannot unmount its volume."
             ),
         );
-        self.add_reason(localized!("コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
-"Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."), &[(Kind::Node, node)], &[objects.pod.lines()]);
+        self.add_reason(
+            localized!(
+                "コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+                "Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."
+            ),
+            &[(Kind::Node, node)],
+            &[objects.pod.lines()],
+        );
     }
 
     /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
@@ -150,7 +156,14 @@ impl DiagnosticBuilder<'_> {
             .iter()
             .any(|(reason, ..)| *reason == FilterReason::VolumeAffinity)
         {
-            self.add_reason(localized!("PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。", "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."), &[], &[event.lines]);
+            self.add_reason(
+                localized!(
+                    "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。",
+                    "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."
+                ),
+                &[],
+                &[event.lines],
+            );
             return Cause::ZoneConflict;
         }
         if rules_out_storage(message) {
@@ -463,7 +476,10 @@ impl DiagnosticBuilder<'_> {
                 ),
             ),
             _ => {
-                self.set_stuck_outlook(localized!("最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."));
+                self.set_stuck_outlook(localized!(
+                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
+                    "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."
+                ));
                 (
                     Cause::ProvisioningFailed,
                     failed,
@@ -485,7 +501,10 @@ impl DiagnosticBuilder<'_> {
     /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
     fn filtered_out(&mut self, message: &Message, name: &str) {
         self.add_scheduler_reasons(name);
-        match reasons(&message.text).into_iter().map(|(reason, ..)| reason).find(|reason| reason.unmodelled())
+        match reasons(&message.text)
+            .into_iter()
+            .map(|(reason, ..)| reason)
+            .find(|reason| reason.unmodelled())
         {
             Some(FilterReason::DriverMissing) => self.set_cause(
                 Cause::DriverMissing,
@@ -670,7 +689,10 @@ impl DiagnosticBuilder<'_> {
                 "{name} is waiting for a volume that is not detaching from {node}."
             ),
         );
-        self.set_stuck_outlook(localized!("正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。", "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."));
+        self.set_stuck_outlook(localized!(
+            "正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
+            "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."
+        ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(last) = pods.find(|pod| {
             pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some())

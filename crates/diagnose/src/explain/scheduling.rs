@@ -231,7 +231,13 @@ impl<'a> DiagnosticBuilder<'a> {
             .message(Kind::Pod, name)
             .is_some_and(|(message, _)| !tsunagu_kubectl::message::rules_out_storage(&message.text))
         {
-            self.set_cause(Cause::Unknown, localized!("{name} をスケジュールできるノードがありません。ストレージが関係している可能性があります。", "{name} cannot be scheduled on any node. Storage may be involved."));
+            self.set_cause(
+                Cause::Unknown,
+                localized!(
+                    "{name} をスケジュールできるノードがありません。ストレージが関係している可能性があります。",
+                    "{name} cannot be scheduled on any node. Storage may be involved."
+                ),
+            );
         } else {
             self.set_cause(
                 Cause::NotStorage,
@@ -328,7 +334,12 @@ impl<'a> DiagnosticBuilder<'a> {
             .filter(|claim| claim.status.is(ClaimStatus::Bound))
         {
             let claim = found.name();
-            match self.evidence.index.volume_of(found).and_then(|volume| volume.topology.as_ref()) {
+            match self
+                .evidence
+                .index
+                .volume_of(found)
+                .and_then(|volume| volume.topology.as_ref())
+            {
                 Some(affinity) => {
                     let topology = format_topology(affinity);
                     self.add_reason(

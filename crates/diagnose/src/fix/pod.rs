@@ -325,7 +325,10 @@ impl Context<'_> {
                     "この PVC を DaemonSet {set} から外す。全ノードで使うには ReadWriteMany が必要です。",
                     "Remove this PVC from DaemonSet {set}. A volume for all nodes must be ReadWriteMany."
                 ),
-                [Action::manual(Command::Scale(self.outcome.world.pod(id)?.owner?.workload, 0))],
+                [Action::manual(Command::Scale(
+                    self.outcome.world.pod(id)?.owner?.workload,
+                    0,
+                ))],
             ),
             (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {

@@ -386,17 +386,24 @@ impl Context<'_> {
             else {
                 continue;
             };
-            plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| set.when_scaled.value()) {
-                Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
-                Some(_) => localized!(
-                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                    "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
-                ),
-                None => localized!(
-                    "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                    "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
-                ),
-            });
+            plan.warn(
+                match self
+                    .input
+                    .stateful_sets
+                    .get(namespace, name)
+                    .and_then(|set| set.when_scaled.value())
+                {
+                    Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
+                    Some(_) => localized!(
+                        "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                        "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
+                    ),
+                    None => localized!(
+                        "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                        "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
+                    ),
+                },
+            );
             plan.actions
                 .insert(0, Action::RetainClaims(workload.clone()));
         }

@@ -76,18 +76,30 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             continue;
         };
         return vec![
-                Diagnostic::new(object(), Resolution::Never, Cause::MemberMismatch, sentence)
-                    .because(reason, &[], &[source_lines])
-                    .advice(
-                        localized!(
-                            "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
-                            "Determine which side has the correct data. Empty the data directory of the other member, run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
-                        ),
-                        &["etcdctl member list".into(), "etcdctl endpoint status --cluster -w table".into()],
-                        Some(localized!("空にする側を間違えると、データが失われます。先にスナップショットを取得してください。", "Emptying the wrong side loses the data. Take a snapshot first.")),
-                    )
-                    .next_steps("etcdctl endpoint status --cluster -w json".into(), localized!("各メンバーのクラスター ID とリビジョン", "the cluster ID and revision of each member")),
-            ];
+            Diagnostic::new(object(), Resolution::Never, Cause::MemberMismatch, sentence)
+                .because(reason, &[], &[source_lines])
+                .advice(
+                    localized!(
+                        "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
+                        "Determine which side has the correct data. Empty the data directory of the other member, run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
+                    ),
+                    &[
+                        "etcdctl member list".into(),
+                        "etcdctl endpoint status --cluster -w table".into(),
+                    ],
+                    Some(localized!(
+                        "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
+                        "Emptying the wrong side loses the data. Take a snapshot first."
+                    )),
+                )
+                .next_steps(
+                    "etcdctl endpoint status --cluster -w json".into(),
+                    localized!(
+                        "各メンバーのクラスター ID とリビジョン",
+                        "the cluster ID and revision of each member"
+                    ),
+                ),
+        ];
     }
     if let Some(diagnostic) = stale_member(evidence, etcd) {
         return vec![diagnostic];
@@ -180,14 +192,27 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 )
             };
             return vec![
-                    diagnostic
-                        .advice(localized!("停止しているメンバーを起動する。データが残っていれば、それだけで復旧します。", "Start the members that are down. If their data is intact, nothing else is needed."), &[], None)
-                        .advice(
-                            localized!("データが失われている場合は、スナップショットから新しいクラスターを復元する。", "If their data is lost, restore a new cluster from a snapshot."),
-                            &[],
-                            Some(localized!("スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。", "All writes after the snapshot are lost. Never do this while an old member might come back.")),
+                diagnostic
+                    .advice(
+                        localized!(
+                            "停止しているメンバーを起動する。データが残っていれば、それだけで復旧します。",
+                            "Start the members that are down. If their data is intact, nothing else is needed."
                         ),
-                ];
+                        &[],
+                        None,
+                    )
+                    .advice(
+                        localized!(
+                            "データが失われている場合は、スナップショットから新しいクラスターを復元する。",
+                            "If their data is lost, restore a new cluster from a snapshot."
+                        ),
+                        &[],
+                        Some(localized!(
+                            "スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。",
+                            "All writes after the snapshot are lost. Never do this while an old member might come back."
+                        )),
+                    ),
+            ];
         }
         if up <= needed && has_leader && total > 1 {
             let sentence = localized!(
@@ -213,10 +238,13 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 )
             };
             return vec![diagnostic.advice(
-                    localized!("停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。", "Start the members that are down as soon as possible. To replace a member whose data is lost, run member remove first, then member add."),
-                    &["etcdctl member list".into()],
-                    None,
-                )];
+                localized!(
+                    "停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。",
+                    "Start the members that are down as soon as possible. To replace a member whose data is lost, run member remove first, then member add."
+                ),
+                &["etcdctl member list".into()],
+                None,
+            )];
         }
         if up >= needed && (has_leader || list_complete) {
             let sentence = localized!(
@@ -416,22 +444,27 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
         "The etcd member list still has {name}, whose node no longer exists."
     );
     Some(
-        Diagnostic::new("etcd".into(), Resolution::Never, Cause::MemberMismatch, sentence)
-            .because(
-                localized!(
-                    "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
-                    "A stale member still counts, so quorum is {needed} of {count}."
-                ),
-                &[],
-                &[(gone.line, gone.line)],
-            )
-            .advice(
-                localized!(
-                    "member remove で {name} を削除する(ID は member list の最初の列)。",
-                    "Remove {name} with member remove. Its ID is the first column of member list."
-                ),
-                &["etcdctl member list".into()],
-                None,
+        Diagnostic::new(
+            "etcd".into(),
+            Resolution::Never,
+            Cause::MemberMismatch,
+            sentence,
+        )
+        .because(
+            localized!(
+                "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
+                "A stale member still counts, so quorum is {needed} of {count}."
             ),
+            &[],
+            &[(gone.line, gone.line)],
+        )
+        .advice(
+            localized!(
+                "member remove で {name} を削除する(ID は member list の最初の列)。",
+                "Remove {name} with member remove. Its ID is the first column of member list."
+            ),
+            &["etcdctl member list".into()],
+            None,
+        ),
     )
 }

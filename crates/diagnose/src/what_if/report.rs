@@ -352,14 +352,24 @@ impl Report<'_, '_> {
         let Action::Drain(_, options) = self.action else {
             return Vec::new();
         };
-        let unmanaged = self.target_pods(|pod| pod.controller().is_none()).filter(|_| !options.force).map(|pods| localized!(
-            "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
-            "kubectl refuses to delete pods that have no controller: {pods}. --force deletes them permanently."
-        ));
-        let local = self.target_pods(|pod| pod.constraints.has_empty_dir).filter(|_| !options.delete_emptydir_data).map(|pods| localized!(
-            "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
-            "kubectl refuses to delete pods with emptyDir volumes: {pods}. --delete-emptydir-data discards that data."
-        ));
+        let unmanaged = self
+            .target_pods(|pod| pod.controller().is_none())
+            .filter(|_| !options.force)
+            .map(|pods| {
+                localized!(
+                    "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
+                    "kubectl refuses to delete pods that have no controller: {pods}. --force deletes them permanently."
+                )
+            });
+        let local = self
+            .target_pods(|pod| pod.constraints.has_empty_dir)
+            .filter(|_| !options.delete_emptydir_data)
+            .map(|pods| {
+                localized!(
+                    "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
+                    "kubectl refuses to delete pods with emptyDir volumes: {pods}. --delete-emptydir-data discards that data."
+                )
+            });
         unmanaged.into_iter().chain(local).collect()
     }
 

@@ -289,7 +289,10 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
 #[test]
 fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
     let resolution = |age| {
-        diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).resolution
+        diagnose(&format!(
+            "Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n"
+        ))
+        .resolution
     };
     assert_eq!(
         ["1s", "1s (x9 over 40m)", "55m"].map(resolution),
@@ -300,7 +303,10 @@ fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
 #[test]
 fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
     let resolution = |more| {
-        diagnose(&format!("LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n")).resolution
+        diagnose(&format!(
+            "LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n"
+        ))
+        .resolution
     };
     assert_eq!(
         ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(resolution),

@@ -580,7 +580,10 @@ fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
 fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
     let input = recorded_dump("what-if-pvc-terminating")
         .replace("volumeClaimTemplates:", "unrelated:")
-        .replace("\n      spec:\n        containers:", "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:");
+        .replace(
+            "\n      spec:\n        containers:",
+            "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:",
+        );
     fix_with(
         &diagnose(&input),
         "create -f tsunagu.shop9.pvc.data-db-0.yaml",

@@ -2,35 +2,33 @@
 //! failure domain is lost for one minute, for 15 minutes and permanently. Anything that a table
 //! does not list is unchanged.
 //!
-//! The tables were reviewed line by line against the project's reference notes
-//! (`facts/kubernetes.md` 1, 2, 3; `facts/quorum.md` 1, 3, 5, 6, 7, 8, 11; `facts/late-binding.md`
-//! on unreachable nodes):
+//! The tables were reviewed line by line against this behavior of Kubernetes and etcd:
 //!
 //! - `writes`: never while two of three voting members are down; once they are back, after boot (10
-//!   to 120 s) and an election (quorum 1, 6). Losing the leader of three costs 0.8 to 4 s (11: 0.86
-//!   to 2.65 measured, plus one split vote); losing any other single member costs nothing. With
-//!   dual power supplies, losing power-b has no effect (10, T7).
-//! - `api`: etcd is stacked, so a member that cannot reach the leader serves nothing (7). This
-//!   affects cp-3 across the VPN, and all members when there is no quorum.
-//! - `stale-endpoints` lasts 50 s if writes work, which is when Ready becomes Unknown (3, N), and
-//!   otherwise for as long as writes fail (7).
+//!   to 120 s) and an election. Losing the leader of three costs 0.8 to 4 s (0.86 to 2.65 measured,
+//!   plus one split vote); losing any other single member costs nothing. With dual power supplies,
+//!   losing power-b has no effect.
+//! - `api`: etcd is stacked, so a member that cannot reach the leader serves nothing. This affects
+//!   cp-3 across the VPN, and all members when there is no quorum.
+//! - `stale-endpoints` lasts 50 s if writes work, which is when Ready becomes Unknown, and
+//!   otherwise for as long as writes fail.
 //! - web with one node down: 340 to 360 s plus 1 to 10 s of startup; 10 s more if a second node in
-//!   the zone is tainted first (3).
-//! - db: never recovers without an operator or the node (3 b). wiki: never recovers, because of
-//!   Multi-Attach while the old pod is still in the desired state (3 a) if its zone has another
-//!   node, and otherwise because of volume-affinity (4). The same applies to shop.
+//!   the zone is tainted first.
+//! - db: never recovers without an operator or the node. wiki: never recovers, because of Multi-
+//!   Attach while the old pod is still in the desired state if its zone has another node, and
+//!   otherwise because of volume-affinity. The same applies to shop.
 //! - `for 1 minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
 //!   nodes.
 //! - Without a quorum, no pod is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites).
 //!   None is evicted after the quorum returns either, because each node gets its full grace period
-//!   again (3, 7).
+//!   again.
 //! - lb-a and rack-a2 of two sites: kubelets connect through the load balancer, so all zones are
-//!   down and there is no taint and no eviction (3, handleDisruption). The quorum survives but the
+//!   down and there is no taint and no eviction (`handleDisruption`). The quorum survives but the
 //!   service does not. With hv-a, the service survives but the quorum does not.
 //! - vpn: the pods in B keep running unobserved. A pod evicted there gets a second copy in A (web)
 //!   or none (shop, whose disk is in B).
 //! - `runbook taint`: only for a node that is powered off, and only if the model shows that it
-//!   unblocks a pod (3 c).
+//!   unblocks a pod.
 //! - sessions: nothing resumes without writes, an unreachable node is fenced first, and a power
 //!   loss also loses the mounts.
 

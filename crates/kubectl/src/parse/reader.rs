@@ -208,7 +208,7 @@ impl<'t> Reader<'t> {
                     self.observed.all_events_complete |= self.has_more_output();
                     continue;
                 }
-                Row::NotARow => break,
+                Row::Unrecognized => break,
             }
             self.position += 1;
         }

@@ -177,7 +177,7 @@ pub(crate) enum Row {
     /// The row is an event.
     Event(Box<Event>),
     /// The line is not a row.
-    NotARow,
+    Unrecognized,
 }
 
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
@@ -198,7 +198,7 @@ pub(crate) fn parse_row(
 ) -> Row {
     if header.kind == Kind::Event {
         let Some((mut event, message)) = event::parse_row(line, number) else {
-            return Row::NotARow;
+            return Row::Unrecognized;
         };
         event.message = Message::from_event(&event.reason, message);
         if event.namespace.is_empty() {
@@ -213,14 +213,14 @@ pub(crate) fn parse_row(
             .map(|(_, cell)| cell.as_str())
     };
     let Some(name_cell) = get("NAME") else {
-        return Row::NotARow;
+        return Row::Unrecognized;
     };
     let full_name = name_cell.trim_end_matches(" (default)");
     if !is_valid_name(full_name) {
-        return Row::NotARow;
+        return Row::Unrecognized;
     }
     if row.len() < 2 {
-        return Row::NotARow;
+        return Row::Unrecognized;
     }
     let namespace = get("NAMESPACE").unwrap_or(namespace);
     let (kind, name) = match full_name.split_once('/') {

@@ -173,8 +173,9 @@ pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
                 .map(|pod| &pod.name);
             let held = match other {
                 Some(other) => format!("Volume is already used by pod(s) {other}"),
-                None => "Volume is already exclusively attached to one node and can't be attached to another"
-                    .to_owned(),
+                None => {
+                    "Volume is already exclusively attached to one node and can't be attached to another".to_owned()
+                }
             };
             let message = format!(
                 "Multi-Attach error for volume \"{}\" {held}",

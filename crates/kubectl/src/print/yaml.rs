@@ -31,7 +31,10 @@ impl Kubectl {
         let nodes = self.nodes().map(|node| self.node_yaml(node));
         let limits = self.nodes().map(|node| csi_node_yaml(node, &self.snapshot));
         let drivers = self.snapshot.drivers.iter().map(|item| {
-            format!("apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n", item.name, item.attach_required)
+            format!(
+                "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n",
+                item.name, item.attach_required
+            )
         });
         let attachments = self
             .snapshot

@@ -68,8 +68,7 @@ impl Script {
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
                 "volume" => {
-                    "in the `volume` model, the user performs the steps that controllers perform in a cluster"
-                        .to_owned()
+                    "in the `volume` model, the user performs the steps that controllers perform in a cluster".to_owned()
                 }
                 other => format!("the lab does not have the components of the `{other}` model"),
             })

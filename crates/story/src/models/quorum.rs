@@ -241,9 +241,9 @@ fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
             .map_or(defaults.timers.election, |duration| duration.0),
     };
     let timers = timers.validate().map_err(|_| {
-        input.location.error(
-            "etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` and at most 50s",
-        )
+        input
+            .location
+            .error("etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` and at most 50s")
     })?;
     Ok(Settings {
         strict_reconfig: input

@@ -201,7 +201,10 @@ fn read_write_once_pod() {
 /// deleted objects. If deleted objects mattered, some command would lead to a different state.
 #[test]
 fn deleted_objects_do_not_affect_outcomes() {
-    for setting in AccessMode::ALL.into_iter().flat_map(Setting::all) {
+    let modes = AccessMode::ALL
+        .into_iter()
+        .filter(|mode| is_full_run() || *mode == ReadWriteOnce);
+    for setting in modes.flat_map(Setting::all) {
         let force = is_full_run()
             && setting.mode == ReadWriteOncePod
             && setting.reclaim == ReclaimPolicy::Delete;
