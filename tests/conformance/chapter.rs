@@ -1,4 +1,5 @@
-//! Replays 120 traces recorded from the chapter's Go package and requires identical results.
+//! Replays 120 traces recorded from the Go package that accompanies the book chapter "CSI and
+//! volumes" (see the README), and requires identical results.
 //!
 //! Set `TSUNAGU_VECTORS=/path/x.jsonl` to use another file in the same format.
 // An unreadable vector should fail the test, so helpers may unwrap.

@@ -16,17 +16,22 @@ use tsunagu_kubectl::{Lines, placeholder};
 #[allow(missing_docs)]
 pub enum Cause {
     HeldByRunningPod,
+    #[serde(rename = "node-dead")]
     NodeDead,
     ForceDetachWait,
     WaitsForFirstConsumer,
     ZoneConflict,
+    #[serde(rename = "no-class")]
     NoClass,
+    #[serde(rename = "class-unknown")]
     ClassUnknown,
+    #[serde(rename = "provisioner-silent")]
     ProvisionerSilent,
     ProvisioningFailed,
     NoMatchingVolume,
     ReleasedPv,
     InUseProtection,
+    #[serde(rename = "rwop")]
     Rwop,
     AttachFailed,
     DetachFailed,

@@ -432,7 +432,7 @@ impl DiagnosticBuilder<'_> {
             MessageKind::Scheduled => self.add_reason(
                 localized!(
                     "スケジュールされたばかりで、今のところエラーはありません。",
-                    "It was only just scheduled, and nothing has failed so far."
+                    "It was scheduled recently, and no errors have been reported."
                 ),
                 &[],
                 &[source_lines],

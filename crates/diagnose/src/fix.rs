@@ -540,10 +540,10 @@ impl Context<'_> {
                 )
             })
         };
-        let stopped =
-            names(&trial.stopped).map(|pods| localized!("{pods} は停止します。", "Stops {pods}."));
+        let stopped = names(&trial.stopped)
+            .map(|pods| localized!("{pods} は停止します。", "This stops {pods}."));
         let restarted = names(&(&trial.restarted - &trial.stopped))
-            .map(|pods| localized!("{pods} は再起動します。", "Restarts {pods}."));
+            .map(|pods| localized!("{pods} は再起動します。", "This restarts {pods}."));
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
         let failed_job = stopped_pods
             .find(|pod| self.input.last_attempt(pod).is_some())

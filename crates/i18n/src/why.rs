@@ -8,12 +8,12 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "Pod が動かないとき", "Is your pod stuck?";
-        Short: "なぜ動かない？", "Why stuck?";
+        Short: "診断", "Diagnose";
         Field: "kubectl や etcdctl の出力", "kubectl or etcdctl output";
-        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe pod, events, YAML or logs as is. Or drop a file.";
-        Private: "このページ内だけで処理し、外部には送信しません。", "Stays in your browser. Nothing is sent.";
+        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe output, events, YAML or logs, or drop a file.";
+        Private: "このページ内だけで処理し、外部には送信しません。", "Your input never leaves the browser.";
         Clear: "クリア", "Clear";
-        Examples: "例で試す：", "Or try one:";
+        Examples: "例で試す：", "Examples:";
         Loading: "読み込んでいます…", "Loading…";
         NoScript:
             "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
@@ -21,7 +21,7 @@ texts! {
         Reading: "解析中…", "Analyzing…";
         Nothing:
             "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
-            "Nothing here shows what is stuck. Paste the output of `kubectl describe pod`, including Events.";
+            "No stuck object was found in the input. Paste the output of `kubectl describe pod`, including Events.";
         Failed:
             "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
@@ -33,7 +33,7 @@ texts! {
         Evidence: "根拠となる行", "Evidence";
         Fixes: "対処（安全な順）", "Fixes, safest first";
         Now: "現在の状態", "Current state";
-        SeeIt: "動かして見る", "See it happen";
+        SeeIt: "動かして見る", "Simulate";
         Elsewhere: "別のノード", "another node";
         SomeNode: "ノード", "a node";
         Unscheduled: "ノードは未定", "unscheduled";
@@ -48,13 +48,13 @@ texts! {
         NextStep: "次のステップ", "Next step";
         PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
         Copied: "コピー済み", "Copied";
-        Ticket: "チケット用にコピー", "Copy for a ticket";
+        Ticket: "Markdown でコピー", "Copy as Markdown";
         Link: "リンク", "Link";
         CopyLink: "リンクをコピー", "Copy link";
         Replace: "名前を置き換える", "Replace names";
         NoLink:
-            "名前と状態だけでは同じ診断にならないため、リンクは作れません。チケット用のコピーを使ってください。",
-            "Names and states alone do not reproduce this diagnosis, so there is no link. Copy it for a ticket instead.";
+            "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
+            "Names and states alone do not reproduce this diagnosis, so there is no link. Copy it as Markdown instead.";
         Damaged:
             "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
             "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";

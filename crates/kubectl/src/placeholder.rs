@@ -8,13 +8,13 @@ pub const POD: &str = "\u{1}pod";
 pub const OTHER_POD: &str = "\u{1}other-pod";
 /// A replacement pod that does not exist yet.
 pub const NEXT_POD: &str = "\u{1}next-pod";
-/// The PVC being diagnosed, or that of the pod.
+/// The PVC being diagnosed, or the PVC of the pod being diagnosed.
 pub const CLAIM: &str = "\u{1}claim";
 /// Another PVC.
 pub const OTHER_CLAIM: &str = "\u{1}other-claim";
-/// The PV of the PVC.
+/// The PV that is bound to [`CLAIM`].
 pub const VOLUME: &str = "\u{1}volume";
-/// The StorageClass of the PVC.
+/// The StorageClass of [`CLAIM`].
 pub const CLASS: &str = "\u{1}class";
 /// The CSI driver.
 pub const DRIVER: &str = "\u{1}driver";
@@ -36,7 +36,7 @@ pub fn is(name: &str) -> bool {
     name.starts_with('\u{1}')
 }
 
-/// Returns `name`, or the placeholder if it is empty.
+/// Returns `name`, or the given placeholder if `name` is empty.
 pub fn or<'n>(name: &'n str, unnamed: &'static str) -> &'n str {
     if name.is_empty() { unnamed } else { name }
 }
@@ -46,7 +46,8 @@ pub fn observed_name(name: &str) -> &str {
     if is(name) { "" } else { name }
 }
 
-/// Returns a distinct placeholder that has the same description as `unnamed`.
+/// Returns a numbered copy of a placeholder, for several unnamed objects in the same role. Messages
+/// describe all copies in the same way.
 pub fn nth(unnamed: &str, number: usize) -> String {
     unnamed.to_owned() + &"\u{2}".repeat(number)
 }

@@ -1,4 +1,4 @@
-//! The text formats of the input. Nothing here knows about Kubernetes objects.
+//! The text formats of the input: lines, prompts, timestamps, YAML and JSON.
 
 pub(crate) mod document;
 pub(crate) mod lines;

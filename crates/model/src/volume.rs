@@ -1,5 +1,5 @@
-//! The volume lifecycle from the book's chapter, driven step by step: claim, provision, attach and
-//! mount.
+//! The volume lifecycle, driven step by step: claim, provision, attach and mount. It follows the
+//! chapter "CSI and volumes" of the book *sharin* ("the chapter" below; see the README).
 //!
 //! A PVC requests storage, and a PV provides it. Three operations connect them to a process, each
 //! with its own scope: a volume is provisioned once, attached per *node* and mounted per *pod*.

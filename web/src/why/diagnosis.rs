@@ -23,7 +23,7 @@ pub(crate) struct DiagnosisViewProps {
     /// An additional figure of another kind.
     #[prop_or_default]
     pub(crate) figure: Option<Html>,
-    /// The controls shown next to the "Copy for a ticket" button.
+    /// The controls shown next to the "Copy as Markdown" button.
     #[prop_or_default]
     pub(crate) children: Html,
     /// The missing information, each with the command that would provide it.

@@ -1,5 +1,5 @@
-//! Converts nodes, pod specs and quotas, accounting for the resources that pods outside the slice
-//! use.
+//! Converts nodes, pod specs and quotas for the simulator. Pods that are not simulated count as a
+//! fixed load on their nodes.
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
@@ -54,7 +54,7 @@ impl<'a> Neighborhood<'a> {
 }
 
 impl<'s> Index<'s> {
-    /// Returns the node's background load, extended with its pods for which `simulated` is false.
+    /// Returns the node's fixed load, including the pods on it that are not `simulated`.
     pub(crate) fn background(
         &self,
         node: &Node,

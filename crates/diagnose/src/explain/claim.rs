@@ -212,7 +212,7 @@ impl DiagnosticBuilder<'_> {
                 let sentence = match observed.default_class() {
                     _ if claim.classless => localized!(
                         "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
-                        "PVC {name} requests a PV with no StorageClass, and no such PV matches."
+                        "PVC {name} can bind only to a PV with no StorageClass, and none matches."
                     ),
                     Some(_) => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",

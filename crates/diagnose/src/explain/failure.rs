@@ -403,7 +403,7 @@ impl DiagnosticBuilder<'_> {
         self.set_cause(cause, sentence);
         self.set_stuck_outlook(localized!(
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
-            "The operation is retried, but will not recover until the cause is fixed."
+            "The operation is retried, but this will not recover until the cause is fixed."
         ));
         self.add_reason(
             reason,
@@ -478,7 +478,7 @@ impl DiagnosticBuilder<'_> {
             _ => {
                 self.set_stuck_outlook(localized!(
                     "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
-                    "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."
+                    "Provisioning is retried at least every 5 minutes, but this will not recover until the cause is fixed."
                 ));
                 (
                     Cause::ProvisioningFailed,
@@ -686,7 +686,7 @@ impl DiagnosticBuilder<'_> {
             Cause::DetachFailed,
             localized!(
                 "{name} は、{node} からデタッチされないボリュームを待っています。",
-                "{name} is waiting for a volume that is not detaching from {node}."
+                "{name} is waiting for a volume that is stuck detaching from {node}."
             ),
         );
         self.set_stuck_outlook(localized!(

@@ -176,11 +176,15 @@ impl<'a> DiagnosticBuilder<'a> {
         let Some((message, source_lines)) = self.outcome.hypothesis.message(Kind::Pod, pod) else {
             return;
         };
-        let counted = |(_, count, summary)| {
-            if count > 0 {
-                format!("{count} × {summary}")
-            } else {
+        // Restores the scheduler's own format: `1 Insufficient cpu, 2 node(s) had …`.
+        let counted = |(_, count, summary): (_, u32, String)| {
+            let verbs = ["did", "had ", "exceed ", "were "];
+            if count == 0 {
                 summary
+            } else if verbs.iter().any(|verb| summary.starts_with(verb)) {
+                format!("{count} node(s) {summary}")
+            } else {
+                format!("{count} {summary}")
             }
         };
         let summary = reasons(&message.text)
@@ -258,14 +262,14 @@ impl<'a> DiagnosticBuilder<'a> {
                 Cause::NodeDead,
                 localized!(
                     "{name} の PV は、到達不能なノードからしか利用できません。",
-                    "The PV of {name} is accessible only from a node that is unreachable."
+                    "The PV used by {name} is accessible only from a node that is unreachable."
                 ),
             ),
             Some((placeholder::CORDONED_NODE, ..)) => self.set_cause(
                 Cause::ZoneConflict,
                 localized!(
                     "{name} の PV は、cordon されたノードからしか利用できません。",
-                    "The PV of {name} is accessible only from a node that is cordoned."
+                    "The PV used by {name} is accessible only from a node that is cordoned."
                 ),
             ),
             Some((node, true, source_lines)) => {
@@ -273,7 +277,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::NodeDead,
                     localized!(
                         "{name} の PV は {node} からしか利用できませんが、そのノードは NotReady です。",
-                        "The PV of {name} is accessible only from {node}, which is NotReady."
+                        "The PV used by {name} is accessible only from {node}, which is NotReady."
                     ),
                 );
                 self.set_stuck_outlook(localized!(
@@ -291,7 +295,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::ZoneConflict,
                     localized!(
                         "{name} の PV は {node_name} から利用できますが、そのノードはスケジュール不可です。",
-                        "The PV of {name} is accessible from {node_name}, but that node is unschedulable."
+                        "The PV used by {name} is accessible from {node_name}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(

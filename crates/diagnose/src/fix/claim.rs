@@ -426,7 +426,7 @@ impl<'a> Context<'a> {
         if self.outcome.goal == Goal::Claim(id) {
             let sentence = localized!(
                 "PVC もデータも不要なら、{pods} を削除するだけにする。",
-                "If you no longer need the PVC or its data, just delete {pods}."
+                "If you no longer need the PVC or its data, delete {pods}."
             );
             // Print no command that deletes a pod that nothing would recreate.
             if holders
@@ -560,7 +560,7 @@ impl<'a> Context<'a> {
         if observed_volume.status.is(VolumeStatus::Released) {
             let sentence = localized!(
                 "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
-                "Point the stale claimRef of PV {name} at this PVC. Its data is kept."
+                "Update the stale claimRef of PV {name} to refer to this PVC. Its data is kept."
             );
             let assign = Action::AssignReleased(VolumeRef {
                 name: name.clone(),

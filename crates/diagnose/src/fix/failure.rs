@@ -1,4 +1,4 @@
-//! Plans for a failing operation: a repair, after which the operation is retried.
+//! Fixes for a failing operation: the user removes the cause, and Kubernetes retries.
 
 use super::{Context, Plan};
 use crate::diagnostic::action::{Action, ObjectRef};
@@ -9,7 +9,7 @@ use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
 impl Context<'_> {
-    /// Proposes the repair of a terminating pod's unmount. Returns `false` unless that is failing.
+    /// Proposes fixes for a terminating pod whose unmount is failing. Returns `false` if it is not.
     pub(super) fn for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
         let cause = self.outcome.world.pod_blockers(pod).pop();
         cause.is_some_and(|blocker| {
@@ -53,7 +53,7 @@ impl Context<'_> {
             (Operation::Schedule(_), MessageKind::Unschedulable, _) => {
                 localized!(
                     "スケジューラーが報告している原因を解消する。",
-                    "Resolve the reasons that the scheduler reports."
+                    "Fix the problems that the scheduler reports."
                 )
             }
             (Operation::Start(_), MessageKind::Other, _) => {
@@ -68,7 +68,7 @@ impl Context<'_> {
             {
                 localized!(
                     "スケジューリングゲートを設定したコントローラーまたは担当者に、ゲートを削除してもらう。",
-                    "Have the controller or person that set the scheduling gate remove it."
+                    "Ask the owner of the scheduling gate to remove it."
                 )
             }
             (Operation::Schedule(_), ..) => localized!(
@@ -77,7 +77,7 @@ impl Context<'_> {
             ),
             _ if let Some(provisioner) = message.get("provisioner") => localized!(
                 "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
-                "Install or repair the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
+                "Install or fix the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
             ),
             (_, MessageKind::Unschedulable, _) => {
                 localized!(
@@ -91,7 +91,7 @@ impl Context<'_> {
             ),
             (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => localized!(
                 "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",
-                "Get the CSI driver's DaemonSet pod running on {node}. Check the node's taints, and the pod's nodeSelector and logs."
+                "Make sure that the CSI driver's DaemonSet pod runs on {node}. Check the node's taints, and the pod's nodeSelector and logs."
             ),
             (Operation::Attach(..), _, Fault::TooMany) => {
                 localized!(
@@ -127,14 +127,14 @@ impl Context<'_> {
                 _,
             ) => localized!(
                 "ファイナライザーを追加したコントローラーを起動または修復する。",
-                "Start or repair the controller that added the finalizer."
+                "Start or fix the controller that added the finalizer."
             ),
             _ => localized!(
                 "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
                 "Fix the cause of the error. The operation is retried automatically."
             ),
         };
-        // One repair fixes all failures of the same kind.
+        // One fix resolves all failures of the same kind.
         let same_kind = self
             .outcome
             .hypothesis

@@ -43,7 +43,7 @@ impl Context<'_> {
                 plans.push(Plan::new(
                     localized!(
                         "ノードを追加するか、ボリュームを使うほかの Pod を移動する。",
-                        "Add a node, or move another pod that has a volume."
+                        "Add a node, or move another pod off the node to free a volume attachment."
                     ),
                     [self.add_node(blocker, true)?],
                 ));
@@ -232,7 +232,7 @@ impl Context<'_> {
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let sentence = localized!(
             "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
-            "Add the out-of-service taint to {node}, which evicts all its pods (1.26 and later). Remove the taint when the node recovers."
+            "Add the out-of-service taint to {node}, which evicts all its pods (Kubernetes 1.26 and later). Remove the taint when the node recovers."
         );
         let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
         taint.warn(fencing(node));
@@ -460,13 +460,13 @@ impl Context<'_> {
         let mut plan = Plan::new(
             localized!(
                 "{ja}、{other} と同じ {node} で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
-                "{en} to run on {node}, next to {other}. Pods on one node can share a ReadWriteOnce volume."
+                "{en} to run on {node}, the same node as {other}. Pods on one node can share a ReadWriteOnce volume."
             ),
             actions,
         );
         plan.warn(localized!(
             "両方の Pod が同時にマウントします。同じファイルに書き込むとデータが壊れるおそれがあります。",
-            "Both pods then mount the volume at once, which can corrupt data if they write to the same files."
+            "Both pods then mount the volume at the same time, which can corrupt data if they write to the same files."
         ));
         Some(plan)
     }
@@ -736,7 +736,7 @@ impl Context<'_> {
             }
             let sentence = localized!(
                 "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
-                "Run the pod where its volume is: provide a node with capacity there, and a nodeSelector and affinity that allow it."
+                "Provide a node that has capacity and can access the volume, and make sure that the pod's nodeSelector and affinity allow that node."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
             plans.push(Plan::new(

@@ -221,7 +221,7 @@ impl Context<'_> {
         let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
         Some(localized!(
             "先に Terminating の PVC や PV がないか確認してください({command})。Pod が停止すると、そのデータは失われるおそれがあります。",
-            "Check first that no PVC or PV is Terminating ({command}): its data can be lost once its pod stops."
+            "Check beforehand for Terminating PVCs and PVs ({command}): their data can be lost once the pod that uses them stops."
         ))
     }
 
@@ -467,13 +467,13 @@ impl Context<'_> {
                 plan.actions.push(Action::AwaitClaim(object));
                 plan.describe(localized!(
                     "先に claimRef.uid を削除しておくと、StatefulSet が再作成する PVC {name} は同じ PV に再バインドされます。",
-                    "Clearing claimRef.uid beforehand rebinds the PV when the StatefulSet recreates PVC {name}."
+                    "Clear the PV's claimRef.uid first, so that the PV is bound again when the StatefulSet recreates PVC {name}."
                 ));
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
                 plan.describe(localized!(
                     "事前に PVC {name} をファイルに保存して PV の claimRef.uid を削除し、最後に PVC を再作成して再バインドする。",
-                    "Beforehand, save PVC {name} to a file and clear the PV's claimRef.uid. Finally recreate the PVC, which rebinds the PV."
+                    "Before you start, save PVC {name} to a file and clear the PV's claimRef.uid. Afterwards, recreate the PVC, which rebinds the PV."
                 ));
             }
         }

@@ -101,7 +101,7 @@ impl Gap {
                 let kind = kind.short_name();
                 localized!(
                     "入力に {kind} の完全な一覧がありません。",
-                    "The input has no complete list of the resource kind {kind}."
+                    "The input has no complete list of {kind} objects."
                 )
             }
             Gap::MissingObject(object) => {
@@ -120,7 +120,7 @@ impl Gap {
             ),
             Gap::NoManifests => localized!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
-                "Tables and kubectl describe output omit the pod spec. Use -o yaml."
+                "The pod spec is not in tables or kubectl describe output; use kubectl get -o yaml."
             ),
             Gap::Inconsistent(object) => localized!(
                 "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",

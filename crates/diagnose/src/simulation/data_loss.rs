@@ -56,11 +56,11 @@ impl Loss {
         let sentence = match self.kind {
             LossKind::Deleted => localized!(
                 "{ja} はデータごと削除されます。",
-                "Deletes {en} and its data."
+                "This deletes {en} and its data."
             ),
             LossKind::PendingDeletion => localized!(
                 "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
-                "Deletes {en} and its data as soon as no pod uses the PVC."
+                "This deletes {en} and its data as soon as no pod uses the PVC."
             ),
             LossKind::Replaced => localized!(
                 "Pod は {ja} ではなく、新しい空のボリュームで起動します。",
@@ -68,7 +68,7 @@ impl Loss {
             ),
             LossKind::ConcurrentWriters => localized!(
                 "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
-                "If the old pod is still running, two pods write to {en} at once and can corrupt it."
+                "If the old pod is still running, two pods write to {en} at the same time and can corrupt it."
             ),
         };
         self.assumptions()

@@ -89,7 +89,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     ],
                     Some(localized!(
                         "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
-                        "Emptying the wrong side loses the data. Take a snapshot first."
+                        "Deleting the data directory of the wrong member loses the data. Take a snapshot first."
                     )),
                 )
                 .next_steps(

@@ -12,8 +12,8 @@ use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, Volu
 /// How long after a volume moves its old node is still worth checking, in seconds.
 const RECENT_MOVE_SECS: u64 = 120;
 
-/// Reports what is working when nothing is blocked. The state of a PVC that is only mentioned is
-/// unknown.
+/// Reports healthy objects when nothing is blocked. A PVC whose status is not in the input is
+/// reported as unknown.
 pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::new();
     // A PV stays Bound while its PVC is being deleted.
@@ -26,7 +26,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 && lines(&volume.status) == lines(&claim.status)
         })
     };
-    // One pod represents all, unless another is uncertain because its volume has just moved.
+    // Report one running pod only, preferring one whose volume has just moved between nodes.
     let pods = evidence
         .observed
         .pods

@@ -522,7 +522,7 @@ impl Report<'_, '_> {
         if !pods.is_empty() {
             assumptions.push(localized!(
                 "イメージの取得に成功し、アプリケーションはすぐに Ready になるものとします。",
-                "Images are pulled and applications become Ready at once."
+                "Images are pulled and applications become Ready immediately."
             ));
             assumptions.push(localized!(
                 "Admission Webhook と Pod セキュリティは、新しい Pod を許可するものとします。",

@@ -227,7 +227,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
             &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
         );
         assert_eq!(warns(&fix, "is assumed"), policy == "other: field");
-        assert!(fix.deletes.is_empty() && warns(&fix, "Stops db-"));
+        assert!(fix.deletes.is_empty() && warns(&fix, "This stops db-"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
 }
@@ -427,7 +427,7 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
         ("nothing to do", fix.manual || !lines.is_empty()),
         (
             "unannounced deletion",
-            fix.deletes.is_empty() || warns(fix, "Deletes"),
+            fix.deletes.is_empty() || warns(fix, "This deletes"),
         ),
         (
             "unchained steps",
@@ -673,7 +673,7 @@ fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
     );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
     assert!(
-        retained(&retried) == 1 && warns(&retried, "Restarts"),
+        retained(&retried) == 1 && warns(&retried, "This restarts"),
         "{retried:#?}"
     );
 }
@@ -696,7 +696,7 @@ QoS Class:    BestEffort
     let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
-        lines(fix)[0].contains(RETAIN) && warns(fix, "Deletes the PV of PVC db-0-scratch"),
+        lines(fix)[0].contains(RETAIN) && warns(fix, "This deletes the PV of PVC db-0-scratch"),
         "{fix:#?}"
     );
 }

@@ -23,7 +23,7 @@ impl Line<'_> {
         self.text.trim_start()
     }
 
-    /// Returns the number of leading spaces.
+    /// Returns the length of the indentation in bytes.
     pub(crate) fn indent(&self) -> usize {
         self.text.len() - self.trimmed().len()
     }
@@ -45,8 +45,8 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
         .iter()
         .filter(|line| timestamp_len(&line.text) > 0)
         .count();
-    // Log lines also start with a timestamp, and must keep it. Timestamps were added by another
-    // tool only if nearly every line has one.
+    // Log lines among other output must keep their timestamps. If over 90% of the lines have one,
+    // assume that another tool, such as a CI runner, added them.
     if timestamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
         for line in &mut lines {
             let length = timestamp_len(&line.text);
