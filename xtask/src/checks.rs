@@ -128,6 +128,7 @@ struct Counts {
 
 /// The result of one check.
 struct Outcome {
+    name: &'static str,
     counts: Counts,
     /// The check's row in the final table.
     summary: String,
@@ -157,15 +158,25 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
         Requirement::install_all(check.requires)?;
     }
 
-    let run_lane = |lane: Lane| -> Result<Vec<Outcome>> {
+    let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
         let checks = lane.iter().filter(|check| selected.contains(&check.name));
-        checks.map(|check| run_check(check, full)).collect()
+        checks
+            .map(
+                |check| match skip(check, earlier, names.contains(&check.name)) {
+                    Some(outcome) => Ok(outcome),
+                    None => run_check(check, full),
+                },
+            )
+            .collect()
     };
     let mut outcomes = Vec::new();
     for [first, second] in STAGES {
         let (first, second) = thread::scope(|scope| {
-            let second = scope.spawn(|| run_lane(second));
-            (run_lane(first), second.join().expect("a lane panicked"))
+            let second = scope.spawn(|| run_lane(second, &outcomes));
+            (
+                run_lane(first, &outcomes),
+                second.join().expect("a lane panicked"),
+            )
         });
         outcomes.extend(first?.into_iter().chain(second?));
     }
@@ -204,18 +215,32 @@ fn select(names: &[&str]) -> Result<Vec<&'static str>> {
     Ok(selected)
 }
 
+/// Returns the outcome of a check that cannot run, or `None` if it can.
+///
+/// A missing control plane is a failure only if the user asked for that check by name.
+fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> {
+    let name = check.name;
+    let failed_dependency = earlier
+        .iter()
+        .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
+    let (reason, is_failure) = match failed_dependency {
+        Some(dependency) => (format!("{} failed", dependency.name), true),
+        None if name == "cluster" => (missing_control_plane()?, requested),
+        None => return None,
+    };
+    Some(Outcome {
+        name,
+        counts: Counts {
+            passed: 0,
+            failed: is_failure.into(),
+        },
+        summary: format!("{name:12} skipped: {reason}"),
+    })
+}
+
 /// Runs a check with its output in `target/checks/NAME.log`, which is printed if it fails.
 fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     let name = check.name;
-    if name == "cluster"
-        && let Some(reason) = missing_control_plane()
-    {
-        return Ok(Outcome {
-            counts: Counts::default(),
-            summary: format!("{name:12} skipped: {reason}"),
-        });
-    }
-
     println!("[{name}] {}", check.command);
     let mut command = process::command(check.command);
     command.env("RUSTDOCFLAGS", "-D warnings");
@@ -235,7 +260,11 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     );
     let details = if counts.failed > 0 { log.as_str() } else { "" };
     println!("{details}{summary}");
-    Ok(Outcome { counts, summary })
+    Ok(Outcome {
+        name,
+        counts,
+        summary,
+    })
 }
 
 /// Runs a command and reports its progress. Returns whether it succeeded, and its output.

@@ -111,7 +111,7 @@ fn cluster(args: &[&str]) -> Result<()> {
         run("cargo build --package tsunagu")?;
     }
     run_command(process::command("cargo run --package tsunagu-lab --").args(args))?;
-    if args.first() == Some(&"record") {
+    if args.first() == Some(&"record") && !args.contains(&"--help") {
         let mut regenerate = process::command("cargo test --package tsunagu-lab --test recorded");
         run_command(regenerate.env("UPDATE_EXPECT", "1"))?;
     }

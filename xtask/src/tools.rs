@@ -250,10 +250,12 @@ fn install_node_packages() -> Result<()> {
         major.is_some_and(|major: u32| major >= 20),
         "Node {version} is too old; install version 20 or later"
     );
-    if workspace_root()
-        .join("tests/node_modules/puppeteer-core")
-        .exists()
-    {
+    let modified = |path| {
+        fs::metadata(workspace_root().join(path))
+            .and_then(|file| file.modified())
+            .ok()
+    };
+    if modified("tests/node_modules/.package-lock.json") >= modified("tests/package-lock.json") {
         return Ok(());
     }
     run("npm ci --prefix tests --no-audit --no-fund")

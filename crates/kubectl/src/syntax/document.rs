@@ -52,7 +52,16 @@ impl<'t> Document<'t> {
             ["items", "metadata", "spec"].into_iter().any(has)
         };
         let has_elided_item = self.objects().iter().any(|object| object.text().is_some());
-        !self.truncated && self.skipped_lines.is_empty() && !is_fragment && !has_elided_item
+        // The API server sets `continue` on every page of a list except the last.
+        let has_more_pages = self
+            .root
+            .text_at(&["metadata", "continue"])
+            .is_some_and(|token| !token.is_empty());
+        !self.truncated
+            && self.skipped_lines.is_empty()
+            && !is_fragment
+            && !has_elided_item
+            && !has_more_pages
     }
 }
 

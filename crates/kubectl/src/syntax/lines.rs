@@ -105,7 +105,7 @@ fn replace_special_chars(line: &str) -> String {
         .unwrap_or(line)
         .trim_end_matches('│');
     let mut output = String::with_capacity(line.len());
-    let mut chars = line.chars().peekable();
+    let mut chars = line.chars();
     while let Some(c) = chars.next() {
         match c {
             '\u{1b}' => skip_escape(&mut chars),
@@ -134,16 +134,21 @@ fn replace_special_chars(line: &str) -> String {
     output
 }
 
-/// Skips an escape sequence: `ESC [ … letter`, or `ESC` and one character.
-fn skip_escape(chars: &mut std::iter::Peekable<std::str::Chars<'_>>) {
-    if chars.next_if_eq(&'[').is_some() {
-        for c in chars.by_ref() {
-            if c.is_ascii_alphabetic() {
-                return;
+/// Skips the rest of an ECMA-48 escape sequence, after its `ESC`.
+fn skip_escape(chars: &mut impl Iterator<Item = char>) {
+    match chars.next() {
+        // A control sequence, such as a color or a bracketed paste marker.
+        Some('[') => _ = chars.find(|c| ('@'..='~').contains(c)),
+        // An operating system command, such as a window title. It ends with BEL or `ESC \`.
+        Some(']') => {
+            let terminator = chars.find(|c| matches!(c, '\u{7}' | '\u{1b}'));
+            if terminator == Some('\u{1b}') {
+                chars.next();
             }
         }
-    } else {
-        chars.next();
+        // A character set selection, such as `ESC ( B`.
+        Some(' '..='/') => _ = chars.find(|c| !(' '..='/').contains(c)),
+        _ => {}
     }
 }
 
@@ -222,6 +227,18 @@ mod tests {
             texts("```yaml\r\n> a\u{a0}b\r\n\u{1b}[31mred\u{1b}[0m  \n“x”\ta"),
             ["", "a b", "red", "\"x\"  a"]
         );
+    }
+
+    #[test]
+    fn strips_every_kind_of_escape_sequence() {
+        for escape in [
+            "\u{1b}(B",
+            "\u{1b}[200~",
+            "\u{1b}]0;title\u{7}",
+            "\u{1b}]0;title\u{1b}\\",
+        ] {
+            assert_eq!(texts(&format!("{escape}NAME")), ["NAME"], "{escape:?}");
+        }
     }
 
     #[test]

@@ -158,7 +158,8 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
     let inner = lines[1..]
         .iter()
         .take(MAX_LOOKAHEAD_LINES)
-        .take_while(|line| !line.text.is_empty());
+        // After anything but a lone bracket, a blank line more likely separates two outputs.
+        .take_while(|line| !line.text.is_empty() || first.chars().all(is_bracket));
     let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
     starts_with_known_key(first)
         || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
@@ -200,16 +201,23 @@ fn block_length(lines: &[Line<'_>]) -> usize {
 /// The number of lines up to the closing bracket or, if that is missing, up to the next output.
 fn flow_length(lines: &[Line<'_>]) -> usize {
     let indent = lines[0].indent();
-    let is_indented = lines.get(1).is_some_and(|line| line.indent() > indent);
+    let second = lines[1..].iter().find(|line| !line.text.is_empty());
+    let is_indented = second.is_some_and(|line| line.indent() > indent);
     let mut brackets = Brackets::default();
+    let mut previous = "";
     for (index, line) in lines.iter().enumerate() {
         let text = line.trimmed();
         if index > 0 && line.indent() <= indent {
-            let is_other_output = if is_indented {
-                !is_blank(text) && !text.starts_with(['}', ']', '.', '…'])
-            } else {
-                text.is_empty() || text == "---"
-            };
+            let is_other_output =
+                if is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…']) {
+                    false
+                } else if is_indented || text == "---" {
+                    true
+                } else {
+                    let expects_value =
+                        previous.ends_with([',', ':', '[']) && text.starts_with(['{', '[']);
+                    lines[index - 1].text.is_empty() && !expects_value
+                };
             if is_other_output || command(text).is_some() {
                 return index;
             }
@@ -217,6 +225,9 @@ fn flow_length(lines: &[Line<'_>]) -> usize {
         brackets.scan_line(text);
         if brackets.closers.is_empty() {
             return index + 1;
+        }
+        if !text.is_empty() {
+            previous = text;
         }
     }
     lines.len()

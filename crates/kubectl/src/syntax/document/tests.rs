@@ -235,3 +235,22 @@ fn excessive_nesting_is_incomplete() {
         assert!(summary.incomplete && summary.names == ["a"] && !summary.skipped_lines.is_empty());
     }
 }
+
+#[test]
+fn a_page_of_a_list_is_incomplete() {
+    let items = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata:\n    name: a\n";
+    let list = |token: &str| format!("{items}kind: PodList\nmetadata:\n  continue: \"{token}\"\n");
+    assert!(summarize(&list("eyJ2IjoibWV0YSJ9")).incomplete);
+    assert_eq!(summarize(&list("")), complete(&["a"]));
+}
+
+#[test]
+fn whitespace_does_not_end_a_json_document() {
+    for text in [
+        "{\n\n  \"kind\": \"Pod\",\n  \"metadata\": {\"name\": \"a\"}\n}\n",
+        "{\n\"kind\": \"Pod\",\n\n\"metadata\":\n\n{\"name\": \"a\"}\n\n}\n",
+        "{\n  \"kind\": \"Pod\",\n\"metadata\": {\"name\": \"a\"}\n}\n",
+    ] {
+        assert_eq!(summarize(text), complete(&["a"]), "{text}");
+    }
+}
