@@ -139,6 +139,19 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ),
         ));
     }
+    if observed.has_incomplete_list {
+        let healthy = diagnostics
+            .iter_mut()
+            .filter(|diagnostic| diagnostic.resolution == Resolution::Healthy);
+        for diagnostic in healthy {
+            diagnostic.resolution = Resolution::Unknown;
+            diagnostic.cause = Cause::Unknown;
+            diagnostic.outlook = localized!(
+                "ただし、入力のリストが途中で切れているか壊れているため、問題を見落としている可能性があります。",
+                "However, a list in the input is truncated or malformed, so a problem may have been missed."
+            );
+        }
+    }
     diagnostics
 }
 

@@ -313,3 +313,21 @@ fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
         [Resolution::Automatic, Resolution::Unknown]
     );
 }
+
+#[test]
+fn incomplete_list_is_never_healthy() {
+    let list = r#"{
+  "apiVersion": "v1",
+  "items": [
+    {"kind": "Pod", "metadata": {"name": "web-0", "namespace": "shop"},
+     "spec": {"nodeName": "node-a"},
+     "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
+  ],
+  "kind": "List"
+}
+"#;
+    let resolution = |input: &str| diagnose_all(&read(input), Lang::En).items[0].resolution;
+    assert_eq!(resolution(list), Resolution::Healthy);
+    let (truncated, _) = list.split_once("  ],").expect("the end of the items");
+    assert_eq!(resolution(truncated), Resolution::Unknown);
+}

@@ -59,6 +59,12 @@ pub fn read(text: &str) -> ObservedState {
         .last()
         .is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
     observed.truncated = unterminated && (partial_event || unparsed.last() == Some(&last));
+    // What is left of a manifest that was too damaged to be recognized as a document.
+    let is_manifest_remnant = |number: &u32| {
+        let index = lines.binary_search_by_key(number, |line| line.number);
+        index.is_ok_and(|index| lines[index].text.contains("apiVersion"))
+    };
+    observed.has_incomplete_document |= unparsed.iter().any(is_manifest_remnant);
     observed.unparsed_lines = ranges(unparsed);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
     observed
@@ -141,6 +147,7 @@ impl<'t> Reader<'t> {
         self.unparsed.extend(&document.skipped_lines);
         if !document.is_complete() {
             self.observed.has_incomplete_document = true;
+            self.observed.has_incomplete_list |= document.has_items();
         } else if document.is_list() && !self.filtered {
             // Only a complete, unfiltered List proves that no other objects of its kinds exist.
             kinds.extend(&self.requested_kinds);

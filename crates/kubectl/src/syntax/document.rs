@@ -41,6 +41,11 @@ impl<'t> Document<'t> {
             .is_some_and(|kind| kind.ends_with("List"))
     }
 
+    /// Whether the document has `items`, which a List has even if its `kind` was cut off.
+    pub(crate) fn has_items(&self) -> bool {
+        self.root.at(&["items"]).is_some()
+    }
+
     /// Whether there is no sign that any part of the document is missing.
     pub(crate) fn is_complete(&self) -> bool {
         let has = |key| self.root.at(&[key]).is_some();
@@ -51,7 +56,15 @@ impl<'t> Document<'t> {
         } else {
             ["items", "metadata", "spec"].into_iter().any(has)
         };
-        let has_elided_item = self.objects().iter().any(|object| object.text().is_some());
+        let is_object = |item: &Node<'_>| {
+            let has_text = |path: &[&str]| item.text_at(path).is_some();
+            let has_elided_spec = has_text(&["spec"]);
+            has_text(&["kind"]) && has_text(&["metadata", "name"]) && !has_elided_spec
+        };
+        let has_unusable_item = match self.root.at(&["items"]).map(|items| &items.value) {
+            Some(Value::List(items)) => !items.iter().all(is_object),
+            _ => self.objects().iter().any(|object| object.text().is_some()),
+        };
         // The API server sets `continue` on every page of a list except the last.
         let has_more_pages = self
             .root
@@ -60,7 +73,7 @@ impl<'t> Document<'t> {
         !self.truncated
             && self.skipped_lines.is_empty()
             && !is_fragment
-            && !has_elided_item
+            && !has_unusable_item
             && !has_more_pages
     }
 }
@@ -107,9 +120,11 @@ fn read_document(
     let body = &lines[extent.body..extent.end];
     let lines = &lines[extent.start..extent.end];
     let first_line = lines.first().map_or(0, |line| line.number);
+    let (text, edited_lines) = recovery::undo_edits(lines, extent.style);
     let mut try_parse = |text: &str, truncated: bool| {
-        let parsed = loader.parse(text, first_line);
+        let mut parsed = loader.parse(text, first_line);
         if parsed.error_line.is_none() {
+            parsed.skipped_lines.extend(&edited_lines);
             visit(&Document {
                 root: parsed.root,
                 truncated,
@@ -119,31 +134,29 @@ fn read_document(
         parsed.error_line.is_none()
     };
 
-    let text = join(lines.iter().map(|line| &*line.text));
     if try_parse(&text, truncated) {
         return;
     }
     // Cleaning replaces typographic quotes, which breaks a string that really contains them.
-    if lines.iter().any(|line| line.raw != line.text)
-        && try_parse(&join(lines.iter().map(|line| line.raw)), truncated)
-    {
-        return;
+    if edited_lines.is_empty() && lines.iter().any(|line| line.raw != line.text) {
+        let raw: String = lines.iter().flat_map(|line| [line.raw, "\n"]).collect();
+        if try_parse(&raw, truncated) {
+            return;
+        }
     }
     if extent.style == Style::Flow
-        && recovery::close_brackets(&text).is_some_and(|text| try_parse(&text, true))
+        && let Some(closed) = recovery::close_brackets(&text)
+        && try_parse(&closed, true)
     {
         return;
     }
-    let text = join(body.iter().map(|line| &*line.text));
-    let (root, skipped_lines) =
+    let (text, _) = recovery::undo_edits(body, extent.style);
+    let (root, mut skipped_lines) =
         recovery::salvage(&text, body.first().map_or(0, |line| line.number), loader);
+    skipped_lines.extend(edited_lines);
     visit(&Document {
         root,
         truncated: true,
         skipped_lines,
     });
-}
-
-fn join<'l>(lines: impl Iterator<Item = &'l str>) -> String {
-    lines.flat_map(|line| [line, "\n"]).collect()
 }

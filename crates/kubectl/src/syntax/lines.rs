@@ -64,13 +64,9 @@ fn normalize(line: &str) -> Cow<'_, str> {
     if text.bytes().any(is_special) {
         text = Cow::Owned(replace_special_chars(&text));
     }
-    while let Some(quoted) = text
-        .strip_prefix("> ")
-        .or_else(|| text.strip_prefix(">").filter(|_| text.len() == 1))
-    {
-        let length = text.len() - quoted.len();
-        remove_prefix(&mut text, length);
-    }
+    let unquoted = text.trim_start_matches("> ");
+    let quote_length = text.len() - if unquoted == ">" { 0 } else { unquoted.len() };
+    remove_prefix(&mut text, quote_length);
     let trimmed = text.trim_start();
     if trimmed.starts_with("```")
         || trimmed.starts_with("~~~")

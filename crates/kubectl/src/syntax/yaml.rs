@@ -12,7 +12,7 @@ use std::collections::{HashMap, HashSet};
 const MAX_DEPTH: usize = 64;
 
 /// The memory that anchors and aliases may copy, which stops a "billion laughs" attack.
-const MAX_ALIAS_BYTES: usize = 32 << 20;
+const MAX_ALIAS_BYTES: usize = 4 << 20;
 
 /// The result of parsing a document.
 pub(crate) struct Parsed<'t> {

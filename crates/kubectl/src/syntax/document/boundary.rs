@@ -11,6 +11,9 @@ const MAX_LEADING_KEYS: usize = 16;
 /// How many lines of comments or of a flow mapping are searched for such a key.
 const MAX_LOOKAHEAD_LINES: usize = 64;
 
+/// The narrowest terminal or chat window whose line wrapping is recognized, in columns.
+const MIN_WRAP_WIDTH: usize = 72;
+
 /// How the root of a document is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
@@ -175,7 +178,10 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     let mut length = 1;
     for (index, line) in lines.iter().enumerate() {
         let text = line.trimmed();
-        let belongs = if line.indent() > indent || text.starts_with(['}', ']']) {
+        let belongs = if line.indent() > indent
+            || text.starts_with(['}', ']'])
+            || is_wrapped_remainder(lines, index)
+        {
             true
         } else if is_blank(text) {
             continue;
@@ -198,6 +204,30 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     length
 }
 
+/// Whether `lines[index]` is the rest of a long line of a block document that was hard-wrapped: it
+/// is neither YAML nor a command, and the document continues after it.
+pub(super) fn is_wrapped_remainder(lines: &[Line<'_>], index: usize) -> bool {
+    let is_yaml =
+        |line: &Line<'_>| line.indent() > 0 || is_item(&line.text) || field(line).is_some();
+    let follows_long_line =
+        |index: usize| index > 0 && lines[index - 1].text.len() >= MIN_WRAP_WIDTH;
+    let is_stray = |index: &usize| {
+        let line = &lines[*index];
+        let is_other_syntax = is_blank(&line.text)
+            || line.text.starts_with(['-', '.', '?', ':', '}', ']'])
+            || line.text.ends_with(':');
+        follows_long_line(*index)
+            && !is_yaml(line)
+            && !is_other_syntax
+            && command(&line.text).is_none()
+    };
+    let strays = (index..lines.len())
+        .take(MAX_LOOKAHEAD_LINES)
+        .take_while(is_stray)
+        .count();
+    strays > 0 && lines.get(index + strays).is_some_and(is_yaml)
+}
+
 /// The number of lines up to the closing bracket or, if that is missing, up to the next output.
 fn flow_length(lines: &[Line<'_>]) -> usize {
     let indent = lines[0].indent();
@@ -209,7 +239,7 @@ fn flow_length(lines: &[Line<'_>]) -> usize {
         let text = line.trimmed();
         if index > 0 && line.indent() <= indent {
             let is_other_output =
-                if is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…']) {
+                if is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…', '/']) {
                     false
                 } else if is_indented || text == "---" {
                     true

@@ -1,12 +1,42 @@
 //! Salvages the well-formed parts of a document that the parser rejects.
 
-use super::boundary::{Brackets, is_blank, is_item, key_value};
+use super::boundary::{Brackets, Style, is_blank, is_item, is_wrapped_remainder, key_value};
+use crate::syntax::lines::Line;
 use crate::syntax::tree::{Entry, Node, Value};
 use crate::syntax::yaml::Loader;
 
 /// How deep a malformed entry is subdivided. Each level parses the entry again, so this bounds the
 /// total work.
 const MAX_SPLIT_DEPTH: usize = 16;
+
+/// Joins the lines of a document, undoing edits that the parser would fold into a neighboring
+/// scalar or stop at: ellipses, `//` comments in JSON, and hard wrapping. Every line keeps its
+/// number. Returns the text and the lines that were changed.
+pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>) {
+    let mut text = String::new();
+    let mut changed = Vec::new();
+    let mut pending_breaks = 0;
+    for (index, line) in lines.iter().enumerate() {
+        let content = line.trimmed();
+        let is_omission = matches!(content.trim_end_matches(','), "..." | "…")
+            || (style == Style::Flow && content.starts_with("//"));
+        if is_omission {
+            changed.push(line.number);
+        } else if style == Style::Block && is_wrapped_remainder(lines, index) {
+            changed.push(line.number);
+            text.push_str(&line.text);
+        } else {
+            text.extend(std::iter::repeat_n(
+                '\n',
+                std::mem::take(&mut pending_breaks),
+            ));
+            text.push_str(&line.text);
+        }
+        pending_breaks += 1;
+    }
+    text.push('\n');
+    (text, changed)
+}
 
 /// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if
 /// none is open.

@@ -254,3 +254,46 @@ fn whitespace_does_not_end_a_json_document() {
         assert_eq!(summarize(text), complete(&["a"]), "{text}");
     }
 }
+
+#[test]
+fn an_omission_does_not_swallow_the_next_key() {
+    let json = |omission| {
+        format!("{{\n  \"kind\": \"Pod\",\n  {omission}\n  \"metadata\": {{\"name\": \"a\"}}\n}}\n")
+    };
+    let yaml = "kind: Pod\nmetadata:\n  name: a\n    ...\n".to_owned();
+    for (text, line) in [(json("..."), 3), (json("// more"), 3), (yaml, 4)] {
+        let expected = Summary {
+            incomplete: true,
+            skipped_lines: vec![line],
+            ..complete(&["a"])
+        };
+        assert_eq!(summarize(&text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_hard_wrapped_line_does_not_end_the_document() {
+    let long = "x".repeat(80);
+    let text =
+        format!("kind: Pod\nmetadata:\n  annotations:\n    note: '{long}\nrest'\n  name: a\n");
+    let expected = Summary {
+        incomplete: true,
+        skipped_lines: vec![5],
+        ..complete(&["a"])
+    };
+    assert_eq!(summarize(&text), expected);
+}
+
+#[test]
+fn a_list_with_an_unusable_item_is_incomplete() {
+    for item in [
+        "null",
+        "{kind: Pod}",
+        "{metadata: {name: a}}",
+        "[]",
+        "{kind: Pod, metadata: {name: a}, spec: x}",
+    ] {
+        let text = format!("apiVersion: v1\nitems:\n- {item}\nkind: List\n");
+        assert!(summarize(&text).incomplete, "{item}");
+    }
+}
