@@ -49,7 +49,7 @@ try {
   kubectl('delete pod -l app=web --force --grace-period=0');
   await page.locator('#waits li[data-ends="itself"] a').click();
   await page.locator('[data-ends="itself"] [data-action="try"]').last().click();
-  await capture('Simulation only', 'node-death');
+  await capture('This is only a simulation', 'node-death');
 } finally {
   watch.kill();
   await browser.close();

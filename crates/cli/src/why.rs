@@ -154,7 +154,12 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
         for next_step in &diagnoses.next_steps {
-            let _ = writeln!(text, "  {}\n    {}", next_step.shows, next_step.command);
+            let (shows, command) = (&next_step.shows, &next_step.command);
+            let _ = match lang {
+                Lang::Ja => writeln!(text, "  {shows}を確認するには、次を実行します:"),
+                Lang::En => writeln!(text, "  To check {shows}, run:"),
+            };
+            let _ = writeln!(text, "    {command}");
         }
         if !inputs.is_empty()
             && diagnoses
@@ -164,7 +169,7 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
         {
             let hint = pick(
                 "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
-                "Add its output to the input and run again, or query the cluster directly: tsunagu why -n NAMESPACE",
+                "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
             );
             let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
         }

@@ -77,7 +77,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
                     if first.resolution == Resolution::Unknown {
                         diagnostic.outlook = localized!(
                             "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
-                            "It is racing with another pod. It recovers only if it wins the race."
+                            "It is competing with another pod, and recovers only if it is served first."
                         );
                     }
                     questions.push(first.hypothesis.unexplored.as_ref().unwrap_or(&blocked));
@@ -111,8 +111,8 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
                 diagnostic = diagnostic.because(
                     localized!(
-                        "対処する前に、{ja}を確認してください。入力からは分かりません。",
-                        "Before applying a fix, check {en}. The input does not show this."
+                        "{ja}は、入力からは分かりません。対処する前に確認してください。",
+                        "The input does not show {en}. Check this before you apply a fix."
                     ),
                     &[],
                     &[],

@@ -144,7 +144,7 @@ pub(crate) fn note_released_volume(
         }
         let note = localized!(
             "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
-            "PV {name} still has the data of an earlier PVC {claim}. The current PVC gets an empty volume unless you remove that PV's spec.claimRef.uid first."
+            "PV {name} still holds the data from an earlier PVC named {claim}. The current PVC will get an empty volume unless you first remove spec.claimRef.uid from that PV."
         );
         for fix in &mut diagnostic.fixes {
             fix.risk = join([note.clone()].into_iter().chain(fix.risk.take()));
@@ -557,11 +557,11 @@ impl Context<'_> {
         let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
             Eta::Uncertain(..) => localized!(
                 "Pod がスケジュールされる順序とノードによっては、復旧しません。",
-                "This may not work, depending on where and in which order pods are scheduled."
+                "This might not work, depending on where and in what order the pods are scheduled."
             ),
             _ => localized!(
                 "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
-                "This alone does not recover the workload. Run the diagnosis again afterwards."
+                "This alone is not enough for the workload to recover. Run the diagnosis again afterwards."
             ),
         });
         [stopped, failed_job, restarted, incomplete]
@@ -574,19 +574,19 @@ impl Context<'_> {
         if script.waits_for_node {
             plan.warn(localized!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
-                "Run the commands first, and restart the node while they wait for it."
+                "Run the commands first, then restart the node while they are waiting for it."
             ));
         }
         if !script.deferred.is_empty() {
             plan.warn(localized!(
                 "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
-                "Commands that depend on the manual steps are omitted. Run the diagnosis again afterwards."
+                "Commands that depend on the manual steps are omitted. After you complete those steps, run the diagnosis again."
             ));
         }
         if script.namespace_unknown {
             plan.warn(localized!(
                 "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
-                "The namespace is not in the input: add -n unless it is your current one."
+                "The input does not show the namespace. If it is not your current namespace, add -n to the commands."
             ));
         }
         Fix {

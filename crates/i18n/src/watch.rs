@@ -20,7 +20,7 @@ texts! {
         Never: "要対処", "needs action";
         AtMost: "以内", "at most";
         Unknown: "不明", "unknown";
-        Untouched: "これは予測です。クラスターは変更していません。", "Simulation only: the cluster was not changed.";
+        Untouched: "これは予測です。クラスターは変更していません。", "This is only a simulation. The cluster was not changed.";
         Nodes: "ノード", "Nodes";
         NoDisk: "なし", "no disk";
         Cordoned: "cordon 中", "cordoned";
@@ -41,9 +41,9 @@ texts! {
         DataLoss: "データ損失", "data loss";
         Blocked: "完了しない", "blocked";
         Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
-        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "tsunagu what-if --help shows the command for a complete dump.";
-        NotChecked: "判定できない点", "Could not be checked";
-        Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "These keep running, but might not be rescheduled if they stopped";
+        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "To create a complete dump, use the command shown in tsunagu what-if --help.";
+        NotChecked: "判定できない点", "What could not be checked";
+        Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "Pods that keep running, but might not be rescheduled if they stop";
         Assumes: "前提", "Assumptions";
     }
 }
@@ -114,7 +114,10 @@ pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
 pub fn forbidden(resources: &[String], lang: Lang) -> String {
     match lang {
         Lang::Ja => format!("参照権限がないリソース: {}", resources.join(", ")),
-        Lang::En => format!("No permission to list: {}", resources.join(", ")),
+        Lang::En => format!(
+            "You do not have permission to list: {}",
+            resources.join(", ")
+        ),
     }
 }
 

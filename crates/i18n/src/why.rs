@@ -54,7 +54,7 @@ texts! {
         Replace: "名前を置き換える", "Replace names";
         NoLink:
             "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
-            "Names and states alone do not reproduce this diagnosis, so there is no link. Copy it as Markdown instead.";
+            "A link cannot be created because names and states alone do not reproduce this diagnosis. Copy it as Markdown instead.";
         Damaged:
             "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
             "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";

@@ -36,10 +36,9 @@ impl TestEnv {
                 || resolution == "unknown" && json["ask"][0].is_object(),
             "{line}: {expected}, not {json:#}"
         );
-        assert!(
-            support::err(&output)
-                .contains("No permission to list: nodes, persistentvolumes, volumeattachments")
-        );
+        assert!(support::err(&output).contains(
+            "You do not have permission to list: nodes, persistentvolumes, volumeattachments"
+        ));
         println!(
             "{}: {line}: {expected}; in the namespace: {}",
             self.name,

@@ -321,7 +321,7 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(
             localized!(
                 "{other} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
-                "{other} is still Terminating, so its volume is still considered in use."
+                "{other} is still Terminating, so Kubernetes considers its volume to be in use."
             ),
             &[(Kind::Pod, other)],
             &[objects.pod.lines()],

@@ -102,7 +102,7 @@ impl DiagnosticBuilder<'_> {
                 self.add_reason(
                     localized!(
                         "ボリューム自体は拡張済みです。残りはノード上でのファイルシステムの拡張です。",
-                        "The volume has already been expanded. Only the file system resize on a node is pending."
+                        "The volume has already been expanded, but its file system still has to be resized on a node."
                     ),
                     &[],
                     &[lines(&claim.request)],
@@ -134,7 +134,7 @@ impl DiagnosticBuilder<'_> {
                 self.add_reason(
                     localized!(
                         "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
-                        "The pv-protection finalizer keeps a PV while it is bound to a PVC. Running pods keep running."
+                        "The pv-protection finalizer prevents a PV from being removed while it is bound to a PVC. Pods that are already running continue to run."
                     ),
                     &[],
                     &[lines(&objects.volume.status)],
@@ -216,7 +216,7 @@ impl DiagnosticBuilder<'_> {
                     ),
                     Some(_) => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",
-                        "PVC {name} has no storageClassName, and was not assigned the default StorageClass."
+                        "PVC {name} has no storageClassName and was not assigned the default StorageClass."
                     ),
                     None => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
@@ -227,7 +227,7 @@ impl DiagnosticBuilder<'_> {
                 self.add_reason(
                     localized!(
                         "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
-                        "No existing PV matches, and there is no StorageClass to provision one."
+                        "No existing PV matches the PVC, and there is no StorageClass to provision a new one."
                     ),
                     &[],
                     source_lines,
@@ -355,7 +355,7 @@ impl DiagnosticBuilder<'_> {
                 );
                 localized!(
                     "容量、アクセスモード、ラベルのいずれかが一致しません",
-                    "does not match in capacity, access modes or labels"
+                    "does not match the requested capacity, access modes or labels"
                 )
             }
         };
@@ -440,7 +440,7 @@ impl DiagnosticBuilder<'_> {
             return self.add_reason(
                 localized!(
                     "PVC {claim_name} のノードを選択できるのはスケジューラーだけです。",
-                    "Only the scheduler selects a node for PVC {claim_name}."
+                    "Only the scheduler can select a node for PVC {claim_name}."
                 ),
                 &[(Kind::Pvc, claim_name)],
                 source_lines,
@@ -470,7 +470,7 @@ impl DiagnosticBuilder<'_> {
         if consumer.is_none() {
             self.set_stuck_outlook(localized!(
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
-                "It will be Bound within seconds after a pod that uses it is created."
+                "The PVC will be bound within seconds after you create a pod that uses it."
             ));
             // No pod is blocked by it.
             if self.diagnostic.resolution == Resolution::Never
@@ -534,7 +534,7 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(
             localized!(
                 "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
-                "PVC {name} was deleted, but the pvc-protection finalizer keeps it while a pod uses it."
+                "PVC {name} is marked for deletion, but the pvc-protection finalizer prevents its removal while a pod uses it."
             ),
             &[],
             source_lines,

@@ -69,7 +69,7 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_next_step(
             command,
-            localized!("コンテナが失敗する理由", "why the container fails"),
+            localized!("コンテナが失敗する理由", "why the container is failing"),
         );
         self.add_reason(
             localized!("ステータスは {status} です。", "Its status is {status}."),
@@ -159,7 +159,7 @@ impl DiagnosticBuilder<'_> {
             self.add_reason(
                 localized!(
                     "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。",
-                    "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."
+                    "The scheduler reports a volume node affinity conflict. A new node helps only if it is in the same zone as the PV."
                 ),
                 &[],
                 &[event.lines],
@@ -261,7 +261,7 @@ impl DiagnosticBuilder<'_> {
             (_, MessageKind::ChangingOwnership, _) => {
                 self.diagnostic.outlook = localized!(
                     "自動的に完了します。所要時間はファイル数によります。",
-                    "This will finish on its own. The time depends on the number of files."
+                    "This will finish on its own. How long it takes depends on the number of files."
                 );
                 (
                     Cause::SlowButNormal,
@@ -330,7 +330,7 @@ impl DiagnosticBuilder<'_> {
                     ),
                     localized!(
                         "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
-                        "Its VolumeAttachment is stuck in deletion. The volume cannot be reattached until it is gone."
+                        "Its VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
                     ),
                 )
             }
@@ -517,7 +517,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::ClaimMissing,
                 localized!(
                     "{name} の汎用エフェメラルボリュームに必要な名前を、別の PVC が使用しています。",
-                    "Another PVC already has the name that the generic ephemeral volume of {name} needs."
+                    "The PVC name required by the generic ephemeral volume of {name} is already taken by another PVC."
                 ),
             ),
             _ => self.set_cause(
@@ -595,7 +595,7 @@ impl DiagnosticBuilder<'_> {
                 ),
                 localized!(
                     "{scheduler} はこの Pod をまだ処理していません。実行されていないようです。",
-                    "{scheduler} has not processed this pod, and does not appear to be running."
+                    "{scheduler} has not processed this pod and does not appear to be running."
                 ),
                 lines(&pod.scheduler),
             )
@@ -639,7 +639,7 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(
             localized!(
                 "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
-                "The object is deleted only after the controller that added the finalizer removes it."
+                "The object is not deleted until the responsible controller removes the finalizer."
             ),
             &[],
             &[(meta.line, meta.line), lines(&meta.finalizers)],
@@ -653,7 +653,7 @@ impl DiagnosticBuilder<'_> {
             "kubectl describe volumeattachment".into(),
             localized!(
                 "デタッチできない理由(Detach Error)",
-                "why the detach fails (Detach Error)"
+                "why the detach operation is failing (Detach Error)"
             ),
         );
         if self.kind == Kind::Pv {
@@ -691,7 +691,7 @@ impl DiagnosticBuilder<'_> {
         );
         self.set_stuck_outlook(localized!(
             "正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
-            "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."
+            "Detaching would normally have finished by now. Unless your storage system takes several minutes to detach a volume, this will not recover without action."
         ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(last) = pods.find(|pod| {

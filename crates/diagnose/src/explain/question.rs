@@ -42,7 +42,7 @@ impl Question {
             Self::FreesCapacity(pod) => {
                 localized!(
                     "Terminating の {pod} が終了して空きができるか",
-                    "whether the termination of {pod} frees enough capacity"
+                    "whether enough capacity is freed when {pod} terminates"
                 )
             }
             Self::AttachedElsewhere => {
@@ -52,7 +52,10 @@ impl Question {
                 )
             }
             Self::DetachFails => {
-                localized!("デタッチが失敗しているか", "whether the detach is failing")
+                localized!(
+                    "デタッチが失敗しているか",
+                    "whether the detach operation is failing"
+                )
             }
             Self::VolumeAtNode(node) => {
                 localized!(
@@ -84,7 +87,7 @@ impl Question {
             ),
             Self::UnmountFails(pod) => localized!(
                 "{pod} のボリュームのアンマウントが失敗しているか",
-                "whether unmounting a volume of {pod} is failing"
+                "whether a volume used by {pod} is failing to unmount"
             ),
             Self::ClassProvisions(class) => localized!(
                 "StorageClass {class} が動的プロビジョニングを行うか",

@@ -132,7 +132,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     self.add_reason(
                         localized!(
                             "{node} には {count} 個のボリュームがアタッチされています。",
-                            "Volumes attached to {node}: {count}."
+                            "The number of volumes attached to {node} is {count}."
                         ),
                         &[(Kind::Node, node)],
                         &[source_lines],
@@ -464,7 +464,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 format!("kubectl get storageclass {class_name} -o yaml"),
                 localized!(
                     "ボリュームをプロビジョニングできるトポロジー(allowedTopologies)",
-                    "where it can provision volumes (allowedTopologies)"
+                    "where the StorageClass can provision volumes (allowedTopologies)"
                 ),
             ),
         }

@@ -82,7 +82,7 @@ impl<'a> Context<'a> {
             {
                 let wanted = localized!(
                     "allowedTopologies に一致するノードがある StorageClass",
-                    "a StorageClass whose allowedTopologies include a node"
+                    "a StorageClass whose allowedTopologies match at least one node"
                 );
                 plans.extend(self.reprovision(claim, None, wanted));
             }
@@ -188,7 +188,7 @@ impl<'a> Context<'a> {
                 .collect();
             plan.warn(localized!(
                 "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
-                "If the PVC comes from a template, change that first, or the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
+                "If the PVC was created from a template, change the template first; otherwise, the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
             ));
         }
         Some(plan)
@@ -219,7 +219,7 @@ impl<'a> Context<'a> {
         let mut plan = self.reprovision(claim, self.best_class(claim, other_driver), wanted)?;
         plan.warn(localized!(
             "ファイル共有はブロックストレージと性能やロックの動作が異なります。1 ノードで足りるなら、代わりに ReadWriteOnce にしてください。",
-            "A file share differs from block storage in performance and locking. If one node is enough, request ReadWriteOnce instead."
+            "A file share has different performance and locking behavior from block storage. If only one node needs the volume, request ReadWriteOnce instead."
         ));
         Some(plan)
     }
@@ -365,7 +365,7 @@ impl<'a> Context<'a> {
         );
         plan.warn(localized!(
             "新しいボリュームは空です。バックアップから復元してください。",
-            "The new volume is empty: restore the data from a backup."
+            "The new volume will be empty, so restore the data from a backup."
         ));
         plans.push(Plan {
             intent: Intent::AbandonVolume,
@@ -389,7 +389,7 @@ impl<'a> Context<'a> {
         if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
             let sentence = localized!(
                 "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
-                "Stop all pods that use PVC {name}, so that its deletion finishes."
+                "Stop all pods that use PVC {name} so that its deletion can complete."
             );
             actions.insert(0, Action::manual(Command::Repair(finalize)));
             return plans.push(Plan::new(sentence, actions));
@@ -397,7 +397,7 @@ impl<'a> Context<'a> {
         let pods = format_list(&holders.iter().map(|pod| pod.name()).collect::<Vec<_>>());
         let sentence = localized!(
             "{pods} を削除して、PVC {name} の削除を完了させる。",
-            "Delete {pods} so that the deletion of PVC {name} finishes."
+            "Delete {pods} so that the deletion of PVC {name} can complete."
         );
         let delete = Plan::new(sentence, actions.clone());
         let world = &self.outcome.world;
@@ -477,7 +477,7 @@ impl<'a> Context<'a> {
             return Some(Plan::new(
                 localized!(
                     "PVC {missing} の削除が完了するのを待つ。",
-                    "Wait for the deletion of PVC {missing} to finish."
+                    "Wait until PVC {missing} has been deleted."
                 ),
                 [],
             ));
@@ -603,7 +603,7 @@ impl<'a> Context<'a> {
             plans.extend(self.reprovision(
                 claim,
                 None,
-                localized!("別の volumeName", "another volumeName"),
+                localized!("別の volumeName", "a different volumeName"),
             ));
         }
         Some(())
@@ -633,7 +633,7 @@ fn set_default_class(class: &str) -> Plan {
     let mut plan = Plan::new(sentence, [Action::SetDefaultClass(class.into())]);
     plan.warn(localized!(
         "クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
-        "Every pending or future PVC in the cluster that has no storageClassName gets {class}."
+        "Every pending or future PVC in the cluster that has no storageClassName will use {class}."
     ));
     plan
 }

@@ -40,7 +40,7 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     (diagnostic.resolution, diagnostic.within) = (Resolution::Unknown, None);
     diagnostic.outlook = localized!(
         "自動的に解消するかどうかは判定できません。",
-        "Cannot tell whether this will resolve on its own."
+        "It is not possible to determine whether this will resolve on its own."
     )
     .and(&gap.sentence());
     if diagnostic.cause == Cause::SlowButNormal {

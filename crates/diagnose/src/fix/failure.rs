@@ -105,11 +105,11 @@ impl Context<'_> {
             ),
             (Operation::Unmount(_), ..) => localized!(
                 "{node} で、マウントを使用中のプロセスを停止する。kubelet がアンマウントを自動的に再試行します。",
-                "On {node}, stop the process that keeps the mount busy. The kubelet retries the unmount automatically."
+                "On {node}, stop the process that is using the mount point. The kubelet retries the unmount automatically."
             ),
             (Operation::Detach(_), ..) if message.text.is_empty() => localized!(
                 "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
-                "Fix the failing unmount (see the kubelet log on {node}) or detach (see the VolumeAttachment)."
+                "Fix the error that prevents the volume from being unmounted (see the kubelet log on {node}) or detached (see the VolumeAttachment)."
             ),
             (Operation::Detach(_), _, Fault::AttachmentDeleted) => localized!(
                 "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
@@ -150,7 +150,7 @@ impl Context<'_> {
             (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
                 let sentence = localized!(
                     "{node} を cordon してから Pod を削除し、別のノードにスケジュールさせる。Pod が起動したら uncordon します。",
-                    "Cordon {node} and delete the pod, so that it is scheduled elsewhere. Uncordon the node once the pod runs."
+                    "Cordon {node} and delete the pod so that it is scheduled on another node. Uncordon the node once the pod is running."
                 );
                 plans.push(Plan::new(
                     sentence,

@@ -96,7 +96,7 @@ impl Context<'_> {
                 _ => (
                     localized!(
                         "{name} (コントローラーがあればそのテンプレート) を変更して",
-                        "Change {name}, or its controller's template,"
+                        "Change {name} (or its controller's pod template)"
                     ),
                     actions.map(Action::without_command).into(),
                 ),
@@ -110,11 +110,11 @@ impl Context<'_> {
             let target = match pod.controller() {
                 Some((Kind::Job, job)) => localized!(
                     "job/{job} (Pod テンプレートは変更不可) を再作成して",
-                    "Recreate job/{job}, whose pod template is immutable,"
+                    "Recreate job/{job} (its pod template is immutable)"
                 ),
                 _ => localized!(
                     "{name} のコントローラーの Pod テンプレートを変更して",
-                    "Change the pod template of the controller of {name}"
+                    "Change the pod template in the controller that manages {name}"
                 ),
             };
             return Some((
@@ -187,7 +187,7 @@ impl Context<'_> {
         Some(Plan::new(
             localized!(
                 "{name} にはコントローラーがないため、削除されたら再作成する。",
-                "Recreate {name} once it is gone: it has no controller."
+                "Recreate {name} after it has been deleted, because it has no controller to do so."
             ),
             [Action::Create(manifest).without_command()],
         ))
@@ -263,7 +263,7 @@ impl Context<'_> {
         let list = names.join(", ");
         let sentence = localized!(
             "新しい Pod や PVC を拒否しないよう、ResourceQuota ({list}) を引き上げるか、要求されている requests と limits を設定する。",
-            "Raise the ResourceQuota ({list}), or set the requests and limits that it requires, so that it admits new pods and PVCs."
+            "Raise the ResourceQuota ({list}), or set the requests and limits that it requires, so that new pods and PVCs are admitted."
         );
         (!names.is_empty()).then(|| Plan::new(sentence, names.iter().filter_map(lift)))
     }
@@ -322,8 +322,8 @@ impl Context<'_> {
         plans.push(match (holder.controller(), workload) {
             (Some((Kind::DaemonSet, set)), _) => Plan::new(
                 localized!(
-                    "この PVC を DaemonSet {set} から外す。全ノードで使うには ReadWriteMany が必要です。",
-                    "Remove this PVC from DaemonSet {set}. A volume for all nodes must be ReadWriteMany."
+                    "この PVC を DaemonSet {set} から削除する。すべてのノードで共有するボリュームには ReadWriteMany が必要です。",
+                    "Remove this PVC from DaemonSet {set}. A volume that is shared by all nodes must be ReadWriteMany."
                 ),
                 [Action::manual(Command::Scale(
                     self.outcome.world.pod(id)?.owner?.workload,
@@ -358,14 +358,14 @@ impl Context<'_> {
             if !placeholder::is(name) {
                 plan.warn(localized!(
                     "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
-                    "Once the volume is free again, recreate the pod with: kubectl create -f {file}."
+                    "Once the volume is no longer in use, recreate the pod by running kubectl create -f {file}."
                 ));
             }
         }
         if self.input_owner(holder) != Some(None) {
             plan.warn(localized!(
                 "コントローラーが Pod を再作成すると、その Pod が先にボリュームを再び使用することがあります。",
-                "If a controller recreates the pod, it may take the volume back first."
+                "If a controller recreates the pod, the new pod may acquire the volume first."
             ));
         }
         plan
@@ -384,17 +384,17 @@ impl Context<'_> {
         let mut plan = Plan::new(
             localized!(
                 "{name} のレプリカを 1 つにする。このボリュームはレプリカ間で共有できません。",
-                "Scale {name} to one replica: its replicas cannot share this volume."
+                "Scale {name} to one replica, because its replicas cannot share this volume."
             ),
             [Action::Scale(workload, 1)],
         );
         plan.warn(localized!(
-            "ほかのレプリカはなくなります。複数必要なら、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使います。",
-            "The other replicas are removed. To run several, use ReadWriteMany storage or a StatefulSet's volumeClaimTemplates."
+            "ほかのレプリカは削除されます。複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
+            "This removes the other replicas. To run more than one, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
         ));
         plan.warn(localized!(
             "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
-            "If it has a HorizontalPodAutoscaler, set maxReplicas to 1 first."
+            "If the workload has a HorizontalPodAutoscaler, set its maxReplicas to 1 first."
         ));
         // If each replica is simulated on its own, scaling down means stopping the blocked one.
         if owner(waiting)?.workload != owner(holder)?.workload {
@@ -530,7 +530,7 @@ impl Context<'_> {
         );
         plan.warn(localized!(
             "Pod をほかのノードで実行してよい場合に限ります。",
-            "Only if the pod may run on other nodes."
+            "Do this only if it is acceptable for the pod to run on other nodes."
         ));
         Some(plan)
     }
@@ -558,7 +558,7 @@ impl Context<'_> {
         );
         plan.warn(localized!(
             "Pod をほかのノードで実行してよい場合に限ります。",
-            "Only if the pod may run on other nodes."
+            "Do this only if it is acceptable for the pod to run on other nodes."
         ));
         Some(plan)
     }
@@ -753,7 +753,7 @@ impl Context<'_> {
         } else if !local {
             let sentence = localized!(
                 "同じゾーンにノードを追加する(ゾーン単位のボリュームの場合)。",
-                "Add a node in the same zone, if the volume is zonal and not local to that node."
+                "If the volume is zonal rather than local to that node, add a node in the same zone."
             );
             plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
         }
@@ -792,7 +792,7 @@ fn remove_taint(node: &str, key: &str) -> Plan {
     );
     plan.warn(localized!(
         "taint を付けた理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
-        "Only if the reason for the taint no longer applies: other pods can then be scheduled there too."
+        "Do this only if the reason for the taint no longer applies, because other pods can then be scheduled on the node too."
     ));
     plan
 }
@@ -812,8 +812,8 @@ fn use_recreate_strategy(deployment: WorkloadRef) -> Plan {
     );
     let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(deployment)]);
     plan.warn(localized!(
-        "更新のたびにダウンタイムが発生します。",
-        "Every rollout then causes downtime."
+        "Recreate 戦略では、更新のたびにダウンタイムが発生します。",
+        "With the Recreate strategy, every rollout causes downtime."
     ));
     plan
 }

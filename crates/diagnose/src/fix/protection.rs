@@ -148,7 +148,7 @@ impl Context<'_> {
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
         let sentence = localized!(
             "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
-            "Set the PV's reclaim policy to Retain: the input does not show whether its PVC is deleted with the pod (ownerReferences)."
+            "Set the PV's reclaim policy to Retain, because the input does not show whether its PVC is deleted along with the pod (ownerReferences)."
         );
         Some(Plan::new(sentence, claims.filter_map(retain)))
             .filter(|retain| !retain.actions.is_empty())
@@ -170,7 +170,7 @@ impl Context<'_> {
             let name = claim.name();
             localized!(
                 "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
-                "PVC {name} stays Terminating and is deleted when its pod next stops: diagnose pvc/{name} next."
+                "PVC {name} remains Terminating and will be deleted the next time its pod stops. Diagnose pvc/{name} next."
             )
         })
     }
@@ -272,14 +272,14 @@ impl Context<'_> {
             })
         };
         let sentence = localized!(
-            "Pod が停止すると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
-            "Retain the other PVs whose PVCs may be deleted when the affected pods stop."
+            "Pod が停止すると PVC が削除されるおそれのあるほかの PV についても、再クレームポリシーを Retain にする。",
+            "Set the reclaim policy to Retain on the other PVs whose PVCs may be deleted when the affected pods stop."
         );
         let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
         retain.warn(
             localized!(
-                "それらの Pod は、再バインドするまで空のボリュームで起動するか、Pending のままになります。",
-                "Until you rebind them, those pods start on empty volumes or stay Pending."
+                "それらの PV を再バインドするまで、対象の Pod は空のボリュームで起動するか、Pending のままになります。",
+                "Until you rebind those PVs, the affected pods start with empty volumes or remain Pending."
             )
             .and(&super::rebinding()),
         );
@@ -306,7 +306,7 @@ impl Context<'_> {
             {
                 plan.warnings.push(localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
-                    "deployment/{name} is paused: review its pending changes, then resume it (rollout resume)."
+                    "deployment/{name} is paused. Review its pending changes, then resume it (rollout resume)."
                 ));
                 *action = action.clone().without_command();
             }
@@ -332,7 +332,7 @@ impl Context<'_> {
         };
         plan.warn(localized!(
             "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
-            "{workload} is managed by {owner} (metadata.ownerReferences). Make the change there, or its operator will revert it."
+            "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
         ));
         for action in plan
             .actions
@@ -359,7 +359,7 @@ impl Context<'_> {
         };
         plan.warn(localized!(
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
-            "PVC {claim} has the finalizer {finalizers}. Its deletion hangs until the controller that set it removes it, so check on that controller first."
+            "PVC {claim} has the finalizer {finalizers}. The PVC is not deleted until the responsible controller removes the finalizer, so check that controller first."
         ));
         for action in plan
             .actions
@@ -396,11 +396,11 @@ impl Context<'_> {
                     Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
                     Some(_) => localized!(
                         "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
+                        "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
                     ),
                     None => localized!(
                         "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
+                        "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
                     ),
                 },
             );
@@ -461,7 +461,7 @@ impl Context<'_> {
                     );
                     plan.warn(localized!(
                         "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
-                        "PVC {name} is assumed to come from volumeClaimTemplates that still match its PV. If it is not recreated, create it from {file}."
+                        "This fix assumes that PVC {name} was created from volumeClaimTemplates that still match its PV. If the PVC is not recreated automatically, create it from {file}."
                     ));
                 }
                 plan.actions.push(Action::AwaitClaim(object));
@@ -520,7 +520,7 @@ impl Context<'_> {
             let names = format_list(&names);
             plan.describe(localized!(
                 "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
-                "Save and recreate pods that have no controller ({names})."
+                "For pods that have no controller ({names}), save their manifests beforehand and recreate them afterwards."
             ));
         }
     }

@@ -111,8 +111,8 @@ impl Gap {
                 )
             }
             Gap::LimitedScope(name) => localized!(
-                "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
-                "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
+                "入力には Namespace {name} しか含まれていません。ほかの Namespace の Pod も同じノードを使うため、-A を付けて取得してください。",
+                "The input covers only namespace {name}. Pods in other namespaces share the same nodes, so run kubectl get with -A."
             ),
             Gap::Truncated => localized!(
                 "入力の YAML または JSON が途中で切れているか、不正な形式です。",
@@ -132,7 +132,7 @@ impl Gap {
             ),
             Gap::CustomController { pod, owner } => localized!(
                 "pod/{pod}: metadata.ownerReferences のコントローラー {owner} はシミュレーションの対象外です。",
-                "pod/{pod}: its controller {owner} (metadata.ownerReferences) is of a kind that is not simulated."
+                "pod/{pod} is controlled by {owner} (metadata.ownerReferences), and that kind of controller is not simulated."
             ),
             Gap::Operator { object, owner } => localized!(
                 "{object} は {owner} (metadata.ownerReferences) に管理されています。そのオペレーターが変更を元に戻す可能性があります。",
@@ -140,35 +140,35 @@ impl Gap {
             ),
             Gap::Pending(pod) => localized!(
                 "pod/{pod} はまもなくスケジュールされ、新しい Pod に必要な空きを使う可能性があります。",
-                "pod/{pod} is about to be scheduled, and may take the capacity that a new pod needs."
+                "pod/{pod} is about to be scheduled and may use the capacity that a new pod needs."
             ),
             Gap::OutdatedStatus(object) => localized!(
-                "{object}: status がないか、最新ではありません。",
-                "{object}: status is missing or out of date."
+                "{object} の status がないか、最新ではありません。",
+                "The status of {object} is missing or out of date."
             ),
             Gap::Unhealthy(object) => localized!(
                 "{object} は現在正常ではなく、回復するかどうかは予測できません。tsunagu why で確認してください。",
-                "{object} is not healthy now, and whether it recovers cannot be predicted. Run tsunagu why."
+                "{object} is currently unhealthy, and the simulation cannot predict whether it will recover. Run tsunagu why for details."
             ),
             Gap::LimitRange { range, pod } => localized!(
                 "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",
-                "limitrange/{range}: {pod} is outside spec.limits, so the new pod will probably be rejected."
+                "{pod} does not satisfy spec.limits of limitrange/{range}, so the new pod will probably be rejected."
             ),
             Gap::MissingDriver { node, driver } => localized!(
                 "csinode/{node}: spec.drivers に {driver} がありません。ここにスケジュールされた Pod は起動しません。",
-                "csinode/{node}: spec.drivers lacks {driver}. A pod that is scheduled there will not start."
+                "csinode/{node} does not list {driver} in spec.drivers. A pod that is scheduled on that node will not start."
             ),
             Gap::Provisioning { class } => localized!(
                 "storageclass/{class}: 新しいボリュームをプロビジョニングできるという根拠が入力にありません。",
-                "storageclass/{class}: nothing in the input shows that it can provision the new volume."
+                "Nothing in the input shows that storageclass/{class} can provision the new volume."
             ),
             Gap::Preemption => localized!(
                 "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
-                "spec.priority: a new pod may preempt pods of lower priority, and the victims cannot be predicted."
+                "A new pod may preempt lower-priority pods (spec.priority), and the simulation cannot predict which ones."
             ),
             Gap::Scoring => localized!(
                 "最も可能性の高い配置では成功しますが、スケジューラーが別のノードや順序を選ぶと失敗します。",
-                "The most likely placement works, but it fails if the scheduler picks other nodes or another order."
+                "This succeeds with the most likely placement, but fails if the scheduler chooses different nodes or schedules the pods in a different order."
             ),
             Gap::ControlPlane { node } => localized!(
                 "node/{node} はコントロールプレーンノードです。etcd と API サーバーへの影響はシミュレーションの対象外です。",
@@ -180,11 +180,11 @@ impl Gap {
             ),
             Gap::QuotaContender(object) => localized!(
                 "{object} は ResourceQuota の空きを待っており、新しい Pod より先にそれを使う可能性があります。",
-                "{object} is waiting for ResourceQuota, and may take it before a replacement pod does."
+                "{object} is waiting for ResourceQuota to become available, and may use that quota before a replacement pod can."
             ),
             Gap::QuotaResync { pod } => localized!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",
-                "The ResourceQuota counts the Terminating {pod} until its next resync, which is not simulated."
+                "{pod} is Terminating but counts against the ResourceQuota until the next quota resync, which is not simulated."
             ),
         }
     }

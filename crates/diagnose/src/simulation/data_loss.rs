@@ -64,7 +64,7 @@ impl Loss {
             ),
             LossKind::Replaced => localized!(
                 "Pod は {ja} ではなく、新しい空のボリュームで起動します。",
-                "The pod starts on a new, empty volume instead of {en}."
+                "The pod will start with a new, empty volume instead of {en}."
             ),
             LossKind::ConcurrentWriters => localized!(
                 "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",

@@ -81,7 +81,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 .advice(
                     localized!(
                         "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
-                        "Determine which side has the correct data. Empty the data directory of the other member, run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
+                        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
                     ),
                     &[
                         "etcdctl member list".into(),
@@ -89,7 +89,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                     ],
                     Some(localized!(
                         "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
-                        "Deleting the data directory of the wrong member loses the data. Take a snapshot first."
+                        "If you empty the data directory of the wrong member, its data is lost. Take a snapshot first."
                     )),
                 )
                 .next_steps(
@@ -209,7 +209,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                         &[],
                         Some(localized!(
                             "スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。",
-                            "All writes after the snapshot are lost. Never do this while an old member might come back."
+                            "All writes made after the snapshot was taken are lost. Never do this while an old member might come back."
                         )),
                     ),
             ];
@@ -217,13 +217,13 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         if up <= needed && has_leader && total > 1 {
             let sentence = localized!(
                 "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
-                "etcd is available but has no failure tolerance left: {up} of {total} members are reachable, and quorum is {needed}."
+                "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
             );
             let diagnostic =
                 Diagnostic::new(object(), Resolution::Healthy, Cause::QuorumAtRisk, sentence)
                     .outlook(localized!(
                         "あと 1 メンバーが停止すると、書き込みができなくなります。",
-                        "Losing one more member stops all writes."
+                        "If one more member fails, etcd stops accepting writes."
                     ));
             let diagnostic = if down.is_empty() {
                 diagnostic
@@ -289,8 +289,8 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 .next_steps(
                     "etcdctl member list".into(),
                     localized!(
-                        "unstarted のメンバーがあるか。あれば、先に起動するか削除します",
-                        "whether a member is unstarted; if so, start or remove it first"
+                        "先に起動または削除する必要のある unstarted のメンバーがあるか",
+                        "whether there is an unstarted member that must be started or removed first"
                     ),
                 ),
         ];
@@ -413,7 +413,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         Diagnostic::new(object(), Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(localized!(
                 "現在応答しているかどうかは、入力からは分かりません。",
-                "The input does not show whether they are reachable."
+                "The input does not show whether the members are reachable."
             ))
             .next_steps(
                 "etcdctl endpoint health --cluster".into(),
@@ -441,7 +441,7 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
     let needed = quorum(count);
     let sentence = localized!(
         "etcd のメンバーリストに {name} が残っていますが、そのノードはすでに存在しません。",
-        "The etcd member list still has {name}, whose node no longer exists."
+        "The etcd member list still includes {name}, whose node no longer exists."
     );
     Some(
         Diagnostic::new(
@@ -453,7 +453,7 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
         .because(
             localized!(
                 "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
-                "A stale member still counts, so quorum is {needed} of {count}."
+                "A stale member still counts toward the cluster size, so quorum is {needed} of {count}."
             ),
             &[],
             &[(gone.line, gone.line)],
@@ -461,7 +461,7 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
         .advice(
             localized!(
                 "member remove で {name} を削除する(ID は member list の最初の列)。",
-                "Remove {name} with member remove. Its ID is the first column of member list."
+                "Remove {name} with etcdctl member remove. Its ID is in the first column of the member list output."
             ),
             &["etcdctl member list".into()],
             None,

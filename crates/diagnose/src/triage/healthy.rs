@@ -135,7 +135,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             "kubectl get node,pv,volumeattachment",
             localized!(
                 "ノードと PV にも問題がないか",
-                "whether the nodes and PVs are healthy too"
+                "whether the nodes and PVs are also healthy"
             ),
         ));
     }
@@ -204,7 +204,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             .because(
                 localized!(
                     "ボリュームは少し前まで、別のノードにアタッチされていました。",
-                    "The volume was recently still attached to another node."
+                    "The volume was recently reported as attached to another node."
                 ),
                 &[],
                 &[event.lines],
@@ -234,7 +234,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             .because(
                 localized!(
                     "到達できないノードの Pod は、Running のまま表示されます。",
-                    "Pods on an unreachable node keep their last status."
+                    "Pods on an unreachable node continue to show their last reported status."
                 ),
                 &[],
                 &[source_lines],

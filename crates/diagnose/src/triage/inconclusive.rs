@@ -278,7 +278,7 @@ fn workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
             ),
             localized!(
                 "{desired} 個のうち {ready} 個が Ready です。",
-                "Ready replicas: {ready} of {desired}."
+                "{ready} of {desired} replicas are ready."
             ),
             lines(&workload.ready_replicas),
         )

@@ -31,7 +31,7 @@ pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnosti
     );
     let fix = localized!(
         "拡張するには、StorageClass に allowVolumeExpansion: true を設定する。縮小するには、新しい PVC にデータをコピーする。",
-        "To expand it, set allowVolumeExpansion: true on the StorageClass. To shrink it, copy the data to a new PVC."
+        "To expand the PVC, set allowVolumeExpansion: true on the StorageClass. To use a smaller volume, copy the data to a new PVC."
     );
     Some(
         Diagnostic::new(
@@ -193,7 +193,7 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
     let fix = Fix {
         sentence: localized!(
             "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
-            "Fix the quota or policy that the error names. The controller retries automatically."
+            "Fix the quota or policy violation reported in the error. The controller retries automatically."
         ),
         manual: true,
         manual_steps: vec![if error.contains("quota") {

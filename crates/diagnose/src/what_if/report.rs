@@ -45,7 +45,7 @@ impl Report<'_, '_> {
             pods.retain(|pod| pod.runs != Runs::Yes);
             let sentence = self.localize(&localized!(
                 "安全: cordon で停止する Pod はありません。",
-                "Safe: a cordon stops no pod."
+                "Safe: cordoning a node does not stop any pods."
             ));
             return WhatIf {
                 verdict: Verdict::Safe,
@@ -171,7 +171,7 @@ impl Report<'_, '_> {
         let volumes = format_list(&released);
         let kept = localized!(
             "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
-            "These PVs keep their data but become Released, because their PVCs are deleted: {volumes}. A new PVC of the same name gets an empty volume."
+            "The following PVs keep their data but become Released because their PVCs are deleted: {volumes}. A new PVC with the same name gets an empty volume."
         );
         Some(kept.and(&fix::rebinding()))
     }
@@ -240,7 +240,7 @@ impl Report<'_, '_> {
         if self.simulation.likely.preempted.contains(&impact.pod) {
             reasons.push(localized!(
                 "優先度の高い Pod にプリエンプトされます。",
-                "It is preempted by a pod of higher priority."
+                "It is preempted by a higher-priority pod."
             ));
         }
         if impact
@@ -251,8 +251,8 @@ impl Report<'_, '_> {
             reasons.push(
                 match self.simulation.pod(impact.pod).and_then(Pod::controller) {
                     Some((_, job)) => localized!(
-                        "Job {job} は再試行しません (backoffLimit)。",
-                        "Job {job} has no retries left (backoffLimit), so it is not recreated."
+                        "Job {job} は再試行が残っていない (backoffLimit) ため、Pod は再作成されません。",
+                        "Job {job} has no retries left (backoffLimit), so the pod is not recreated."
                     ),
                     None => localized!(
                         "コントローラーがないため、再作成されません。",
@@ -308,7 +308,7 @@ impl Report<'_, '_> {
             Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
                 localized!(
                     "{name} は現在 Ready ではありません。",
-                    "{name} is not Ready now."
+                    "{name} is currently not Ready."
                 )
             }
             Rule::ClaimMissing | Rule::ClaimTerminating => {
@@ -323,7 +323,7 @@ impl Report<'_, '_> {
             Rule::NodeAffinityMismatch if !pod.spec.scheduling.excluded_nodes.is_empty() => {
                 localized!(
                     "CSI ドライバーがないか、nodeSelector やノードアフィニティに一致しないノード: {count} 台。",
-                    "Nodes that lack the CSI driver or do not match the nodeSelector or node affinity: {count}."
+                    "The pod cannot run on {count} node(s) that lack the CSI driver or do not match its nodeSelector or node affinity."
                 )
             }
             Rule::VolumeNodeAffinityConflict => {
@@ -358,7 +358,7 @@ impl Report<'_, '_> {
             .map(|pods| {
                 localized!(
                     "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
-                    "kubectl refuses to delete pods that have no controller: {pods}. --force deletes them permanently."
+                    "kubectl refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
                 )
             });
         let local = self
@@ -367,7 +367,7 @@ impl Report<'_, '_> {
             .map(|pods| {
                 localized!(
                     "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
-                    "kubectl refuses to delete pods with emptyDir volumes: {pods}. --delete-emptydir-data discards that data."
+                    "kubectl refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
                 )
             });
         unmanaged.into_iter().chain(local).collect()
@@ -516,7 +516,7 @@ impl Report<'_, '_> {
         if !pods.is_empty() || self.target.scaled.is_some() {
             assumptions.push(localized!(
                 "オートスケーラーは動作しないものとします。",
-                "No autoscaler reacts."
+                "No autoscaler responds to the change."
             ));
         }
         if !pods.is_empty() {
@@ -541,14 +541,14 @@ impl Report<'_, '_> {
             if !observed.request_known && !kinds.is_empty() {
                 assumptions.push(localized!(
                     "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
-                    "The cluster has none of these, since the input has none: {kinds}."
+                    "The cluster has no objects of the following kinds, because none appear in the input: {kinds}."
                 ));
             }
         }
         if self.action.is_outage() {
             assumptions.push(localized!(
                 "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service taint の付与は行われないものとします。",
-                "The control plane and CSI controllers stay up, and nothing deletes the Node or taints it out-of-service."
+                "The control plane and CSI controllers keep running, and nothing deletes the Node object or adds the out-of-service taint to it."
             ));
         }
         if let Some(pods) =

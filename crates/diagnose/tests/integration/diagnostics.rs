@@ -58,7 +58,7 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
             let cites_lines = diagnostic.because.iter().all(|reason| {
-                !reason.lines.is_empty() || reason.sentence.starts_with("Before applying a fix")
+                !reason.lines.is_empty() || reason.sentence.ends_with("before you apply a fix.")
             });
             if !complete || !cites_lines {
                 lacking.push(format!(

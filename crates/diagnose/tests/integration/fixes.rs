@@ -555,7 +555,8 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
     let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).fixes[0];
     assert!(
-        fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"),
+        fix.sentence.starts_with("Add a node")
+            && !warns(fix, "not enough for the workload to recover"),
         "{fix:#?}"
     );
 }
@@ -595,7 +596,7 @@ fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
     );
     assert!(warns(
         fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"),
-        "is assumed to come from"
+        "This fix assumes that PVC"
     ));
 }
 
@@ -869,10 +870,9 @@ status: {phase: Pending}
         .items
         .remove(0);
     assert!(
-        diagnostic
-            .because
-            .iter()
-            .any(|reason| reason.sentence.contains("data of an earlier PVC data")),
+        diagnostic.because.iter().any(|reason| reason
+            .sentence
+            .contains("data from an earlier PVC named data")),
         "{diagnostic:#?}"
     );
 }
@@ -889,7 +889,7 @@ fn a_fix_that_leaves_a_pvc_terminating_says_so() {
         .items
         .remove(0);
     assert!(
-        warns(fix_with(&diagnostic, "rollout undo"), "stays Terminating"),
+        warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating"),
         "{diagnostic:#?}"
     );
 }

@@ -718,7 +718,7 @@ fn a_result_that_depends_on_scoring_is_not_safe() {
         items[B]["status"]["allocatable"]["pods"] = "2".into();
         items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
     });
-    assert_verdict(found, Verdict::Unknown, "scheduler picks other nodes");
+    assert_verdict(found, Verdict::Unknown, "scheduler chooses different nodes");
 }
 
 #[test]
@@ -1091,6 +1091,6 @@ fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
 fn a_scale_down_states_that_no_autoscaler_reacts() {
     assert_eq!(
         predict(&scale("shop", 0), |_| ()).assumes,
-        ["No autoscaler reacts."]
+        ["No autoscaler responds to the change."]
     );
 }
