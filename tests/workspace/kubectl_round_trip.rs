@@ -114,25 +114,27 @@ fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
 fn causes(rule: Rule) -> &'static [Cause] {
     use Cause::*;
     match rule {
-        Rule::StillDesired | Rule::RolloutWaiting => &[HeldByRunningPod, Rwop, NodeDead],
+        Rule::StillDesired | Rule::RolloutWaiting => {
+            &[HeldByRunningPod, ReadWriteOncePodInUse, NodeUnreachable]
+        }
         Rule::TerminationUnconfirmed
         | Rule::TaintTolerated
         | Rule::EvictionStopped
-        | Rule::NodeUnreachable => &[NodeDead],
+        | Rule::NodeUnreachable => &[NodeUnreachable],
         Rule::VolumeNodeAffinityConflict
         | Rule::VolumeZoneConflict
-        | Rule::MountNodeAffinityMismatch => &[ZoneConflict, NodeDead],
+        | Rule::MountNodeAffinityMismatch => &[ZoneConflict, NodeUnreachable],
         Rule::NodeUnavailable
         | Rule::NodeAffinityMismatch
         | Rule::PodAntiAffinity
-        | Rule::InsufficientResources => &[NotStorage, NodeDead],
+        | Rule::InsufficientResources => &[NotStorage, NodeUnreachable],
         Rule::NoVolumeToBind => &[NoMatchingVolume, ZoneConflict],
         Rule::MaxVolumeCount | Rule::AttachLimitReached => &[TooManyVolumes],
         Rule::ClaimMissing => &[ClaimMissing],
         Rule::ClaimTerminating | Rule::ClaimInUse => &[InUseProtection],
         Rule::VolumeLost => &[ClaimLost, NoMatchingVolume],
-        Rule::StorageClassNotFound => &[ClassUnknown, NoMatchingVolume, ReleasedPv],
-        Rule::NoStorageClass => &[NoClass, NoMatchingVolume, ReleasedPv],
+        Rule::StorageClassNotFound => &[StorageClassNotFound, NoMatchingVolume, ReleasedPv],
+        Rule::NoStorageClass => &[NoStorageClass, NoMatchingVolume, ReleasedPv],
         Rule::WaitForFirstConsumer => &[WaitsForFirstConsumer, NodeNameSet],
         Rule::SizeOutOfRange => &[ProvisioningFailed, Resize],
         Rule::InstanceNotFound | Rule::AttachmentDeleting => &[DetachFailed],

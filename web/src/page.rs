@@ -162,7 +162,7 @@ pub fn Page(props: &PageProps) -> Html {
         <div class={classes!("page", article_for(&route).is_none().then_some("wide"))}>
             <header class="banner">
                 <Brand href="#" />
-                <a href="#why">{ why::Label::Short.text(lang) }</a>
+                <a href="#why">{ why::Label::NavLink.text(lang) }</a>
                 <button type="button" data-control="theme" data-value={*theme} onclick={cycle_theme}>
                     { [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][THEMES.iter().position(|&candidate| candidate == *theme).unwrap_or(0)].text(lang) }
                 </button>
@@ -197,7 +197,7 @@ pub fn Page(props: &PageProps) -> Html {
                                 </>
                             },
                             Route::Shared { fragment } => {
-                                let damaged = || why::Label::Damaged.text(lang).to_owned();
+                                let damaged = || why::Label::InvalidLink.text(lang).to_owned();
                                 diagnosis_view(text_from_fragment(fragment).map(Some).ok_or_else(damaged), lang)
                             }
                             Route::Lesson { lesson, state } => html! {

@@ -94,7 +94,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         .unwrap_or_default();
     let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
         let Some(diagnostic) = analysis.diagnostic() else {
-            return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };
+            return html! { <p class="nothing">{ code(Label::NoDiagnosis.text(lang)) }</p> };
         };
         let all = &analysis.answers;
         let figure = analysis
@@ -137,7 +137,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
                         (None, _) => html! { <Examples {lang} {onchoose} /> },
                         (Some(input), Some(Some(analysis))) => render_analysis(input, analysis),
                         (_, Some(None)) => html! { <p class="notice" role="alert">{ code(Label::Failed.text(lang)) }</p> },
-                        (_, None) => html! { <p class="nothing">{ Label::Reading.text(lang) }</p> },
+                        (_, None) => html! { <p class="nothing">{ Label::Analyzing.text(lang) }</p> },
                     }
                 }
             </div>

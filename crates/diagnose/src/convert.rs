@@ -11,7 +11,7 @@ mod workloads;
 
 pub(crate) use index::{Index, Slice};
 pub(crate) use objects::{affinity, is_accessible, name, namespace};
-pub(crate) use placement::Neighborhood;
+pub(crate) use placement::AffinityScope;
 pub(crate) use workloads::{key as workload_key, ordinal};
 
 use objects::{NOW, driver_name, model_time};

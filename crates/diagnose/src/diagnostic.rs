@@ -17,22 +17,22 @@ use tsunagu_kubectl::{Lines, placeholder};
 pub enum Cause {
     HeldByRunningPod,
     #[serde(rename = "node-dead")]
-    NodeDead,
+    NodeUnreachable,
     ForceDetachWait,
     WaitsForFirstConsumer,
     ZoneConflict,
     #[serde(rename = "no-class")]
-    NoClass,
+    NoStorageClass,
     #[serde(rename = "class-unknown")]
-    ClassUnknown,
+    StorageClassNotFound,
     #[serde(rename = "provisioner-silent")]
-    ProvisionerSilent,
+    ProvisionerUnresponsive,
     ProvisioningFailed,
     NoMatchingVolume,
     ReleasedPv,
     InUseProtection,
     #[serde(rename = "rwop")]
-    Rwop,
+    ReadWriteOncePodInUse,
     AttachFailed,
     DetachFailed,
     MountFailed,
@@ -102,7 +102,7 @@ impl NextStep {
         // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command
             .split(' ')
-            .filter(|word| !placeholder::is(word))
+            .filter(|word| !placeholder::is_placeholder(word))
             .collect::<Vec<_>>()
             .join(" ");
         is_safe(&command).then_some(NextStep { command, shows })

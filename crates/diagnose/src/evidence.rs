@@ -121,7 +121,12 @@ impl<'s> Evidence<'s> {
             .values_mut()
             .filter(|events| events.len() > MAX_SIMILAR_EVENTS)
         {
-            events.sort_by_key(|event| (event.message.kind as u8, Reverse(event.last_seen.ago)));
+            events.sort_by_key(|event| {
+                (
+                    event.message.kind as u8,
+                    Reverse(event.last_seen.min_age_secs),
+                )
+            });
             let groups = events.chunk_by(|item, other| item.message.kind == other.message.kind);
             *events = groups
                 .flat_map(|group| {
@@ -188,7 +193,7 @@ impl<'s> Evidence<'s> {
         self.events_of(object)
             .map(|event| event.first_seen)
             .chain([object.meta().creation_timestamp])
-            .max_by_key(|when| when.ago)
+            .max_by_key(|when| when.min_age_secs)
     }
 
     /// Returns the events of an object.
@@ -270,13 +275,13 @@ impl<'s> Evidence<'s> {
         };
         let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
         // Occurrences before a longer gap belong to a separate incident.
-        found.sort_by_key(|occurrence| occurrence.last_seen.ago);
-        let mut began = event.first_seen.ago;
+        found.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
+        let mut began = event.first_seen.min_age_secs;
         found.retain(|occurrence| {
             let continuous = began.is_none_or(|began| {
-                occurrence.last_seen.ago <= Some(began.saturating_add(REPEAT_INTERVAL))
+                occurrence.last_seen.min_age_secs <= Some(began.saturating_add(REPEAT_INTERVAL))
             });
-            began = began.max(occurrence.first_seen.ago.filter(|_| continuous));
+            began = began.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));
             continuous
         });
         found.push(event);
@@ -335,7 +340,7 @@ impl<'s> Evidence<'s> {
                 };
                 attached
                     .filter(|attachment| multi_attached && !used(attachment))
-                    .max_by_key(|attachment| attachment.meta.creation_timestamp.ago)
+                    .max_by_key(|attachment| attachment.meta.creation_timestamp.min_age_secs)
             })
     }
 }

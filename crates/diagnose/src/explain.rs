@@ -64,7 +64,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             }
             let waited = evidence.blocked_since(subject);
             if diagnostic.cause == Cause::SlowButNormal
-                && waited.and_then(|since| since.ago) > Some(PERSISTENT_ERROR_SECS)
+                && waited.and_then(|since| since.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
             {
                 diagnostic.cause = Cause::Unknown;
             }
@@ -137,7 +137,7 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
     if let (Question::Blocked(..), (_, Some([_, to]))) = (question, consensus(&diagnosis.outcomes))
     {
         let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(0, to, lang));
-        return match waited.and_then(|waited| waited.ago) {
+        return match waited.and_then(|waited| waited.min_age_secs) {
             Some(waited) if waited > to => {
                 let age = age(Millis::secs(waited));
                 localized!(

@@ -219,9 +219,9 @@ impl HypothesisBuilder<'_> {
         let occurrences = self.evidence.occurrences(event);
         let age = occurrences
             .iter()
-            .filter_map(|occurrence| occurrence.first_seen.ago)
+            .filter_map(|occurrence| occurrence.first_seen.min_age_secs)
             .max();
-        let duration = age.map(|age| age.saturating_sub(event.last_seen.ago.unwrap_or(0)));
+        let duration = age.map(|age| age.saturating_sub(event.last_seen.min_age_secs.unwrap_or(0)));
         let brief = duration <= Some(PERSISTENT_ERROR_SECS);
         let count = occurrences
             .iter()
@@ -235,7 +235,7 @@ impl HypothesisBuilder<'_> {
         // Without a count, the age of the object shows whether there was time for a retry.
         let retried = count.map_or_else(
             || {
-                subject.and_then(|subject| self.evidence.blocked_since(subject)?.ago)
+                subject.and_then(|subject| self.evidence.blocked_since(subject)?.min_age_secs)
                     > age.map(|age| age.saturating_add(FIRST_ATTEMPT_SECS))
             },
             |count| count > 1,
@@ -267,7 +267,9 @@ impl HypothesisBuilder<'_> {
                 .and_then(|name| cluster.nodes.get("", name)),
             _ => return false,
         };
-        node.is_none_or(|node| node.meta.creation_timestamp.ago < Some(DRIVER_REGISTRATION_SECS))
+        node.is_none_or(|node| {
+            node.meta.creation_timestamp.min_age_secs < Some(DRIVER_REGISTRATION_SECS)
+        })
     }
 
     /// Records the error in an event. An error that may be transient is explored both ways.

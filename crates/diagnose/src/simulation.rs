@@ -269,9 +269,9 @@ impl Outcome {
             node: refs.node.map(|id| self.node(id)).unwrap_or_default(),
         };
         objects.pod.meta.name =
-            placeholder::or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
+            placeholder::name_or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
         objects.volume.meta.name =
-            placeholder::or(&objects.volume.meta.name, placeholder::VOLUME).into();
+            placeholder::name_or(&objects.volume.meta.name, placeholder::VOLUME).into();
         objects
     }
 

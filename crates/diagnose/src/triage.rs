@@ -104,7 +104,7 @@ pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<
                 .unwrap_or_else(|| healthy::bound_claim(claim))
         }
         Subject::Volume(volume) => inconclusive::volume(volume).unwrap_or_else(|| {
-            healthy::settled(Kind::Pv, &volume.meta.name, volume.status.display())
+            healthy::not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
         }),
     });
     Some(with_namespace(subject.meta(), diagnostic))
@@ -202,8 +202,10 @@ fn blocked<'s>(
             .any(|pod| pod.meta.name.is_empty() || named(pod))
     };
     diagnostics.retain(|diagnostic| {
-        !matches!(diagnostic.cause, Cause::NodeDead | Cause::ForceDetachWait)
-            || !explained(&diagnostic.object, &diagnostic.namespace)
+        !matches!(
+            diagnostic.cause,
+            Cause::NodeUnreachable | Cause::ForceDetachWait
+        ) || !explained(&diagnostic.object, &diagnostic.namespace)
     });
 
     let unmentioned = |subject: &Subject<'_>| {

@@ -153,11 +153,13 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         } => EventText::WokeBeside,
         Event::MountVerified { .. } => EventText::Verified,
         Event::AgentExited { .. } => EventText::AgentEnded,
-        Event::Unmounted { lingers: true, .. } => EventText::UnmountedUnder,
+        Event::Unmounted {
+            still_in_use: true, ..
+        } => EventText::UnmountedUnder,
         Event::Unmounted { remaining: 0, .. } => EventText::Unmounted,
         Event::Unmounted { .. } => EventText::UnmountedTop,
         Event::NothingMounted { .. } => EventText::NothingMounted,
-        Event::Wrote { .. } => EventText::Wrote,
+        Event::WroteToVolume { .. } => EventText::Wrote,
         Event::WroteLocally { .. } => EventText::WroteLocally,
         Event::WriteBlocked { .. } => EventText::Hangs,
         Event::FilesRemoved { .. } => EventText::FilesRemoved,
@@ -185,7 +187,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         } => EventText::RemovalInside,
         Event::VolumeWiped { .. } => EventText::Wiped,
         Event::VolumePartlyWiped { .. } => EventText::PartlyWiped,
-        Event::VolumeSpared { .. } => EventText::Spared,
+        Event::VolumeNotWiped { .. } => EventText::Spared,
         Event::EmptyDirRemovalStuck { .. } => EventText::RemovalStuck,
         Event::EmptyDirRemoved {
             work_lost: false, ..

@@ -8,18 +8,18 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "Pod が動かないとき", "Is your pod stuck?";
-        Short: "診断", "Diagnose";
+        NavLink: "診断", "Diagnose";
         Field: "kubectl や etcdctl の出力", "kubectl or etcdctl output";
         Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe output, events, YAML or logs, or drop a file.";
-        Private: "このページ内だけで処理し、外部には送信しません。", "Your input never leaves the browser.";
+        PrivacyNote: "このページ内だけで処理し、外部には送信しません。", "Your input never leaves the browser.";
         Clear: "クリア", "Clear";
         Examples: "例で試す：", "Examples:";
         Loading: "読み込んでいます…", "Loading…";
         NoScript:
             "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
             "This page needs JavaScript to run the lessons and analyze what you paste.";
-        Reading: "解析中…", "Analyzing…";
-        Nothing:
+        Analyzing: "解析中…", "Analyzing…";
+        NoDiagnosis:
             "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
             "No stuck object was found in the input. Paste the output of `kubectl describe pod`, including Events.";
         Failed:
@@ -33,36 +33,36 @@ texts! {
         Evidence: "根拠となる行", "Evidence";
         Fixes: "対処（安全な順）", "Fixes, safest first";
         Now: "現在の状態", "Current state";
-        SeeIt: "動かして見る", "Simulate";
+        Simulate: "動かして見る", "Simulate";
         Elsewhere: "別のノード", "another node";
         SomeNode: "ノード", "a node";
         Unscheduled: "ノードは未定", "unscheduled";
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
         Runs: "起動", "runs";
-        Forever: "対処しない限りこのまま", "will not recover without action";
-        IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
+        NeverRecovers: "対処しない限りこのまま", "will not recover without action";
+        IfAllMembersRespond: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
         InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
         Unreachable: "NotReady", "NotReady";
-        Gone: "削除済み", "deleted";
+        Deleted: "削除済み", "deleted";
         NextStep: "次のステップ", "Next step";
         PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
         Copied: "コピー済み", "Copied";
-        Ticket: "Markdown でコピー", "Copy as Markdown";
+        CopyMarkdown: "Markdown でコピー", "Copy as Markdown";
         Link: "リンク", "Link";
         CopyLink: "リンクをコピー", "Copy link";
         Replace: "名前を置き換える", "Replace names";
         NoLink:
             "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
             "A link cannot be created because names and states alone do not reproduce this diagnosis. Copy it as Markdown instead.";
-        Damaged:
+        InvalidLink:
             "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
             "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
-        LinkHolds: "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。", "The link contains only these objects and states, never the text you pasted.";
+        LinkContents: "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。", "The link contains only these objects and states, never the text you pasted.";
         Risk: "注意", "Risk";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
-        DeadNode: "ノードが NotReady", "A node is NotReady";
+        NodeNotReady: "ノードが NotReady", "A node is NotReady";
         Pending: "PVC が Pending のまま", "A PVC stays Pending";
         Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
         Terminating: "PVC が Terminating のまま", "A PVC stays Terminating";
@@ -86,7 +86,7 @@ pub fn within(seconds: u64, lang: Lang) -> String {
 
 /// Formats a point on a timeline, given in seconds from now.
 #[must_use]
-pub fn later(seconds: u64, lang: Lang) -> String {
+pub fn time_offset(seconds: u64, lang: Lang) -> String {
     match (lang, seconds / 60, seconds % 60) {
         (Lang::Ja, 0, 0) => "現在".into(),
         (Lang::Ja, 0, seconds) => format!("{seconds} 秒後"),

@@ -32,22 +32,22 @@ pub const CORDONED_NODE: &str = "\u{1}cordoned-node";
 pub const NOWHERE: &str = "\u{1}nowhere";
 
 /// Whether `name` is a placeholder.
-pub fn is(name: &str) -> bool {
+pub fn is_placeholder(name: &str) -> bool {
     name.starts_with('\u{1}')
 }
 
 /// Returns `name`, or the given placeholder if `name` is empty.
-pub fn or<'n>(name: &'n str, unnamed: &'static str) -> &'n str {
-    if name.is_empty() { unnamed } else { name }
+pub fn name_or<'n>(name: &'n str, placeholder: &'static str) -> &'n str {
+    if name.is_empty() { placeholder } else { name }
 }
 
 /// Returns the name as it appears in the input, which is empty for a placeholder.
 pub fn observed_name(name: &str) -> &str {
-    if is(name) { "" } else { name }
+    if is_placeholder(name) { "" } else { name }
 }
 
 /// Returns a numbered copy of a placeholder, for several unnamed objects in the same role. Messages
 /// describe all copies in the same way.
-pub fn nth(unnamed: &str, number: usize) -> String {
-    unnamed.to_owned() + &"\u{2}".repeat(number)
+pub fn numbered(placeholder: &str, number: usize) -> String {
+    placeholder.to_owned() + &"\u{2}".repeat(number)
 }

@@ -34,7 +34,7 @@ pub(crate) struct Object {
     pub(crate) spec: Value,
     pub(crate) status: Value,
     /// The remaining fields, for kinds that have no `spec`.
-    pub(crate) rest: Value,
+    pub(crate) other_fields: Value,
     /// When the object was first observed. This is more precise than `creationTimestamp`, which has
     /// a resolution of one second.
     pub(crate) first_seen: Instant,
@@ -207,7 +207,7 @@ fn insert_object(all: &mut Objects, kind: Kind, object: DynamicObject) {
             metadata,
             spec,
             status,
-            rest,
+            other_fields: rest,
             first_seen,
         }),
     );

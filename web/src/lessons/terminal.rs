@@ -317,7 +317,7 @@ mod tests {
         };
         assert_eq!(
             cause(&single_pod.permalink([Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)])),
-            Some(Cause::Rwop)
+            Some(Cause::ReadWriteOncePodInUse)
         );
         let delayed = Settings {
             binding: VolumeBindingMode::WaitForFirstConsumer,
@@ -384,7 +384,7 @@ mod tests {
         );
         assert_eq!(
             outage(blackout::Example::ThreeSites, "site-a"),
-            Some(Cause::NodeDead)
+            Some(Cause::NodeUnreachable)
         );
         for variation in late_binding::Variation::all() {
             // A table does not show why a pod is terminating.

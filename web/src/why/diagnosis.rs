@@ -102,7 +102,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 <p>{ Label::PasteNext.text(lang) }</p>
             }
             <div class="share">
-                <CopyButton {lang} action="ticket" label={Label::Ticket} text={markdown::markdown(diagnostic, ask, lang)} />
+                <CopyButton {lang} action="ticket" label={Label::CopyMarkdown} text={markdown::markdown(diagnostic, ask, lang)} />
                 { children.clone() }
             </div>
         </article>
@@ -131,7 +131,7 @@ fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
             { instructions(fix, lang) }
             if let Some(preview) = preview {
                 <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
-                    <Icon shape={Shape::Play} />{ Label::SeeIt.text(lang) }
+                    <Icon shape={Shape::Play} />{ Label::Simulate.text(lang) }
                 </button>
                 if *open {
                     { preview.clone() }

@@ -45,7 +45,7 @@ pub(super) fn Members(
         <div class="shown members">
             <div class="lesson quorum">
                 if *resolution == Resolution::Unknown {
-                    <p>{ Label::IfAllRun.text(*lang) }</p>
+                    <p>{ Label::IfAllMembersRespond.text(*lang) }</p>
                 }
                 <Picture lang={*lang} {world} {onclick} />
                 <a href={format!("#{code}")} data-action="lesson">{ Label::InLesson.text(*lang) }</a>

@@ -11,7 +11,7 @@ pub(super) const EXAMPLES: [(Label, &str); 7] = [
         Label::MultiAttach,
         include_str!("examples/multi-attach.txt"),
     ),
-    (Label::DeadNode, include_str!("examples/dead-node.txt")),
+    (Label::NodeNotReady, include_str!("examples/dead-node.txt")),
     (
         Label::FirstConsumer,
         include_str!("examples/first-consumer.txt"),

@@ -141,7 +141,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     {onmousemove}
                 />
             </div>
-            <p class="private">{ Label::Private.text(lang) }</p>
+            <p class="private">{ Label::PrivacyNote.text(lang) }</p>
         </>
     }
 }

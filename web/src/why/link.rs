@@ -99,10 +99,10 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
                     <label><input type="checkbox" checked={*replace} onclick={toggle(&replace)} />{ Label::Replace.text(lang) }</label>
                     if let Some(Some(text)) = &*link_text {
                         <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={url_for(text).unwrap_or_default()} />
-                        <p>{ Label::LinkHolds.text(lang) }</p>
+                        <p>{ Label::LinkContents.text(lang) }</p>
                         <pre tabindex="0">{ text }</pre>
                     } else {
-                        <p>{ (if link_text.is_some() { Label::NoLink } else { Label::Reading }).text(lang) }</p>
+                        <p>{ (if link_text.is_some() { Label::NoLink } else { Label::Analyzing }).text(lang) }</p>
                     }
                 </div>
             }

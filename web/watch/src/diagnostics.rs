@@ -92,11 +92,11 @@ fn fix_item(
             { instructions(fix, lang) }
             if let Some(end) = pictures.and_then(|all| all.fixes.get(index)?.last()) {
                 <a class="pill" data-action="try" aria-current={previewed.then_some("true")} href={route.with(|target| (target.wait, target.fix) = (Some(id(diagnostic)), (!previewed).then_some(index)))}>
-                    <Icon shape={Shape::Play} />{ why::Label::SeeIt.text(lang) }
+                    <Icon shape={Shape::Play} />{ why::Label::Simulate.text(lang) }
                 </a>
                 if previewed {
                     <TimelineView {lang} now={end.picture.clone()} />
-                    <p class="caption">{ messages::forecast(&why::later(end.at, lang), lang) }</p>
+                    <p class="caption">{ messages::forecast(&why::time_offset(end.at, lang), lang) }</p>
                 }
             }
         </li>

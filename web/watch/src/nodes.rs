@@ -85,7 +85,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     let lang = view.lang;
     let trouble = match node.state {
         NodeState::Unreachable => Some(why::Label::Unreachable.text(lang)),
-        NodeState::Deleted => Some(why::Label::Gone.text(lang)),
+        NodeState::Deleted => Some(why::Label::Deleted.text(lang)),
         _ => node.cordoned.then_some(Label::Cordoned.text(lang)),
     };
     let shown = if open {

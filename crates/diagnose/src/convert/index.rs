@@ -119,7 +119,7 @@ impl<'s> Index<'s> {
                 .and_then(Pod::node_name)
             {
                 let last = index.not_ready_since.entry(node).or_insert(event.last_seen);
-                *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.ago);
+                *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.min_age_secs);
             }
         }
         index

@@ -20,7 +20,7 @@ pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 const LONG_AGO: u64 = 30 * 24 * 3600;
 
 pub(super) fn model_time(when: observed::When) -> Millis {
-    NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
+    NOW - Millis::secs(when.min_age_secs.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
 }
 
 /// Converts a name, or returns `None` if it is empty. The model accepts only valid names, so a
@@ -222,7 +222,7 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
         true => Node::ready(name),
         false => Node::unreachable(
             name,
-            model_time(if node.last_transition.ago.is_some() {
+            model_time(if node.last_transition.min_age_secs.is_some() {
                 node.last_transition
             } else {
                 not_ready_since

@@ -13,14 +13,14 @@ use tsunagu_model::cluster::{
 use tsunagu_model::time::Millis;
 
 /// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
-pub(crate) struct Neighborhood<'a> {
+pub(crate) struct AffinityScope<'a> {
     /// The namespace and constraints of each simulated pod and template.
     pods: Vec<(&'a str, &'a Scheduling)>,
     selectors: Vec<&'a PodSelector>,
 }
 
-impl<'a> Neighborhood<'a> {
-    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> Neighborhood<'a> {
+impl<'a> AffinityScope<'a> {
+    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> AffinityScope<'a> {
         let mut selectors = std::collections::HashSet::new();
         for (_, pod) in &pods {
             selectors.extend(
@@ -31,7 +31,7 @@ impl<'a> Neighborhood<'a> {
             );
             selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
         }
-        Neighborhood {
+        AffinityScope {
             pods,
             selectors: selectors.into_iter().collect(),
         }
@@ -39,17 +39,17 @@ impl<'a> Neighborhood<'a> {
 
     pub(crate) fn includes(&self, pod: &Pod) -> bool {
         let other = &pod.constraints.scheduling;
-        let repels = |(namespace, ours): &(&str, &Scheduling)| {
-            other.has_port_conflict(ours)
+        let conflicts_with = |(namespace, simulated): &(&str, &Scheduling)| {
+            other.has_port_conflict(simulated)
                 || other
                     .pod_anti_affinity
                     .iter()
-                    .any(|term| term.pods.matches(namespace, &ours.labels))
+                    .any(|term| term.pods.matches(namespace, &simulated.labels))
         };
         self.selectors
             .iter()
             .any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
-            || other.depends_on_other_pods() && self.pods.iter().any(repels)
+            || other.depends_on_other_pods() && self.pods.iter().any(conflicts_with)
     }
 }
 
@@ -59,7 +59,7 @@ impl<'s> Index<'s> {
         &self,
         node: &Node,
         simulated: impl Fn(&Pod) -> bool,
-        neighborhood: &Neighborhood<'_>,
+        scope: &AffinityScope<'_>,
     ) -> Background {
         let mut background = node.background.clone();
         for pod in self
@@ -69,7 +69,7 @@ impl<'s> Index<'s> {
         {
             let scheduling = pod.constraints.scheduling.clone();
             background.requests.add(&scheduling.requests);
-            if neighborhood.includes(pod)
+            if scope.includes(pod)
                 && let Some(namespace) = namespace(*pod)
             {
                 background.pods.push(BackgroundPod {
@@ -93,7 +93,7 @@ impl<'s> Index<'s> {
             .iter()
             .map(|workload| &workload.spec.template);
         let specs = snapshot.pods.iter().map(|pod| &pod.spec).chain(templates);
-        let neighborhood = Neighborhood::new(
+        let scope = AffinityScope::new(
             specs
                 .map(|spec| (spec.namespace.as_str(), &*spec.scheduling))
                 .collect(),
@@ -116,15 +116,15 @@ impl<'s> Index<'s> {
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
-            spec.background = self.background(node, &simulated, &neighborhood).into();
+            spec.background = self.background(node, &simulated, &scope).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
-                let ours = attachments.iter().filter(|attachment| {
+                let simulated_attachments = attachments.iter().filter(|attachment| {
                     text(&attachment.node) == Some(node_name)
                         && text(&attachment.driver) == Some(driver)
                 });
                 let others = self
                     .attached(node_name, driver)
-                    .saturating_sub(ours.count() as u32);
+                    .saturating_sub(simulated_attachments.count() as u32);
                 let reported = count.map(|count| count.saturating_sub(others));
                 let limit = driver_name(driver).map(|driver| VolumeLimit {
                     driver,

@@ -81,13 +81,13 @@ impl Index<'_> {
                 new.priority = other.priority;
                 Arc::make_mut(&mut new.scheduling).never_preempts = other.scheduling.never_preempts;
             }
-            None => new.unmodelled.extend(
+            None => new.unmodeled.extend(
                 new.priority_class
                     .as_ref()
                     .map(|_| "spec.priorityClassName".into()),
             ),
         }
-        new.unmodelled.extend(
+        new.unmodeled.extend(
             new.has_runtime_class
                 .then(|| "spec.runtimeClassName".into()),
         );
@@ -123,7 +123,7 @@ impl Index<'_> {
                     Some(container) if twin.edited => {
                         let resized = container.resources.requests != old.resources.requests;
                         new.constraints
-                            .unmodelled
+                            .unmodeled
                             .extend(resized.then(|| "spec.containers.resources".into()));
                     }
                     Some(container) => {
@@ -164,7 +164,7 @@ fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
     new.priority = old.priority;
     new.priority_class.clone_from(&old.priority_class);
     new.resources.overhead.clone_from(&old.resources.overhead);
-    new.unmodelled.extend(old.unmodelled.iter().cloned());
+    new.unmodeled.extend(old.unmodeled.iter().cloned());
 }
 
 /// Copies the tolerations that admission is known to add: the built-in ones, those for extended

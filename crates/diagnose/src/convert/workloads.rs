@@ -112,7 +112,9 @@ impl<'s> Index<'s> {
             let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
             let (active, age) = (
                 pods().any(|pod| pod.meta.deleted.is_none()),
-                pods().map(|pod| pod.meta.creation_timestamp.ago).max(),
+                pods()
+                    .map(|pod| pod.meta.creation_timestamp.min_age_secs)
+                    .max(),
             );
             (
                 Some(revision) == latest,

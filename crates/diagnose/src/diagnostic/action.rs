@@ -26,8 +26,11 @@ impl ObjectRef {
     }
 
     pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
-        convert::name(tsunagu_kubectl::placeholder::or(&self.namespace, "default"))
-            .zip(convert::name(&self.name))
+        convert::name(tsunagu_kubectl::placeholder::name_or(
+            &self.namespace,
+            "default",
+        ))
+        .zip(convert::name(&self.name))
     }
 
     pub(crate) fn pod(&self, world: &World) -> Option<PodId> {

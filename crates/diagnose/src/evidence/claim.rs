@@ -80,10 +80,10 @@ impl Evidence<'_> {
         // volume was provisioned.
         self.latest_event(claim, &[ExternalProvisioning])
             .is_none_or(|request_event| {
-                request_event.last_seen.ago.is_none_or(|ago| {
+                request_event.last_seen.min_age_secs.is_none_or(|ago| {
                     ago < BINDER_QUIET_SECS
                         || ago < THROTTLED_INTERVAL_SECS
-                            && request_event.first_seen.ago > Some(ago + 60)
+                            && request_event.first_seen.min_age_secs > Some(ago + 60)
                 })
             })
     }
@@ -136,7 +136,7 @@ impl Evidence<'_> {
         }
         let since = event(MessageKind::ResizeOnNode)
             .or(event(MessageKind::Resizing))
-            .and_then(|event| event.first_seen.ago);
+            .and_then(|event| event.first_seen.min_age_secs);
         Some(Expansion {
             controller_expanded: expanded.is_some(),
             failed,

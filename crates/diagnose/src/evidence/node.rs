@@ -111,13 +111,13 @@ impl Evidence<'_> {
     pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
         let marked = self
             .latest_event(pod, &[MessageKind::Evicting])
-            .and_then(|event| event.last_seen.ago);
+            .and_then(|event| event.last_seen.min_age_secs);
         let deleted = marked
             .or(pod
                 .meta
                 .deleted
                 .as_ref()
-                .and_then(|deleted| deleted.value.ago))
+                .and_then(|deleted| deleted.value.min_age_secs))
             .or(replaced);
         let Some(deleted) =
             deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating)
@@ -136,7 +136,7 @@ impl Evidence<'_> {
             )
         });
         !starts
-            .filter_map(|event| event.last_seen.ago?.checked_sub(deleted))
+            .filter_map(|event| event.last_seen.min_age_secs?.checked_sub(deleted))
             .any(|stayed| stayed.abs_diff(tolerated.as_secs_ceil()) <= 30)
     }
 }

@@ -136,7 +136,7 @@ impl<'s> Evidence<'s> {
         // The scheduler keeps reporting failures while a new node starts.
         let scaling = self
             .latest_event(pod, &[ScaleUp])
-            .filter(|event| event.first_seen.ago <= Some(NODE_PROVISION_SECS));
+            .filter(|event| event.first_seen.min_age_secs <= Some(NODE_PROVISION_SECS));
         let from_event = |event: &Event| (event.message.clone(), event.lines);
         let event = self.latest_event(
             pod,
@@ -211,7 +211,7 @@ impl<'s> Evidence<'s> {
             // Multi-Attach is reported only once, whereas other errors repeat while they last.
             errors.retain(|event| !event.is_outdated() || event.message.kind.is_multi_attach());
         }
-        errors.sort_by_key(|event| (event.last_seen.ago, Reverse(event.lines)));
+        errors.sort_by_key(|event| (event.last_seen.min_age_secs, Reverse(event.lines)));
         errors
     }
 

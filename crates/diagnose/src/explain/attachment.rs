@@ -32,7 +32,7 @@ impl DiagnosticBuilder<'_> {
             }
             Rule::StillDesired if blocker.refs.volume.is_none() => self.single_pod(objects),
             Rule::StillDesired => {
-                let sentence = match placeholder::is(node) {
+                let sentence = match placeholder::is_placeholder(node) {
                     true => localized!(
                         "{name} は、{other} が使用中のボリュームを待っています。",
                         "{name} is waiting for a volume that is in use by {other}."
@@ -269,7 +269,10 @@ impl DiagnosticBuilder<'_> {
                 ),
             ),
         }
-        let sentence = match (placeholder::is(node), placeholder::is(&attached_node)) {
+        let sentence = match (
+            placeholder::is_placeholder(node),
+            placeholder::is_placeholder(&attached_node),
+        ) {
             (true, true) => {
                 localized!(
                     "ボリュームは別のノードにアタッチされています。",
@@ -350,7 +353,7 @@ impl DiagnosticBuilder<'_> {
         }
         if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
             self.set_cause(
-                Cause::NodeDead,
+                Cause::NodeUnreachable,
                 localized!(
                     "{name} は、{node} から削除されるのを待っています。",
                     "{name} is waiting to be removed from {node}."
@@ -391,7 +394,7 @@ impl DiagnosticBuilder<'_> {
                     "{name} is waiting for a volume that is still attached to {node}, which is {en_state}."
                 ),
             };
-            self.set_cause(Cause::NodeDead, sentence);
+            self.set_cause(Cause::NodeUnreachable, sentence);
         }
         self.set_stuck_outlook(localized!(
             "{node} が復帰しない場合、対処しない限り復旧しません。",

@@ -164,7 +164,7 @@ impl DiagnosticBuilder<'_> {
             Rule::StorageClassNotFound => {
                 self.set_claim_cause(
                     name,
-                    Cause::ClassUnknown,
+                    Cause::StorageClassNotFound,
                     localized!(
                         "PVC {name} が指定している StorageClass {class} は存在しません。",
                         "PVC {name} requests StorageClass {class}, which does not exist."
@@ -223,7 +223,7 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} has no storageClassName, and there is no default StorageClass."
                     ),
                 };
-                self.set_claim_cause(name, Cause::NoClass, sentence);
+                self.set_claim_cause(name, Cause::NoStorageClass, sentence);
                 self.add_reason(
                     localized!(
                         "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",

@@ -445,7 +445,7 @@ impl DiagnosticBuilder<'_> {
                     ),
                 );
                 (
-                    Cause::ProvisionerSilent,
+                    Cause::ProvisionerUnresponsive,
                     localized!(
                         "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
                         "PVC {name} is waiting for {provisioner} to provision its volume, but the external provisioner is not responding."
@@ -457,7 +457,7 @@ impl DiagnosticBuilder<'_> {
                 )
             }
             MessageKind::ExternalProvisioning => (
-                Cause::ProvisionerSilent,
+                Cause::ProvisionerUnresponsive,
                 localized!(
                     "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
                     "PVC {name} is waiting for {provisioner} to provision its volume."
@@ -504,7 +504,7 @@ impl DiagnosticBuilder<'_> {
         match reasons(&message.text)
             .into_iter()
             .map(|(reason, ..)| reason)
-            .find(|reason| reason.unmodelled())
+            .find(|reason| reason.is_unmodeled())
         {
             Some(FilterReason::DriverMissing) => self.set_cause(
                 Cause::DriverMissing,

@@ -83,7 +83,7 @@ impl<'a> DiagnosticBuilder<'a> {
             ),
             Rule::ReadWriteOncePodConflict | Rule::ReadWriteOncePodInUse => {
                 self.set_cause(
-                    Cause::Rwop,
+                    Cause::ReadWriteOncePodInUse,
                     localized!(
                         "{name} は、別の Pod が使用中の ReadWriteOncePod の PVC を待っています。",
                         "{name} is waiting for a ReadWriteOncePod PVC that is in use by another pod."
@@ -259,7 +259,7 @@ impl<'a> DiagnosticBuilder<'a> {
             )
         }) {
             Some((placeholder::LOST_NODE, ..)) => self.set_cause(
-                Cause::NodeDead,
+                Cause::NodeUnreachable,
                 localized!(
                     "{name} の PV は、到達不能なノードからしか利用できません。",
                     "The PV used by {name} is accessible only from a node that is unreachable."
@@ -274,7 +274,7 @@ impl<'a> DiagnosticBuilder<'a> {
             ),
             Some((node, true, source_lines)) => {
                 self.set_cause(
-                    Cause::NodeDead,
+                    Cause::NodeUnreachable,
                     localized!(
                         "{name} の PV は {node} からしか利用できませんが、そのノードは NotReady です。",
                         "The PV used by {name} is accessible only from {node}, which is NotReady."
@@ -473,7 +473,7 @@ impl<'a> DiagnosticBuilder<'a> {
     /// Names the pod that is using a ReadWriteOncePod PVC.
     pub(super) fn single_pod(&mut self, holder: &Objects) {
         let (name, other, namespace_flag) = (self.name, holder.pod.name(), &self.namespace_flag);
-        if placeholder::is(other) {
+        if placeholder::is_placeholder(other) {
             return self.set_next_step(
                 format!("kubectl describe pvc{namespace_flag}"),
                 localized!(
@@ -487,7 +487,7 @@ impl<'a> DiagnosticBuilder<'a> {
         });
         let claim = claim.name();
         self.set_cause(
-            Cause::Rwop,
+            Cause::ReadWriteOncePodInUse,
             localized!(
                 "{name} は、{other} が使用中の PVC {claim} (ReadWriteOncePod) を待っています。",
                 "{name} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by {other}."

@@ -299,7 +299,7 @@ impl<'a> Context<'a> {
                 Action::DeletePod(ObjectRef::from_object(pod)),
             ]);
         }
-        if placeholder::is(class)
+        if placeholder::is_placeholder(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
             plan.actions = plan
@@ -669,7 +669,7 @@ fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
 
 /// Returns the name of an object that the user has yet to create.
 fn placeholder() -> String {
-    placeholder::nth(placeholder::CLASS, 1)
+    placeholder::numbered(placeholder::CLASS, 1)
 }
 
 fn new_name() -> Option<Name> {

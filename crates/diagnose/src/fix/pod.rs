@@ -355,7 +355,7 @@ impl Context<'_> {
             let file = script::file(&object);
             plan.actions
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
-            if !placeholder::is(name) {
+            if !placeholder::is_placeholder(name) {
                 plan.warn(localized!(
                     "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
                     "Once the volume is no longer in use, recreate the pod by running kubectl create -f {file}."
@@ -636,7 +636,7 @@ impl Context<'_> {
                 labels.push(label.clone());
             }
         }
-        let node = Node::ready(name(&placeholder::nth(placeholder::SPARE_NODE, 1))?);
+        let node = Node::ready(name(&placeholder::numbered(placeholder::SPARE_NODE, 1))?);
         Some(Action::manual(Command::RegisterNode(NodeSpec {
             labels,
             ..node.spec

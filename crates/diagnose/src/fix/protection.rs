@@ -126,8 +126,9 @@ impl Context<'_> {
                 .claims
                 .get(&pod.meta.namespace, name)
                 .filter(|claim| !self.is_unbound(claim))?;
-            let volume = non_empty(&claim.volume)
-                .filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
+            let volume = non_empty(&claim.volume).filter(|volume| {
+                !placeholder::is_placeholder(volume) || !placeholder::is_placeholder(name)
+            })?;
             let known = input
                 .claims
                 .get(&pod.meta.namespace, name)

@@ -276,7 +276,7 @@ impl Kubectl<'_> {
     }
 
     fn volume(&self, volume: &VolumeRef) -> Option<String> {
-        if placeholder::is(&volume.name) {
+        if placeholder::is_placeholder(&volume.name) {
             return Some(format!(
                 "pv {}",
                 self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")

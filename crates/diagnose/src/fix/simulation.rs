@@ -252,7 +252,7 @@ impl<'a> Simulation<'a> {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
                 let class = self.class(class)?;
                 Command::CreateStorageClass(StorageClass {
-                    name: name(&placeholder::nth(placeholder::CLASS, 2))?,
+                    name: name(&placeholder::numbered(placeholder::CLASS, 2))?,
                     is_default: true,
                     ..class
                 })
@@ -319,7 +319,10 @@ impl<'a> Simulation<'a> {
             }
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
-                let class = Some(self.class(&placeholder::nth(placeholder::CLASS, 1))?.name);
+                let class = Some(
+                    self.class(&placeholder::numbered(placeholder::CLASS, 1))?
+                        .name,
+                );
                 Command::CreateClaim(ClaimSpec {
                     class,
                     ..observed::Claim::pending(namespace, claim).spec

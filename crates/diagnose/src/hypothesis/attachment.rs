@@ -226,7 +226,7 @@ impl HypothesisBuilder<'_> {
             .node_name()
             .and_then(|own_node| self.evidence.attachment(&key.0, own_node));
         if tried.is_some_and(|attachment| {
-            attachment.meta.creation_timestamp.ago > Some(super::PERSISTENT_ERROR_SECS)
+            attachment.meta.creation_timestamp.min_age_secs > Some(super::PERSISTENT_ERROR_SECS)
         }) {
             self.fails(Operation::Detach(volume), Symptom::State);
         }
@@ -238,7 +238,7 @@ impl HypothesisBuilder<'_> {
             if watched.is_none() {
                 self.hypothesis.head_start += since.unwrap_or(forced).min(forced);
             }
-            let since = watched.map_or(since.filter(|_| !was_in_use), |when| when.ago);
+            let since = watched.map_or(since.filter(|_| !was_in_use), |when| when.min_age_secs);
             if since.is_some_and(|since| since > forced + super::SLOW_CALL_SECS) {
                 self.may_fail(Operation::Detach(volume), Question::DetachFails);
             }
@@ -251,8 +251,8 @@ impl HypothesisBuilder<'_> {
             .evidence
             .attachment(&key.0, &key.1)
             .and_then(|attachment| Some(attachment.meta.deleted.as_ref()?.value));
-        if let Some(requested) =
-            detaching.filter(|requested| requested.ago <= Some(super::PERSISTENT_ERROR_SECS))
+        if let Some(requested) = detaching
+            .filter(|requested| requested.min_age_secs <= Some(super::PERSISTENT_ERROR_SECS))
         {
             let detach = &mut self.hypothesis.timings.detach;
             (detach.typical, detach.latest) = (
@@ -282,22 +282,22 @@ impl HypothesisBuilder<'_> {
                 .events_of(pod)
                 .filter(unwanted)
                 .map(|event| event.first_seen)
-                .max_by_key(|first| first.ago),
+                .max_by_key(|first| first.min_age_secs),
             holder
                 .and_then(|(holder, _)| self.evidence.latest_event(holder, &[MessageKind::Killing]))
                 .map(|event| event.last_seen),
             Some(pod.meta.creation_timestamp)
-                .filter(|created| !was_in_use || created.ago <= Some(limit)),
+                .filter(|created| !was_in_use || created.min_age_secs <= Some(limit)),
         ];
         let since = timestamps
             .into_iter()
             .flatten()
-            .find(|since| since.ago.is_some())
+            .find(|since| since.min_age_secs.is_some())
             .unwrap_or_default();
         let unmounting =
-            terminating.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.ago);
+            terminating.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.min_age_secs);
         let overdue = since
-            .ago
+            .min_age_secs
             .unwrap_or(0)
             .saturating_sub(limit)
             .max(unmounting.unwrap_or(0).saturating_sub(self.release_secs()));
@@ -378,11 +378,10 @@ impl HypothesisBuilder<'_> {
             if gone {
                 assume(&mut self.volume(id).status, VolumeStatus::Released);
             }
-            let overdue = volume
-                .meta
-                .deleted
-                .as_ref()
-                .is_some_and(|since| since.value.ago > Some(super::PERSISTENT_ERROR_SECS));
+            let overdue =
+                volume.meta.deleted.as_ref().is_some_and(|since| {
+                    since.value.min_age_secs > Some(super::PERSISTENT_ERROR_SECS)
+                });
             if gone || owner.is_none() {
                 let persistent =
                     overdue || self.assume_likely(Question::Blocked(Kind::Pv, name.clone()));

@@ -62,7 +62,9 @@ impl HypothesisBuilder<'_> {
         let outdated = claim.status.is_none()
             && (self.observed.truncated
                 || !claim.meta.name.is_empty()
-                    && event.is_some_and(|event| event.first_seen.ago <= event.last_seen.ago));
+                    && event.is_some_and(|event| {
+                        event.first_seen.min_age_secs <= event.last_seen.min_age_secs
+                    }));
         let consumer = self
             .consumers(name)
             .into_iter()

@@ -59,7 +59,7 @@ impl Hypothesis {
             .as_secs_ceil()
             + SLOW_CALL_SECS;
         let unmounting = (0..).zip(&slice.pods).filter(|(_, pod)| {
-            unmounting_since(pod).is_some_and(|since| since.ago > Some(limit))
+            unmounting_since(pod).is_some_and(|since| since.min_age_secs > Some(limit))
                 && slice
                     .nodes
                     .iter()
@@ -98,7 +98,7 @@ impl Hypothesis {
             cluster
                 .nodes
                 .iter()
-                .filter(|node| !placeholder::is(&node.meta.name)),
+                .filter(|node| !placeholder::is_placeholder(&node.meta.name)),
             &input.nodes,
         )?;
         // Such a pod is not expected to recover on another node.

@@ -3,7 +3,7 @@
 
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
-use crate::convert::{Neighborhood, affinity, is_accessible, ordinal, workload_key};
+use crate::convert::{AffinityScope, affinity, is_accessible, ordinal, workload_key};
 use crate::evidence::{NodeHealth, PodLifecycle};
 use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, is_multi_node, text};
 use tsunagu_kubectl::placeholder;
@@ -62,7 +62,7 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter_map(|pod| Some(&self.observed.controller_of(pod)?.template));
         let pods = cluster.pods.iter().chain(templates);
-        let neighborhood = Neighborhood::new(
+        let neighborhood = AffinityScope::new(
             pods.map(|pod| {
                 (
                     pod.meta.namespace_or_default(),
@@ -255,7 +255,7 @@ impl HypothesisBuilder<'_> {
         };
         let fits = |node: &&Node| next.allows(node) && index.has_room(node, &next);
         // Topology domains cannot be sampled: any node may change the result.
-        let neighborhood = Neighborhood::new(vec![(
+        let neighborhood = AffinityScope::new(vec![(
             next.meta.namespace_or_default(),
             &next.constraints.scheduling,
         )]);
@@ -343,7 +343,7 @@ impl HypothesisBuilder<'_> {
             required
                 .filter_map(|item| Some((item.key.to_string(), item.values.first()?.to_string()))),
         );
-        wanted.retain(|(_, value)| !placeholder::is(value));
+        wanted.retain(|(_, value)| !placeholder::is_placeholder(value));
         let cluster = &mut self.hypothesis.cluster;
         for node in cluster
             .nodes

@@ -98,10 +98,10 @@ impl HypothesisBuilder<'_> {
             .iter()
             .next()
             .is_none_or(|first| first.owner.value() == pod.owner.value());
-        pod.meta.creation_timestamp.ago = Some(if same_version {
+        pod.meta.creation_timestamp.min_age_secs = Some(if same_version {
             pod.meta
                 .creation_timestamp
-                .ago
+                .min_age_secs
                 .unwrap_or(0)
                 .min(u32::MAX.into())
         } else {
@@ -128,7 +128,7 @@ impl HypothesisBuilder<'_> {
                         line: 0,
                     })
                     .value
-                    .ago
+                    .min_age_secs
                     .get_or_insert(0);
             }
             PodLifecycle::Finished | PodLifecycle::Stopped => pod.terminal = Some(true),
@@ -193,7 +193,7 @@ impl HypothesisBuilder<'_> {
             .position(name)
             .map(ClaimId::from_index);
         let id = known.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
-        let placeholder = placeholder::nth(placeholder::VOLUME, id.index());
+        let placeholder = placeholder::numbered(placeholder::VOLUME, id.index());
         let claim = self.claim(id);
         let volume = non_empty(&claim.volume)
             .or(volume)
@@ -309,7 +309,7 @@ impl HypothesisBuilder<'_> {
                     .volume,
             )
         };
-        let placeholder = placeholder::nth(
+        let placeholder = placeholder::numbered(
             placeholder::CLAIM,
             self.hypothesis.cluster.claims.iter().len(),
         );

@@ -64,7 +64,7 @@ impl HypothesisBuilder<'_> {
         if pod.node_name().is_none() && !node.is_empty() {
             self.hypothesis.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
         }
-        placeholder::or(&node, placeholder).into()
+        placeholder::name_or(&node, placeholder).into()
     }
 
     /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
@@ -97,7 +97,7 @@ impl HypothesisBuilder<'_> {
                 node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
             }
             // Do not evict pods unless the input shows their eviction.
-            node.last_transition.ago.get_or_insert(0);
+            node.last_transition.min_age_secs.get_or_insert(0);
         }
         reachable
     }
@@ -135,17 +135,17 @@ impl HypothesisBuilder<'_> {
             .latest_event(pod, &[MessageKind::UnmountFailed])
         {
             self.fails(Operation::Unmount(id), event.into());
-        } else if let Some(since) = unmounting_since(pod)
-            .filter(|since| since.ago > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil()))
-        {
-            if since.ago > Some(self.release_secs() + SLOW_CALL_SECS)
+        } else if let Some(since) = unmounting_since(pod).filter(|since| {
+            since.min_age_secs > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil())
+        }) {
+            if since.min_age_secs > Some(self.release_secs() + SLOW_CALL_SECS)
                 || self.assume_likely(Question::UnmountFails(pod.name().into()))
             {
                 self.fails(Operation::Unmount(id), Symptom::State);
             }
         } else if deleted.is_none_or(|ago| ago > limit)
             // The latest timestamp in a dump may be this pod's own, however old it is.
-            || unmounting_since(pod).is_some_and(|since| since.max_age() != since.ago)
+            || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
         {
             self.may_fail(
                 Operation::Unmount(id),
@@ -458,5 +458,5 @@ pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
     pod.claim_names().next()?;
     [pod.finished_at?, pod.meta.deleted.as_ref()?.value]
         .into_iter()
-        .min_by_key(|when| when.ago)
+        .min_by_key(|when| when.min_age_secs)
 }

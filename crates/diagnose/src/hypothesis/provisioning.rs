@@ -64,9 +64,9 @@ impl HypothesisBuilder<'_> {
         });
         // The PV controller's error stays in the event list for an hour after the PVC is bound.
         let outdated = claim.status.is_none()
-            && !placeholder::is(name)
+            && !placeholder::is_placeholder(name)
             && classless.is_some_and(|event| {
-                event.last_seen.ago.is_some() && event.first_seen == event.last_seen
+                event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
             });
         if outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
@@ -157,7 +157,7 @@ impl HypothesisBuilder<'_> {
         // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
         // after.
         let settled = lines(&claim.status).0 > 0
-            && (claim.meta.creation_timestamp.ago >= Some(PROMPT_RESPONSE_SECS)
+            && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || observed.lists(Kind::Pv) && claim.request.is_some());
         let name = non_empty(&claim.class).or(in_event);
         if name.is_none() && (error.is_some() || claim.class.is_some() && settled) {
@@ -177,7 +177,9 @@ impl HypothesisBuilder<'_> {
             .unwrap_or(placeholder::CLASS);
         assume(&mut self.claim(id).class, name);
         let missing = error.is_some_and(|event| event.message.kind == MessageKind::ClassMissing)
-            || !placeholder::is(name) && observed.lists(Kind::StorageClass) && !observed.truncated;
+            || !placeholder::is_placeholder(name)
+                && observed.lists(Kind::StorageClass)
+                && !observed.truncated;
         if observed.classes.get("", name).is_none() && missing {
             return;
         }
@@ -283,7 +285,9 @@ impl HypothesisBuilder<'_> {
         let related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
-                .is_none_or(|(actual, wanted)| actual == wanted || placeholder::is(wanted))
+                .is_none_or(|(actual, wanted)| {
+                    actual == wanted || placeholder::is_placeholder(wanted)
+                })
                 || text(&volume.claim)
                     .is_some_and(|owner| owner == format!("{}/{}", self.namespace, claim.name()))
         };
@@ -296,7 +300,7 @@ impl HypothesisBuilder<'_> {
             .collect();
         volumes.sort_by_key(|volume| non_empty(&volume.claim).is_some());
         if volumes.len() > MAX_NEIGHBORS
-            && claim.meta.creation_timestamp.ago < Some(PROMPT_RESPONSE_SECS)
+            && claim.meta.creation_timestamp.min_age_secs < Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)
         {
             self.hypothesis.unexplored = Some(Question::ClaimPending(claim.name().into()));
@@ -304,14 +308,14 @@ impl HypothesisBuilder<'_> {
         // A matching PV would have been bound by now, so the PVC has a requirement that the input
         // does not show.
         if claim.selector.is_none()
-            && claim.meta.creation_timestamp.ago >= Some(PROMPT_RESPONSE_SECS)
+            && claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)
             && !volumes.is_empty()
             && volumes.iter().all(|volume| {
                 volume
                     .meta
                     .creation_timestamp
-                    .ago
+                    .min_age_secs
                     .is_none_or(|ago| ago >= PROMPT_RESPONSE_SECS)
             })
         {
@@ -375,7 +379,7 @@ impl HypothesisBuilder<'_> {
                         .get(self.namespace, placeholder::observed_name(pod.name()))
                 })?)
                 .filter(|event| event.message.kind == MessageKind::Unschedulable)
-                .filter_map(|event| event.first_seen.ago)
+                .filter_map(|event| event.first_seen.min_age_secs)
                 .max()
         };
         let (own, before): (Vec<_>, Vec<_>) = evidence.events_of(claim).partition(|event| {
@@ -388,25 +392,25 @@ impl HypothesisBuilder<'_> {
         let at_once = before.is_empty() && claim.selected_node.is_none();
         let since = own
             .iter()
-            .filter_map(|event| event.first_seen.ago)
+            .filter_map(|event| event.first_seen.min_age_secs)
             .max()
             .max(
                 claim
                     .meta
                     .creation_timestamp
-                    .ago
+                    .min_age_secs
                     .or_else(unbound)
                     .filter(|_| at_once),
             );
-        let all_events = (claim.status.is_some() || placeholder::is(claim.name()))
+        let all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
             && self
                 .observed
                 .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
         let repeated = requested
             .last_seen
-            .ago
-            .is_none_or(|last| requested.first_seen.ago > Some(last.saturating_add(60)));
+            .min_age_secs
+            .is_none_or(|last| requested.first_seen.min_age_secs > Some(last.saturating_add(60)));
         let works = match since {
             _ if started.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)

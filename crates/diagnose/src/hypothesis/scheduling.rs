@@ -37,12 +37,12 @@ impl HypothesisBuilder<'_> {
             Vec::new()
         };
         let mut reasons: Vec<FilterReason> = counted.iter().map(|(reason, ..)| *reason).collect();
-        if reasons.iter().any(|reason| reason.unmodelled()) {
+        if reasons.iter().any(|reason| reason.is_unmodeled()) {
             self.fails(
                 Operation::Schedule(id),
                 Symptom::Message(message.clone(), source_lines),
             );
-            reasons.retain(|reason| reason.unmodelled());
+            reasons.retain(|reason| reason.is_unmodeled());
         }
         // The message is outdated: the cordoned node has since been uncordoned.
         if reasons.contains(&FilterReason::Cordoned)
@@ -151,7 +151,7 @@ impl HypothesisBuilder<'_> {
                 .is_some_and(|claim| claim.used_by.is_some() || claim.request.is_some())
         });
         gated
-            || pod.meta.creation_timestamp.ago > Some(SCHEDULER_LATENCY_SECS)
+            || pod.meta.creation_timestamp.min_age_secs > Some(SCHEDULER_LATENCY_SECS)
                 && (pod.other_scheduler().is_some()
                     || pod.seen_by_scheduler == Some(false) && claims_known)
     }
@@ -426,7 +426,7 @@ impl HypothesisBuilder<'_> {
             // This must be one of the nodes that the message rules out for CPU, taints, labels or
             // other pods.
             let ruled_out = unfit
-                || placeholder::is(&node.meta.name)
+                || placeholder::is_placeholder(&node.meta.name)
                     && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned));
             node.filtered_out = ruled_out
                 && node.is_schedulable()

@@ -114,7 +114,7 @@ pub fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> O
 fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
     if !matches!(
         diagnostic.cause,
-        Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait
+        Cause::HeldByRunningPod | Cause::NodeUnreachable | Cause::ForceDetachWait
     ) {
         return None;
     }
@@ -225,7 +225,7 @@ impl Scene<'_> {
             .nth(before.volume(self.volume)?.claim?.index())?;
         let label = [claim.name(), text(&claim.volume)?]
             .into_iter()
-            .find(|name| !placeholder::is(name))
+            .find(|name| !placeholder::is_placeholder(name))
             .unwrap_or_default();
         let consumers = |world: &World, node| -> Vec<PodId> {
             let on_node = world.pods().filter(|(_, pod)| {

@@ -217,7 +217,7 @@ impl<'a, 's> Coverage<'a, 's> {
         match self.index.observed.controller_of(pod) {
             Some(owner) => self
                 .gaps
-                .extend(Gap::fields(kind, name, &owner.meta.unmodelled)),
+                .extend(Gap::fields(kind, name, &owner.meta.unmodeled)),
             None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
             None => self.gaps.push(Gap::CustomController {
                 pod: pod.name().into(),
@@ -228,7 +228,7 @@ impl<'a, 's> Coverage<'a, 's> {
             match self.index.observed.manifest(key.0, key.1, key.2) {
                 Some(deployment) => {
                     self.gaps
-                        .extend(Gap::fields(key.0, key.2, &deployment.meta.unmodelled))
+                        .extend(Gap::fields(key.0, key.2, &deployment.meta.unmodeled))
                 }
                 None => self.missing(key.0, key.2),
             }
@@ -270,7 +270,7 @@ impl<'a, 's> Coverage<'a, 's> {
         self.gaps.extend(Gap::fields(
             Kind::Pod,
             pod.name(),
-            &pod.constraints.unmodelled,
+            &pod.constraints.unmodeled,
         ));
         if pod.node_name().is_some() && pod.controller().is_none() {
             // It bypasses the scheduler, and the kubelet's own admission is not simulated.
@@ -374,7 +374,7 @@ impl<'a, 's> Coverage<'a, 's> {
             self.gaps.extend(Gap::fields(
                 Kind::ResourceQuota,
                 &quota.meta.name,
-                &quota.meta.unmodelled,
+                &quota.meta.unmodeled,
             ));
             // Without the defaults that its predecessor got, the quota would reject the pod.
             let limits_compute = quota
@@ -397,7 +397,7 @@ impl<'a, 's> Coverage<'a, 's> {
             self.gaps.extend(Gap::fields(
                 Kind::LimitRange,
                 &range.meta.name,
-                &range.meta.unmodelled,
+                &range.meta.unmodeled,
             ));
             if !range.admits_pod(&pod.constraints.resources) {
                 self.gaps.push(Gap::LimitRange {
@@ -445,7 +445,7 @@ impl<'a, 's> Coverage<'a, 's> {
             .observed
             .pods
             .iter()
-            .filter(|other| !other.constraints.unmodelled.is_empty())
+            .filter(|other| !other.constraints.unmodeled.is_empty())
         {
             let mut selectors = other
                 .constraints
@@ -459,7 +459,7 @@ impl<'a, 's> Coverage<'a, 's> {
             if selectors.any(|selector| selector.iter().all(may_hold)) {
                 let paths = other
                     .constraints
-                    .unmodelled
+                    .unmodeled
                     .iter()
                     .filter(|path| path.contains("podAntiAffinity"));
                 self.gaps
@@ -471,10 +471,10 @@ impl<'a, 's> Coverage<'a, 's> {
     fn check_volume(&mut self, volume: &Volume) {
         let (name, attachments) = (&volume.meta.name, self.index.attachments(&volume.meta.name));
         // With node affinity, a hostPath PV behaves like a local one.
-        let local = volume.affinity.is_some() && volume.meta.unmodelled == ["spec.hostPath"];
+        let local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
         if attachments.is_empty() && !local {
             self.gaps
-                .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodelled));
+                .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodeled));
         }
         if attachments.iter().any(|attachment| {
             attachment.attach_error.is_some() || attachment.detach_error.is_some()
@@ -496,7 +496,7 @@ impl<'a, 's> Coverage<'a, 's> {
     pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
         let observed = self.index.observed;
         self.gaps
-            .extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
+            .extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodeled));
         for range in observed
             .limit_ranges
             .in_namespace(&pod.meta.namespace)
@@ -515,17 +515,11 @@ impl<'a, 's> Coverage<'a, 's> {
             &class.meta.name,
             text(&class.provisioner).unwrap_or_default(),
         );
-        self.gaps.extend(Gap::fields(
-            Kind::StorageClass,
-            name,
-            &class.meta.unmodelled,
-        ));
+        self.gaps
+            .extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodeled));
         if let Some(object) = observed.drivers.get("", driver) {
-            self.gaps.extend(Gap::fields(
-                Kind::CsiDriver,
-                driver,
-                &object.meta.unmodelled,
-            ));
+            self.gaps
+                .extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodeled));
         }
         let precedents = || {
             observed

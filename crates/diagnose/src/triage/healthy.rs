@@ -160,7 +160,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
 pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     let name = pod.name();
     if pod.finished() {
-        return settled(Kind::Pod, name, pod.status.display());
+        return not_blocked(Kind::Pod, name, pod.status.display());
     }
     let (line, _) = pod.lines();
     let object = Kind::Pod.object(&pod.meta.name);
@@ -188,7 +188,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         event.message.kind == MessageKind::AttachedElsewhere
             && event
                 .last_seen
-                .ago
+                .min_age_secs
                 .is_some_and(|ago| ago < RECENT_MOVE_SECS)
     });
     let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
@@ -301,7 +301,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
 }
 
 /// Reports a terminated pod or a healthy PV.
-pub(super) fn settled(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
+pub(super) fn not_blocked(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
     let status = status.unwrap_or_default();
     let sentence = localized!(
         "{name} は {status} で、ブロックされていません。",

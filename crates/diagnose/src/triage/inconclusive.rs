@@ -128,7 +128,7 @@ fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagno
     let in_scope =
         evidence.observed.scope.is_none() || evidence.observed.volumes.get("", volume).is_some();
     let stuck = attachment.attach_error.is_some()
-        || attachment.meta.creation_timestamp.ago > Some(SLOW_CALL_SECS);
+        || attachment.meta.creation_timestamp.min_age_secs > Some(SLOW_CALL_SECS);
     (in_scope && stuck && !attachment.attached.as_ref()?.value).then(|| {
         inconclusive(
             Kind::VolumeAttachment,

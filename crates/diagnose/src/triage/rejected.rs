@@ -72,7 +72,7 @@ pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = 
             .iter()
             .copied()
             .filter(failed)
-            .filter(|event| event.last_seen.ago <= Some(MAX_BACKOFF));
+            .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF));
         let repeated = last.count != Some(1) || recent.count() > 1;
         (!resolved(evidence, last)).then(|| not_created(last, repeated))
     })
@@ -104,7 +104,7 @@ fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
                 .is_some_and(|ready| ready.value >= workload.replicas)
                 && (kind == Kind::StatefulSet
                     || workload.replicas == 0
-                    || event.last_seen.ago > Some(MAX_BACKOFF))
+                    || event.last_seen.min_age_secs > Some(MAX_BACKOFF))
         }
         None => {
             kind == Kind::StatefulSet
@@ -153,8 +153,9 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
         Cause::NotStorage
     };
     // A controller retries at once, so an error that occurred only once has not been confirmed.
-    let ongoing =
-        last.last_seen.ago <= Some(MAX_BACKOFF) && repeated && cause != Cause::InUseProtection;
+    let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF)
+        && repeated
+        && cause != Cause::InUseProtection;
     let diagnostic = Diagnostic {
         namespace: last.namespace.clone(),
         ..Diagnostic::new(

@@ -96,7 +96,7 @@ pub(super) fn action_gaps<'s>(
         let (kind, name) = (Kind::DisruptionBudget, &budget.meta.name);
         coverage
             .gaps
-            .extend(Gap::fields(kind, name, &budget.meta.unmodelled));
+            .extend(Gap::fields(kind, name, &budget.meta.unmodeled));
         coverage.gaps.extend(
             budget
                 .status_outdated
@@ -118,7 +118,7 @@ pub(super) fn action_gaps<'s>(
         coverage.gaps.extend(Gap::fields(
             workload.key().0,
             &workload.meta.name,
-            &workload.meta.unmodelled,
+            &workload.meta.unmodeled,
         ));
         coverage.gaps.extend(
             index

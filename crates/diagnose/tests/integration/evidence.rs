@@ -91,7 +91,7 @@ fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
         (found.resolution, found.cause),
-        (Resolution::Never, Cause::ClassUnknown)
+        (Resolution::Never, Cause::StorageClassNotFound)
     );
     assert!(
         !format!("{} {:?}", found.sentence, found.fixes).contains("other-team"),

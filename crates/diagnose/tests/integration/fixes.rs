@@ -80,11 +80,11 @@ fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
         fencing(&relaxed)
     );
 
-    let unmodelled =
+    let unmodeled =
         fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
     assert!(
-        unmodelled.after.is_none() && warns(&unmodelled, "spec.schedulerName"),
-        "{unmodelled:#?}"
+        unmodeled.after.is_none() && warns(&unmodeled, "spec.schedulerName"),
+        "{unmodeled:#?}"
     );
 }
 

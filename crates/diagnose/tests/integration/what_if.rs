@@ -722,7 +722,7 @@ fn a_result_that_depends_on_scoring_is_not_safe() {
 }
 
 #[test]
-fn why_does_not_promise_recovery_through_an_unmodelled_field() {
+fn why_does_not_promise_recovery_through_an_unmodeled_field() {
     for (scheduler, resolution) in [
         ("default-scheduler", Resolution::Automatic),
         ("volcano", Resolution::Unknown),

@@ -205,7 +205,7 @@ pub enum FilterReason {
 
 impl FilterReason {
     /// Returns whether this is a storage filter that the model does not implement.
-    pub fn unmodelled(self) -> bool {
+    pub fn is_unmodeled(self) -> bool {
         matches!(
             self,
             FilterReason::DriverMissing | FilterReason::DiskConflict | FilterReason::NotOwner

@@ -22,7 +22,10 @@ impl ObservedState {
                 .map(|claim| claim.meta.creation_timestamp),
         );
         created
-            .filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into()))
+            .filter_map(|when| {
+                when.at?
+                    .checked_add(u32::try_from(when.min_age_secs?).ok()?.into())
+            })
             .min()
     }
 
@@ -252,7 +255,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         if event.described {
             lifetime.oldest_described = lifetime
                 .oldest_described
-                .max(event.first_seen.ago.unwrap_or(u64::MAX));
+                .max(event.first_seen.min_age_secs.unwrap_or(u64::MAX));
         }
     }
     let stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
@@ -266,7 +269,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         [meta.creation_timestamp.max_age(), described, superseded]
             .into_iter()
             .flatten()
-            .any(|limit| event.last_seen.ago > Some(limit.saturating_add(limit / 8 + 5)))
+            .any(|limit| event.last_seen.min_age_secs > Some(limit.saturating_add(limit / 8 + 5)))
     });
     let mut stale = stale.collect::<Vec<_>>().into_iter();
     observed.events.retain(|_| stale.next() == Some(false));
@@ -279,13 +282,13 @@ fn pending_at(event: &Event) -> Option<u64> {
         (Kind::Pod, kind)
             if matches!(kind, Scheduled | Unschedulable) || event.reason == "FailedScheduling" =>
         {
-            event.last_seen.ago
+            event.last_seen.min_age_secs
         }
         (
             Kind::Pvc,
             WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing
             | ExternalProvisioning | Provisioning | VolumeTaken | VolumeMismatch,
-        ) => event.first_seen.ago,
+        ) => event.first_seen.min_age_secs,
         _ => None,
     }
 }

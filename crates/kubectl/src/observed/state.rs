@@ -135,7 +135,7 @@ impl ObservedState {
         retained.min_by_key(|volume| {
             (
                 !volume.reclaim.is(ReclaimPolicy::Retain),
-                volume.meta.creation_timestamp.ago,
+                volume.meta.creation_timestamp.min_age_secs,
             )
         })
     }

@@ -152,7 +152,7 @@ pub(crate) fn parse(
             .and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
         // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
         Fact {
-            value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))),
+            value: When::min_age_secs(since.or(entry.value.contains("<invalid>").then_some(0))),
             line: entry.line,
         }
     });

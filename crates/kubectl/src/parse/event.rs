@@ -74,8 +74,8 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
         rest = rest.trim_start();
         rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
     }
-    event.last_seen = When::ago(ages.iter().min().copied());
-    event.first_seen = When::ago(ages.iter().max().copied());
+    event.last_seen = When::min_age_secs(ages.iter().min().copied());
+    event.first_seen = When::min_age_secs(ages.iter().max().copied());
     Some((event, rest.trim()))
 }
 
@@ -136,7 +136,7 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
     let backoff = line
         .split_once("(durationBeforeRetry ")
         .and_then(|(_, rest)| rest.split(')').next());
-    event.first_seen = When::ago(backoff.and_then(|delay| {
+    event.first_seen = When::min_age_secs(backoff.and_then(|delay| {
         if delay.ends_with("ms") {
             Some(0)
         } else {
@@ -204,7 +204,11 @@ mod tests {
         }
         let (event, message) = parse_row(lines[0], 1).expect("the row should parse");
         assert_eq!(
-            (event.last_seen.ago, event.first_seen.ago, message),
+            (
+                event.last_seen.min_age_secs,
+                event.first_seen.min_age_secs,
+                message
+            ),
             (Some(5), Some(120), "it says")
         );
         let (event, _) = parse_row(lines[2], 1).expect("the row should parse");

@@ -16,7 +16,7 @@ use crate::observed::{
 };
 use crate::syntax::time::parse_timestamp;
 use crate::syntax::tree::Node;
-use allowlist::unmodelled;
+use allowlist::unmodeled_fields;
 use resources::resource_list;
 use selector::{labels, selector, terms};
 use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
@@ -101,7 +101,7 @@ fn object(node: &Node<'_>, kind: Kind, observed: &mut ObservedState) {
                 .clone()
                 .any(|term| term.list_at(&["matchLabelExpressions"]).len() > 1)
             {
-                class.meta.unmodelled.push("allowedTopologies".into());
+                class.meta.unmodeled.push("allowedTopologies".into());
             }
             class.topology = (!topology.is_empty()).then_some(Fact {
                 value: topology,
@@ -160,7 +160,7 @@ fn checked_entry<'s, T: Object>(
     name: &str,
 ) -> &'s mut T {
     let object = table.entry(namespace, name, node.line);
-    object.meta_mut().unmodelled = unmodelled(T::KIND, node);
+    object.meta_mut().unmodeled = unmodeled_fields(T::KIND, node);
     object
 }
 
@@ -370,26 +370,26 @@ fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     workload.paused = node.bool_at(&["spec", "paused"]) == Some(true);
     workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
     workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
-    workload.meta.unmodelled = unmodelled(kind, node);
+    workload.meta.unmodeled = unmodeled_fields(kind, node);
     // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at
     // that instant.
     if workload.current_revision != workload.update_revision
         && partition.is_none()
         && !workload.stateful.on_delete
     {
-        workload.meta.unmodelled.push("spec.updateStrategy".into());
+        workload.meta.unmodeled.push("spec.updateStrategy".into());
     }
     if workload.meta.deleted.is_some() {
         workload
             .meta
-            .unmodelled
+            .unmodeled
             .push("metadata.deletionTimestamp".into());
     }
 }
 
 fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
-    claim.meta.unmodelled = unmodelled(Kind::Pvc, node);
+    claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, node);
     // A PVC is garbage-collected only once all its owners are gone. Only pods and Jobs are deleted
     // as a side effect.
     let owners = node.list_at(&["metadata", "ownerReferences"]);

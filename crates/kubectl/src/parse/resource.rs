@@ -156,7 +156,7 @@ impl ObservedState {
                 if let Some((volume, node)) = volume.zip(text(&pod.node)) {
                     observed.released.insert(
                         (volume.into(), node.into()),
-                        When::ago(Some(now.abs_diff(removed_at))),
+                        When::min_age_secs(Some(now.abs_diff(removed_at))),
                     );
                 }
             }

@@ -240,7 +240,7 @@ pub(crate) fn parse_row(
         let has_column = header.columns.iter().any(|(_, name)| name == column);
         cell_fact(column).or_else(|| has_column.then(|| fact("", number))?)
     };
-    let created = When::ago(get("AGE").and_then(parse_age));
+    let created = When::min_age_secs(get("AGE").and_then(parse_age));
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
@@ -401,7 +401,7 @@ mod tests {
                 (
                     claim.status.value(),
                     text(&claim.class),
-                    claim.meta.creation_timestamp.ago
+                    claim.meta.creation_timestamp.min_age_secs
                 ),
                 (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
             );

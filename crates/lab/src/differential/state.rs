@@ -355,7 +355,7 @@ mod tests {
             metadata,
             spec,
             status,
-            rest: Value::Null,
+            other_fields: Value::Null,
             first_seen,
         })
     }

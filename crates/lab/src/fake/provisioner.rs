@@ -28,14 +28,14 @@ pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
         let class = fakes
             .cache
             .get(&Kind::StorageClass.named(claim.spec["storageClassName"].text()))?;
-        let driver = provisioner(&class.rest["provisioner"])?;
+        let driver = provisioner(&class.other_fields["provisioner"])?;
         let node = claim.annotation(SELECTED_NODE);
         let provisioned = fakes
             .cache
             .get(&Kind::Volume.named(&volume_name(&claim)))
             .is_some();
-        let due =
-            !provisioned && (node.is_some() || class.rest["volumeBindingMode"] == "Immediate");
+        let due = !provisioned
+            && (node.is_some() || class.other_fields["volumeBindingMode"] == "Immediate");
         let name = format!("provision {} {node:?}", claim.uid);
         due.then(|| {
             (
@@ -215,14 +215,14 @@ impl Request {
         Ok(json!({
             "metadata": {
                 "annotations": {"pv.kubernetes.io/provisioned-by": driver.name.as_str()},
-                "finalizers": (class.rest["reclaimPolicy"] == "Delete").then_some([FINALIZER]),
+                "finalizers": (class.other_fields["reclaimPolicy"] == "Delete").then_some([FINALIZER]),
             },
             "spec": {
                 "capacity": requested,
                 "accessModes": claim.spec["accessModes"],
                 "volumeMode": claim.spec["volumeMode"],
                 "storageClassName": class.name(),
-                "persistentVolumeReclaimPolicy": class.rest["reclaimPolicy"],
+                "persistentVolumeReclaimPolicy": class.other_fields["reclaimPolicy"],
                 "claimRef": {
                     "apiVersion": "v1", "kind": "PersistentVolumeClaim",
                     "namespace": claim.key.namespace, "name": claim.name(), "uid": claim.uid,
@@ -294,7 +294,7 @@ impl Request {
             return Ok(Value::Null);
         };
         let mut values = topology_values(fakes, driver, key, claim.annotation(SELECTED_NODE));
-        let allowed = &class.rest["allowedTopologies"][0]["matchLabelExpressions"][0];
+        let allowed = &class.other_fields["allowedTopologies"][0]["matchLabelExpressions"][0];
         if !allowed.is_null() {
             values.retain(|value| {
                 allowed["key"] == key && allowed["values"].items().any(|item| item == value)

@@ -179,7 +179,7 @@ impl View<'_> {
             }
             phase => phase,
         };
-        let events = self.all(Kind::Event).map(|event| &event.rest);
+        let events = self.all(Kind::Event).map(|event| &event.other_fields);
         let events = events.filter(|event| {
             event["involvedObject"]["uid"] == pod.uid
                 && ["Multi-Attach", "Waiting for detach"]

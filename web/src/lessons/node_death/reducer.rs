@@ -266,7 +266,10 @@ mod tests {
         while let Some(next) = Simulation::new(&saved).next(&saved) {
             saved = next;
             slugs.push(Simulation::new(&saved).slug(&saved));
-            assert_eq!(terminal::cause(&saved.permalink()), Some(Cause::NodeDead));
+            assert_eq!(
+                terminal::cause(&saved.permalink()),
+                Some(Cause::NodeUnreachable)
+            );
             assert!(slugs.len() < 10, "the suggestions loop: {slugs:?}");
         }
         slugs

@@ -3,7 +3,7 @@ use gloo::utils::window;
 use std::time::Duration;
 use tsunagu_diagnose::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::why::{Label, later};
+use tsunagu_i18n::why::{Label, time_offset};
 use web_sys::HtmlInputElement;
 use yew::platform::{spawn_local, time::sleep};
 use yew::prelude::*;
@@ -106,14 +106,14 @@ pub fn TimelineView(
                         <rect class="waits" width={percent(end.at)} height="100%" />
                         <text x="98%" y="17">{ Label::Runs.text(lang) }</text>
                     </svg>
-                    <input type="range" min="0" max={total.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={later(*time, lang)} {oninput} />
+                    <input type="range" min="0" max={total.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={time_offset(*time, lang)} {oninput} />
                 </div>
-                <p class="scale"><strong>{ later(*time, lang) }</strong></p>
+                <p class="scale"><strong>{ time_offset(*time, lang) }</strong></p>
             </>
         }
     });
     html! {
-        <div class="happen" role="group" aria-label={if *play { Label::SeeIt } else { Label::Now }.text(lang)}>
+        <div class="happen" role="group" aria-label={if *play { Label::Simulate } else { Label::Now }.text(lang)}>
             <div class="nodes">
                 { for picture.nodes.iter().enumerate().map(|(at, item)| node(item, at, picture, lang)) }
                 if blocked {
@@ -121,7 +121,7 @@ pub fn TimelineView(
                 }
             </div>
             if *never {
-                <p class="time never"><span>{ Label::Forever.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
+                <p class="time never"><span>{ Label::NeverRecovers.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
             }
             { line }
         </div>
@@ -137,7 +137,7 @@ fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html
         }
         NodeState::Healthy => (Label::SomeNode, None),
         NodeState::Unreachable => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
-        NodeState::Deleted => (Label::SomeNode, Some(Label::Gone.text(lang))),
+        NodeState::Deleted => (Label::SomeNode, Some(Label::Deleted.text(lang))),
         NodeState::Unscheduled => (Label::Unscheduled, None),
         NodeState::Storage => (Label::Storage, None),
     };

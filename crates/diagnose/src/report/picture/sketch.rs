@@ -60,9 +60,9 @@ pub(super) fn pictures(
     let has_no_claims = pod.is_some_and(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
     let disk = match diagnostic.cause {
         Cause::WaitsForFirstConsumer
-        | Cause::NoClass
-        | Cause::ClassUnknown
-        | Cause::ProvisionerSilent
+        | Cause::NoStorageClass
+        | Cause::StorageClassNotFound
+        | Cause::ProvisionerUnresponsive
         | Cause::ProvisioningFailed
         | Cause::NoMatchingVolume
         | Cause::NodeNameSet
@@ -71,21 +71,21 @@ pub(super) fn pictures(
         Cause::ReleasedPv => VolumeLocation::Storage,
         Cause::MountFailed if has_no_claims => return None,
         Cause::MountFailed => VolumeLocation::OwnNode,
-        Cause::NodeDead if has_no_claims && !waiting => VolumeLocation::OwnNode,
+        Cause::NodeUnreachable if has_no_claims && !waiting => VolumeLocation::OwnNode,
         Cause::InUseProtection if pod.is_some_and(|pod| pod.status.is(PodStatus::Running)) => {
             VolumeLocation::OwnNode
         }
         // An event alone does not show whether the pod is waiting or is itself on that node.
-        Cause::NodeDead
+        Cause::NodeUnreachable
             if pod?.status.is_none() && related_object(diagnostic, "pod/", name).is_none() =>
         {
             return None;
         }
         Cause::HeldByRunningPod
-        | Cause::NodeDead
+        | Cause::NodeUnreachable
         | Cause::ForceDetachWait
         | Cause::DetachFailed
-        | Cause::Rwop => {
+        | Cause::ReadWriteOncePodInUse => {
             if waiting {
                 VolumeLocation::OtherNode
             } else {
@@ -109,7 +109,7 @@ pub(super) fn pictures(
         _ => return None,
     };
     let unreachable =
-        diagnostic.cause == Cause::NodeDead && diagnostic.resolution != Resolution::Unknown;
+        diagnostic.cause == Cause::NodeUnreachable && diagnostic.resolution != Resolution::Unknown;
     let (holder, holds) = if unreachable {
         (NodeState::Unreachable, PodState::Unconfirmed)
     } else {
@@ -168,7 +168,11 @@ pub(super) fn pictures(
         }
     };
     // If two pods need the same volume, a fix may remove this pod instead of starting it.
-    let runs = waiting && !matches!(diagnostic.cause, Cause::HeldByRunningPod | Cause::Rwop);
+    let runs = waiting
+        && !matches!(
+            diagnostic.cause,
+            Cause::HeldByRunningPod | Cause::ReadWriteOncePodInUse
+        );
     let moves = matches!(
         diagnostic.cause,
         Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet

@@ -583,6 +583,6 @@ fn cell_text(word: Option<&str>) -> Option<String> {
 }
 
 fn ago(when: When) -> String {
-    when.ago
+    when.min_age_secs
         .map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
 }

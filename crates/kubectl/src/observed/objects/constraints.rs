@@ -54,7 +54,7 @@ pub struct Constraints {
     /// The drivers of its inline CSI volumes.
     pub inline_drivers: Vec<String>,
     /// The paths of the fields that the simulator does not model.
-    pub unmodelled: Vec<String>,
+    pub unmodeled: Vec<String>,
 }
 
 impl Constraints {

@@ -37,7 +37,7 @@ pub struct Event {
 impl Event {
     /// Returns whether it is too old to be about an ongoing error.
     pub fn is_outdated(&self) -> bool {
-        self.last_seen.ago > Some(REPEAT_INTERVAL)
+        self.last_seen.min_age_secs > Some(REPEAT_INTERVAL)
     }
 
     /// Returns whether it reports a failure with an unrecognized message.
@@ -48,8 +48,8 @@ impl Event {
     /// Returns whether it is known to have last occurred before `other`.
     pub fn is_older_than(&self, other: &Event) -> bool {
         self.last_seen
-            .ago
-            .zip(other.last_seen.ago)
+            .min_age_secs
+            .zip(other.last_seen.min_age_secs)
             .is_some_and(|(ours, theirs)| ours > theirs)
     }
 }

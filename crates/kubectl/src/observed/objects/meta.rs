@@ -23,7 +23,7 @@ pub struct Meta {
     pub has_manifest: bool,
     /// The paths of its fields that the simulator does not model. A pod has them in its
     /// constraints.
-    pub unmodelled: Vec<String>,
+    pub unmodeled: Vec<String>,
 }
 
 impl Meta {

@@ -114,7 +114,7 @@ objects! {
 impl Claim {
     /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
-        placeholder::or(&self.meta.name, placeholder::CLAIM)
+        placeholder::name_or(&self.meta.name, placeholder::CLAIM)
     }
 
     /// Whether a Job owns it, so that it is garbage-collected with that Job.

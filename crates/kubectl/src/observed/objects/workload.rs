@@ -106,7 +106,7 @@ objects! {
 impl Pod {
     /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
-        placeholder::or(&self.meta.name, placeholder::POD)
+        placeholder::name_or(&self.meta.name, placeholder::POD)
     }
 
     /// Returns the line of its status, or else the line on which it first appears.

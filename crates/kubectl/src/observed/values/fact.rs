@@ -91,7 +91,7 @@ pub(crate) const TIMESTAMP_UNCERTAINTY_SECS: u64 = 40;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct When {
     /// The minimum age in seconds.
-    pub ago: Option<u64>,
+    pub min_age_secs: Option<u64>,
     /// How many seconds older it may be, or `None` if the input gives no upper bound.
     uncertainty: Option<u64>,
     /// The time in Unix seconds, if the input has a timestamp instead of an age.
@@ -99,9 +99,9 @@ pub struct When {
 }
 
 impl When {
-    pub(crate) fn ago(seconds: Option<u64>) -> When {
+    pub(crate) fn min_age_secs(seconds: Option<u64>) -> When {
         When {
-            ago: seconds,
+            min_age_secs: seconds,
             uncertainty: Some(0),
             at: None,
         }
@@ -118,7 +118,7 @@ impl When {
 
     /// Returns the maximum age in seconds.
     pub fn max_age(self) -> Option<u64> {
-        Some(self.ago?.saturating_add(self.uncertainty?))
+        Some(self.min_age_secs?.saturating_add(self.uncertainty?))
     }
 
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
@@ -126,13 +126,17 @@ impl When {
     pub fn update(&mut self, later: When) {
         *self = When {
             at: later.at.or(self.at),
-            ..if later.ago.is_some() { later } else { *self }
+            ..if later.min_age_secs.is_some() {
+                later
+            } else {
+                *self
+            }
         };
     }
 
     pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
-        if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
-            (self.ago, self.uncertainty) =
+        if let (None, Some(at), Some(now)) = (self.min_age_secs, self.at, now) {
+            (self.min_age_secs, self.uncertainty) =
                 (Some(u64::try_from(now - at).unwrap_or(0)), uncertainty);
         }
     }

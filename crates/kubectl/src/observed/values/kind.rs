@@ -85,7 +85,7 @@ impl Kind {
         format!(
             "{}/{}",
             self.short_name(),
-            placeholder::or(placeholder::observed_name(name), "?")
+            placeholder::name_or(placeholder::observed_name(name), "?")
         )
     }
 

@@ -123,7 +123,7 @@ const LIMIT_RANGE: &[Rule] = &[(
 
 /// Returns the paths of the fields of `object` that are not on the allowlist, such as
 /// `spec.resourceClaims`.
-pub(crate) fn unmodelled(kind: Kind, object: &Node<'_>) -> Vec<String> {
+pub(crate) fn unmodeled_fields(kind: Kind, object: &Node<'_>) -> Vec<String> {
     let rules = match kind {
         Kind::Pod => POD,
         Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::DaemonSet => WORKLOAD,

@@ -16,7 +16,7 @@ impl Constraints {
             return Constraints::default();
         };
         let (resources, volumes) = (PodResources::read(spec), spec.list_at(&["volumes"]));
-        let mut unmodelled = allowlist::unmodelled(Kind::Pod, pod);
+        let mut unmodeled = allowlist::unmodeled_fields(Kind::Pod, pod);
         let labels = labels(pod.at(&["metadata", "labels"]))
             .into_iter()
             .chain(extra_label)
@@ -24,7 +24,7 @@ impl Constraints {
         let reader = SchedulingReader {
             namespace: Name::new(namespace).ok(),
             labels,
-            unmodelled: &mut unmodelled,
+            unmodeled: &mut unmodeled,
         };
         Constraints {
             from_manifest: true,
@@ -56,7 +56,7 @@ impl Constraints {
                 .filter_map(|volume| volume.text_at(&["csi", "driver"]))
                 .map(Into::into)
                 .collect(),
-            unmodelled,
+            unmodeled,
         }
     }
 }

@@ -16,7 +16,7 @@ pub(super) struct SchedulingReader<'a> {
     pub(super) namespace: Option<Name>,
     pub(super) labels: Vec<Label>,
     /// Receives the paths of fields whose values cannot be evaluated.
-    pub(super) unmodelled: &'a mut Vec<String>,
+    pub(super) unmodeled: &'a mut Vec<String>,
 }
 
 impl SchedulingReader<'_> {
@@ -65,7 +65,7 @@ impl SchedulingReader<'_> {
                 .flatten()
                 .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL)
             {
-                self.unmodelled.push(format!("{path}.namespaceSelector"));
+                self.unmodeled.push(format!("{path}.namespaceSelector"));
                 // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts
                 // certain.
                 pods.namespace_selector = (field == "podAffinity").then(Vec::new);
@@ -116,7 +116,7 @@ impl SchedulingReader<'_> {
                 .iter()
                 .any(|requirement| PER_POD_LABELS.contains(&&*requirement.key))
             {
-                self.unmodelled.push(format!("{path}.labelSelector"));
+                self.unmodeled.push(format!("{path}.labelSelector"));
             }
         }
         let namespace_selector = optional_selector(term.at(&["namespaceSelector"]));

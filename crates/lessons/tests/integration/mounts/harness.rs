@@ -197,7 +197,7 @@ impl Harness {
         let events = self.apply(Command::FinishEmptyDirRemoval { pod: self.pod });
         match &events[..] {
             [.., Event::EmptyDirRemoved { .. }] => "ok",
-            [Event::VolumeSpared { .. }, ..] => "spared",
+            [Event::VolumeNotWiped { .. }, ..] => "spared",
             _ => "busy",
         }
     }

@@ -138,13 +138,13 @@ pub enum Event {
         pod: PodId,
         volume: VolumeId,
         remaining: u32,
-        lingers: bool,
+        still_in_use: bool,
     },
     /// Nothing was mounted.
     NothingMounted { pod: PodId },
 
     /// The agent wrote a line to the volume.
-    Wrote { pod: PodId, volume: VolumeId },
+    WroteToVolume { pod: PodId, volume: VolumeId },
     /// The agent wrote a line that exists only in the emptyDir.
     WroteLocally { pod: PodId },
     /// The write blocks until the file server responds.
@@ -178,7 +178,7 @@ pub enum Event {
     VolumePartlyWiped { pod: PodId, volume: VolumeId },
     /// The kubelet did not delete the volume's files, because they are read-only, protected from
     /// root, or already gone.
-    VolumeSpared { pod: PodId, volume: VolumeId },
+    VolumeNotWiped { pod: PodId, volume: VolumeId },
     /// The removal failed on the mount point (`EBUSY`) and will be retried.
     EmptyDirRemovalStuck { pod: PodId },
     /// The emptyDir was removed. `work_lost` is `true` if it held the session's work.
@@ -280,12 +280,12 @@ impl Event {
             Event::AlreadyMounted { pod, volume }
             | Event::ChownDenied { pod, volume }
             | Event::MountVerified { pod, volume }
-            | Event::Wrote { pod, volume }
+            | Event::WroteToVolume { pod, volume }
             | Event::FilesRemoved { pod, volume }
             | Event::MountLost { pod, volume }
             | Event::VolumeWiped { pod, volume }
             | Event::VolumePartlyWiped { pod, volume }
-            | Event::VolumeSpared { pod, volume } => {
+            | Event::VolumeNotWiped { pod, volume } => {
                 (refs.pod, refs.volume) = (Some(*pod), Some(*volume))
             }
             Event::Unmounted {

@@ -48,7 +48,7 @@ impl World {
             return Ok(());
         }
         self.check_writable(id, volume, writable)?;
-        events.emit(Event::Wrote { pod: id, volume });
+        events.emit(Event::WroteToVolume { pod: id, volume });
         Ok(())
     }
 
@@ -168,7 +168,7 @@ impl World {
                 pod: id,
                 volume: mount.volume,
                 remaining,
-                lingers: false,
+                still_in_use: false,
             });
         } else {
             events.emit(Event::UnmountedInside { pod: id });

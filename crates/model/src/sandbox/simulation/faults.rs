@@ -121,7 +121,7 @@ impl World {
                 && self.is_running(blocked)
                 && self.volume(volume).phase != VolumePhase::Deleted
             {
-                events.emit(Event::Wrote { pod, volume });
+                events.emit(Event::WroteToVolume { pod, volume });
             }
         }
         Ok(())

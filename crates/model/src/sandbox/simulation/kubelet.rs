@@ -68,7 +68,7 @@ impl World {
             let volume = mount.volume;
             let still_mounted = pod.mounts.contains(&mount);
             events.emit(match self.would_wipe(mount) {
-                false => Event::VolumeSpared { pod: id, volume },
+                false => Event::VolumeNotWiped { pod: id, volume },
                 true if still_mounted || self.volume(volume).spec.nested => {
                     Event::VolumeWiped { pod: id, volume }
                 }

@@ -372,7 +372,7 @@ impl World {
             pod: id,
             volume,
             remaining,
-            lingers,
+            still_in_use: lingers,
         });
         Ok(())
     }

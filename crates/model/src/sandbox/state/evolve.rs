@@ -171,7 +171,7 @@ impl World {
                 (pod.agent, pod.signaled, pod.write_blocked) = (Agent::Exited, false, false);
             }
             Event::Unmounted { pod, .. } => self.unmount(*pod),
-            Event::Wrote { pod, volume } => {
+            Event::WroteToVolume { pod, volume } => {
                 self.pod_mut(*pod).write_blocked = false;
                 let written = &mut self.volume_mut(*volume).written_by;
                 let index = written.partition_point(|other| other < pod);
@@ -252,7 +252,7 @@ impl World {
             | Event::ChownDenied { .. }
             | Event::MountVerified { .. }
             | Event::NothingMounted { .. }
-            | Event::VolumeSpared { .. } => {}
+            | Event::VolumeNotWiped { .. } => {}
         }
     }
 
