@@ -300,8 +300,12 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
 ///
 /// A lab that does not compile gives no reason, so its tests still run and fail.
 fn missing_control_plane() -> Option<String> {
-    // Without `--package`, Cargo reuses the dependencies that the tests were built with.
-    process::output("cargo run --bin tsunagu-lab -- missing").filter(|reason| !reason.is_empty())
+    // The tests build the lab's binary too. `cargo run` would compile it again with other features.
+    process::output("cargo test --workspace --no-run --test cluster*")?;
+    let lab = std::env::current_exe().ok()?.with_file_name("tsunagu-lab");
+    let output = Command::new(lab).arg("missing").output().ok()?;
+    let reason = String::from_utf8_lossy(&output.stdout).trim().to_owned();
+    (output.status.success() && !reason.is_empty()).then_some(reason)
 }
 
 /// Adds up the test counts in a log. A test suite that crashed or ran no test counts as a failure.

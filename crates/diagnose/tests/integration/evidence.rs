@@ -321,7 +321,7 @@ fn incomplete_list_is_never_healthy() {
   "items": [
     {"kind": "Pod", "metadata": {"name": "web-0", "namespace": "shop"},
      "spec": {"nodeName": "node-a"},
-     "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
+     "status": {"phase": "Running", "containerStatuses": [{"ready": true, "state": {"running": {}}}]}}
   ],
   "kind": "List"
 }

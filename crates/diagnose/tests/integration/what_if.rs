@@ -73,7 +73,7 @@ fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
     .concat();
     change(&mut items);
     let implied = items.iter().filter_map(|item| match item["kind"].as_str()? {
-        "Pod" => Some(controller(item)),
+        "Pod" if item["metadata"]["ownerReferences"][0].is_object() => Some(controller(item)),
         "Node" => Some(
             json!({"kind": "CSINode", "metadata": item["metadata"], "spec": {"drivers": [{"name": "disk"}]}}),
         ),
@@ -445,7 +445,7 @@ fn a_missing_kind_is_named() {
         assert_verdict(
             found,
             Verdict::Unknown,
-            &format!("kind {}.", Kind::from_name(kind).short_name()),
+            &format!("list of {} objects", Kind::from_name(kind).short_name()),
         );
     }
     let requested = format!(
@@ -455,7 +455,7 @@ fn a_missing_kind_is_named() {
     assert_verdict(
         what_if(&read(&requested), &drain_of("a"), Lang::En).unwrap(),
         Verdict::Unknown,
-        "kind pdb",
+        "list of pdb objects",
     );
     let one_namespace =
         drain(|items| items.retain(|item| item["metadata"]["namespace"] != "other"));
@@ -928,11 +928,15 @@ fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
         })
     };
     assert_eq!(without("").deletes, ["pv/shop"]);
-    assert_verdict(without("PersistentVolume"), Verdict::Unknown, "kind pv.");
+    assert_verdict(
+        without("PersistentVolume"),
+        Verdict::Unknown,
+        "list of pv objects",
+    );
     assert_verdict(
         without("PersistentVolumeClaim"),
         Verdict::Unknown,
-        "kind pvc.",
+        "list of pvc objects",
     );
 }
 
@@ -969,7 +973,7 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
     for (tail, reason) in [
         (
             "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
-            "kind pdb",
+            "list of pdb objects",
         ),
         (
             "apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n",

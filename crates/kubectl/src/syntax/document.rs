@@ -63,6 +63,7 @@ impl<'t> Document<'t> {
         };
         let has_unusable_item = match self.root.at(&["items"]).map(|items| &items.value) {
             Some(Value::List(items)) => !items.iter().all(is_object),
+            None if has("apiVersion") => !is_object(&self.root),
             _ => self.objects().iter().any(|object| object.text().is_some()),
         };
         // The API server sets `continue` on every page of a list except the last.

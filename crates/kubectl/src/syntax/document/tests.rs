@@ -285,6 +285,11 @@ fn a_hard_wrapped_line_does_not_end_the_document() {
 }
 
 #[test]
+fn an_object_that_ends_before_its_name_is_incomplete() {
+    assert!(summarize("apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n").incomplete);
+}
+
+#[test]
 fn a_list_with_an_unusable_item_is_incomplete() {
     for item in [
         "null",
