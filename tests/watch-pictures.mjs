@@ -1,14 +1,15 @@
-// Makes the pictures of docs/watch.md and the recording beside them. Needs a fresh `cargo xtask cluster`, the variables that
-// it prints, and `cargo build -p tsunagu`. From the root: node tests/watch-pictures.mjs
+// Generates the screenshots and the recording for docs/watch.md. Needs a fresh `cargo xtask
+// cluster`, the variables that it prints, and `cargo build -p tsunagu`. Run it from the repository
+// root with `node tests/watch-pictures.mjs`.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { launch } from './browser/ground.mjs';
+import { launch } from './browser/setup.mjs';
 
 const kubectl = line => execFileSync('kubectl', [...line.split(' '), '-n', 'shop'], { encoding: 'utf8' });
-assert.match(kubectl('get csidrivers'), /few\.csi\.example/, 'this drains nodes: only for the cluster of `cargo xtask cluster`');
+assert.match(kubectl('get csidrivers'), /few\.csi\.example/, 'this script drains nodes, so run it only against `cargo xtask cluster`');
 kubectl('apply -f docs/watch/shop.yaml');
 kubectl('rollout status deployment/web');
 kubectl('rollout status statefulset/db');
@@ -21,34 +22,34 @@ try {
   const page = await browser.newPage({ viewport: { width: 1180, height: 400 } });
   page.setDefaultTimeout(120_000);
   await page.goto(address);
-  async function shown(text, picture) {
+  async function capture(text, picture) {
     await page.getByText(text).first().waitFor();
     await sleep(7000);
     await page.evaluate(() => scrollTo(0, 0));
     if (picture) await page.screenshot({ path: `docs/watch/${picture}.png`, fullPage: true });
   }
-  await shown('Nothing waits');
+  await capture('Nothing is waiting');
   await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
-  await shown('manual action', 'what-if');
+  await capture('manual action', 'what-if');
   await page.locator('.brand').click();
 
   kubectl('drain node-c');
-  await shown('takes no new pods', 'drain');
+  await capture('unschedulable', 'drain');
   kubectl('uncordon node-c');
-  await shown('Nothing waits');
+  await capture('Nothing is waiting');
 
   kubectl('set image deployment/web web=web:2');
-  await shown('A rolling update keeps', 'rollout');
+  await capture('A rolling update keeps', 'rollout');
   kubectl('rollout undo deployment/web');
-  await shown('Nothing waits');
+  await capture('Nothing is waiting');
 
   const node = kubectl('get pods -l app=web -o jsonpath={.items[0].spec.nodeName}');
   kubectl(`annotate node ${node} lab/power=off`);
-  await shown('stopped answering');
+  await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
   await page.locator('#waits li[data-ends="itself"] a').click();
   await page.locator('[data-ends="itself"] [data-action="try"]').last().click();
-  await shown('A forecast', 'node-death');
+  await capture('This is only a simulation', 'node-death');
 } finally {
   watch.kill();
   await browser.close();

@@ -1,4 +1,4 @@
-# A small shop for the cluster of `cargo xtask cluster`; ../watch.md shows what can happen to it.
+# A small demo application for `cargo xtask cluster`, used for the examples in ../watch.md.
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}

@@ -1,80 +1,126 @@
-//! What must hold for any input whatever. cargo-fuzz calls these with what libFuzzer thinks of,
-//! `tests/fuzz.rs` with the seeds and a fixed number of changes to them, on any toolchain.
+//! Properties that must hold for any input. cargo-fuzz calls these functions with inputs from
+//! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations,
+//! on any toolchain.
 
-use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_model::volume::chapter::{LESSON, Press, Settings};
-use tsunagu_model::volume::script::Script;
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::volumes::script::Script;
+use tsunagu_lessons::volumes::{LESSON, Settings, UserAction};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
-use tsunagu_words::Lang;
 
-/// The input once as a whole link, and once as the body of one whose check fits.
+/// Checks the input both as a complete permalink and as the body of a permalink with a valid
+/// checksum.
 pub fn permalink(bytes: &[u8]) {
-    let Ok(text) = std::str::from_utf8(bytes) else { return };
+    let Ok(text) = std::str::from_utf8(bytes) else {
+        return;
+    };
     if let Ok((lesson, body)) = permalink::decode(text) {
-        assert_eq!(permalink::encode(lesson, body), text, "one text for one link");
-        chapter(body);
-        script(body);
+        assert_eq!(
+            permalink::encode(lesson, body),
+            text,
+            "a link has only one encoding"
+        );
+        check_demo(body);
+        check_script(body);
+        check_quorum(body);
     }
     let link = permalink::encode(LESSON, text);
     match permalink::decode(&link) {
-        Ok(parts) => assert_eq!(parts, (LESSON, text), "what was put in comes out"),
-        Err(bad) => assert!(link.len() > permalink::MAX, "{bad:?} for {link}"),
+        Ok(parts) => assert_eq!(parts, (LESSON, text), "a link round-trips"),
+        Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
-    chapter(text);
-    script(text);
+    check_demo(text);
+    check_script(text);
+    check_quorum(text);
 }
 
-/// A body as the chapter's settings and presses: what is understood can be played, and its link
-/// brings it back.
-fn chapter(body: &str) {
-    let Ok((settings, presses)) = Settings::read(body) else { return };
-    let link = settings.link(presses.iter().copied());
-    if let Ok((_, again)) = permalink::decode(&link) {
-        assert_eq!(Settings::read(again), Ok((settings, presses.clone())), "{link}");
-        assert!(again == body || again == [body, "."].concat(), "one link for one history: {body}");
+/// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
+/// violating an invariant and round-trip through its link.
+fn check_demo(body: &str) {
+    let Ok((settings, actions)) = Settings::parse_permalink(body) else {
+        return;
+    };
+    let link = settings.permalink(actions.iter().copied());
+    if let Ok((_, decoded)) = permalink::decode(&link) {
+        assert_eq!(
+            Settings::parse_permalink(decoded),
+            Ok((settings, actions.clone())),
+            "{link}"
+        );
+        assert_eq!(decoded, body, "each state has one link");
     }
-    assert_eq!(Press::replay(settings, presses).now().broken(), None, "{link}");
+    assert_eq!(
+        UserAction::replay(settings, actions)
+            .now()
+            .violated_invariant(),
+        None,
+        "{link}"
+    );
 }
 
-/// A body as a story.
-fn script(body: &str) {
-    let Ok(script) = Script::read(body) else { return };
-    comes_back(&script);
-    let mut timeline = Timeline::of(script.given);
+/// Treats `body` as a story.
+fn check_script(body: &str) {
+    let Ok(script) = Script::parse_permalink(body) else {
+        return;
+    };
+    assert_round_trip(&script);
+    let mut timeline = Timeline::from_start(script.initial_state);
     for command in script.steps {
         timeline.apply(command);
     }
-    assert_eq!(timeline.now().broken(), None, "{body}");
+    assert_eq!(timeline.now().violated_invariant(), None, "{body}");
 }
 
-fn comes_back(script: &Script) {
-    let link = script.link();
-    match permalink::decode(&link).and_then(|(_, body)| Script::read(body)) {
-        Ok(again) => assert_eq!(&again, script, "{link}"),
-        Err(BadLink::TooLong) => assert!(link.len() > permalink::MAX),
-        // More nodes or classes than a page shows.
-        Err(bad) => assert!(matches!(bad, BadLink::Unknown { .. }), "{bad:?} for {link}"),
+/// Replays a body that decodes as a `quorum` link.
+fn check_quorum(body: &str) {
+    let Ok((plan, commands)) = Plan::parse_permalink(body) else {
+        return;
+    };
+    assert_eq!(
+        plan.replay(commands).now().violated_invariant(),
+        None,
+        "{body}"
+    );
+}
+
+fn assert_round_trip(script: &Script) {
+    let link = script.permalink();
+    match permalink::decode(&link).and_then(|(_, body)| Script::parse_permalink(body)) {
+        Ok(decoded) => assert_eq!(&decoded, script, "{link}"),
+        Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
+        // The story has more nodes or StorageClasses than the page can show.
+        Err(error) => assert_eq!(error, LinkError::InvalidState, "{link}"),
     }
 }
 
-/// The input as a story file: it is refused with a place that is in it, or it is run, and both
-/// languages tell the same.
+/// Treats the input as a story file. It must either be rejected with a position inside the file, or
+/// run with the same results in both languages.
 pub fn story(bytes: &[u8]) {
-    let most = 1 + bytes.iter().filter(|byte| matches!(byte, b'\n' | b'\r')).count();
+    let line_count = 1 + bytes
+        .iter()
+        .filter(|byte| matches!(byte, b'\n' | b'\r'))
+        .count();
     let story = match Story::read("-", bytes) {
         Ok(story) => story,
-        Err(bad) => {
-            assert!((1..=most).contains(&bad.at.line) && bad.at.column > 0, "{bad}: there are {most} lines");
+        Err(error) => {
+            assert!(
+                (1..=line_count).contains(&error.location.line) && error.location.column > 0,
+                "{error}: the input has {line_count} lines"
+            );
             return;
         }
     };
     match (story.run(Lang::En), story.run(Lang::Ja)) {
         (Ok(en), Ok(ja)) => {
-            assert!(en.checks().eq(ja.checks()), "what holds depends on the language");
-            assert_eq!(en.failures().count() == 0, en.holds());
+            assert!(
+                en.checks().eq(ja.checks()),
+                "the results depend on the language"
+            );
+            assert_eq!(en.failures().count() == 0, en.passed());
             if let Some(script) = volume::script(&story) {
-                comes_back(&script.expect("what can be run can be written"));
+                assert_round_trip(&script.expect("a story that runs can be encoded"));
             }
         }
         (Err(en), Err(ja)) => assert_eq!(en, ja),

@@ -1,56 +1,59 @@
-// What every browser test stands on: one Chromium a file, a fresh context a test, and no silent fault.
+// The browser test harness: one Chromium per file, a fresh context per test, and no ignored errors.
 import assert from 'node:assert/strict';
 import { after, before, test as nodeTest } from 'node:test';
-import { launch, mounts, ready } from './ground.mjs';
+import { launch, mounts, ready } from './setup.mjs';
 import { serve } from './server.mjs';
 
-export * from './ground.mjs';
+export * from './setup.mjs';
 
 let browser;
-let served;
+let server;
 
-/** The server of this file: `site().url`. */
-export const site = () => served;
+/** Returns the server for this test file, as in `site().url`. */
+export const site = () => server;
 
 before(async () => {
-  served = await serve(mounts);
+  server = await serve(mounts);
   browser = await launch();
 });
 after(async () => {
   await browser?.close();
-  await served?.close();
+  await server?.close();
 });
 
 /**
- * A browser test: `body` gets a page opened at `url` in a fresh context. It fails on any console error or warning,
- * page error, failed request or answer of 400 and up, but for those that match `expects`.
+ * Defines a browser test. `body` receives a page opened at `url` in a fresh context. The test fails
+ * on any console error or warning, page error, failed request or HTTP status of 400 or above,
+ * unless it matches `allowedErrors`.
  */
-export function test(name, { url, expects, wait = true, setup, timeout = 90_000, ...context }, body) {
+export function test(name, { url, allowedErrors, wait = true, setup, timeout = 90_000, ...contextOptions }, body) {
   nodeTest(name, { timeout }, async t => {
-    const room = await browser.newContext({ viewport: { width: 688, height: 900 }, locale: 'ja-JP', ...context });
-    t.after(() => room.close());
-    const page = await room.newPage();
+    const context = await browser.newContext({ viewport: { width: 688, height: 900 }, locale: 'ja-JP', ...contextOptions });
+    t.after(() => context.close());
+    const page = await context.newPage();
     page.setDefaultTimeout(15_000);
-    const faults = [];
-    const note = text => expects?.test(text) || faults.push(text);
-    page.on('console', line => ['error', 'warning'].includes(line.type()) && note(`${line.type()}: ${line.text()}`));
-    page.on('pageerror', error => note(`page error: ${error.message}`));
-    // Whoever leaves at once leaves while the worker is still fetched.
-    const left = request => request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
-    page.on('requestfailed', request => left(request) || note(`failed: ${request.url()} ${request.failure()?.errorText}`));
-    page.on('response', answer => answer.status() >= 400 && note(`${answer.status()}: ${answer.url()}`));
+    const errors = [];
+    const recordError = text => allowedErrors?.test(text) || errors.push(text);
+    page.on('console', line => ['error', 'warning'].includes(line.type()) && recordError(`${line.type()}: ${line.text()}`));
+    page.on('pageerror', error => recordError(`page error: ${error.message}`));
+    // Navigating away immediately aborts the download of the worker.
+    const abortedByNavigation = request => request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    page.on('requestfailed', request => abortedByNavigation(request) || recordError(`failed: ${request.url()} ${request.failure()?.errorText}`));
+    page.on('response', response => response.status() >= 400 && recordError(`${response.status()}: ${response.url()}`));
     await setup?.({ page });
-    await page.goto(served.url + url);
-    if (wait && context.javaScriptEnabled !== false) await ready(page);
-    await body({ page, room });
-    assert.deepEqual(faults, [], 'the page stayed quiet');
+    await page.goto(server.url + url);
+    if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);
+    await body({ page, context });
+    assert.deepEqual(errors, [], 'the page reported no errors');
   });
 }
 
-/** Clicks the label around the radio button, as a hand does: the button itself may be drawn otherwise. */
+/** Clicks the label of a radio button as a user would, because the input itself may be restyled. */
 export const choose = (scope, control, value) => scope.locator(`[data-control="${control}"] label:has([data-value="${value}"])`).click();
 
-/** The handles of one lesson in `scope` (a selector, '' for the whole page). */
+/**
+ * Returns a page object for the `volumes` lesson in `scope`, a selector ('' for the whole page).
+ */
 export function lesson(page, scope = '') {
   const root = page.locator(`${scope} [data-lesson="volumes"]`);
   const find = selector => root.locator(selector);
@@ -71,18 +74,18 @@ export function lesson(page, scope = '') {
     root,
     find,
     state,
-    press: action => find(`[data-action="${action}"]`).click(),
-    on: (node, action) => find(`[data-node="${node}"] [data-action="${action}"]`).click(),
+    clickAction: action => find(`[data-action="${action}"]`).click(),
+    clickOnNode: (node, action) => find(`[data-node="${node}"] [data-action="${action}"]`).click(),
     choose: (control, value) => choose(root, control, value),
     chosen: control => find(`[data-control="${control}"] :checked`).evaluate(input => input.closest('[data-value]').dataset.value),
     outcome: () => root.getAttribute('data-outcome'),
     attached: async node => (await state()).attached.includes(node),
     pods: async () => (await state()).pods,
-    /** The address that is offered to be copied by hand. */
-    offered: () => find('input[readonly]').inputValue(),
+    /** The URL that is shown for manual copying. */
+    linkToCopy: () => find('input[readonly]').inputValue(),
     verdict: () => find('[data-role="verdict"]').innerText(),
-    /** What a reader sees of the world: the marks of the contract, the badge, the verdict, the cards. */
-    outline: async () => {
+    /** The visible state: the data attributes, the badge, the verdict and the node cards. */
+    snapshot: async () => {
       const texts = await find('[data-role="badge"], [data-role="verdict"], [data-node]').allInnerTexts();
       return JSON.stringify([await root.getAttribute('data-outcome'), await state(), texts]);
     },

@@ -1,15 +1,15 @@
-// One screen each: how high a lesson is at most, in a book's column and on a phone.
+// Every lesson fits on one screen, both in a book's text column and on a phone.
 import assert from 'node:assert/strict';
 import { host, test } from './harness.mjs';
 
-const most = { volumes: 600, quorum: 520, 'node-death': 620, 'late-binding': 640, blackout: 640, 'rule-book': 680 };
+const maxHeights = { volumes: 600, quorum: 520, 'node-death': 620, 'late-binding': 640, blackout: 640, 'rule-book': 680 };
 
 for (const lang of ['ja', 'en']) {
-  for (const [slug, height] of Object.entries(most)) {
+  for (const [slug, height] of Object.entries(maxHeights)) {
     const url = host(`height-${slug}-${lang}.html`, `<tsunagu-demo lesson="${slug}" lang="${lang}"></tsunagu-demo>`);
-    test(`${slug}, ${lang}: at most ${height} px high, and no sideways scroll at 360 px`, { url }, async ({ page }) => {
-      const seen = await page.locator('tsunagu-demo').evaluate(demo => demo.getBoundingClientRect().height);
-      assert.ok(seen <= height, `${seen} px`);
+    test(`${slug}, ${lang}: at most ${height} px high, and no horizontal scrolling at 360 px`, { url }, async ({ page }) => {
+      const actual = await page.locator('tsunagu-demo').evaluate(demo => demo.getBoundingClientRect().height);
+      assert.ok(actual <= height, `${actual} px`);
       await page.setViewportSize({ width: 360, height: 800 });
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     });
@@ -18,29 +18,29 @@ for (const lang of ['ja', 'en']) {
 
 for (const lang of ['ja', 'en']) {
   for (const [width, height] of [[688, 600], [360, 920]]) {
-    test(`volumes, ${lang}, ${width} px: at most ${height} px high after any 200 presses, with at most 12 controls`, {
+    test(`volumes, ${lang}, ${width} px: at most ${height} px high during 200 random clicks, with at most 12 controls`, {
       url: host(`height-${lang}.html`, `<tsunagu-demo lang="${lang}"></tsunagu-demo>`),
       viewport: { width, height: 900 },
     }, async ({ page }) => {
-      const [highest, after, controls] = await page.locator('tsunagu-demo').evaluate(async demo => {
+      const [tallest, lastClicks, controls] = await page.locator('tsunagu-demo').evaluate(async demo => {
         const all = selector => [...demo.shadowRoot.querySelectorAll(selector)];
         let random = 1;
-        let highest = 0;
-        let after = '';
-        const pressed = [];
-        for (let press = 0; press < 200; press++) {
+        let tallest = 0;
+        let lastClicks = '';
+        const clicked = [];
+        for (let click = 0; click < 200; click++) {
           random = (random * 48271) % 2147483647;
-          const things = all('button:not([data-action="copy-link"]), input[type="radio"]');
-          const thing = things[random % things.length];
-          thing.click();
-          pressed.push(thing.dataset.action ?? thing.dataset.value);
-          await new Promise(done => setTimeout(done));
+          const candidates = all('button:not([data-action="copy-link"]), input[type="radio"]');
+          const control = candidates[random % candidates.length];
+          control.click();
+          clicked.push(control.dataset.action ?? control.dataset.value);
+          await new Promise(resolve => setTimeout(resolve));
           const { height } = demo.getBoundingClientRect();
-          if (height > highest) [highest, after] = [height, pressed.slice(-8).join(', ')];
+          if (height > tallest) [tallest, lastClicks] = [height, clicked.slice(-8).join(', ')];
         }
-        return [highest, after, all('fieldset').length + all('button').filter(button => !button.closest('.tools')).length];
+        return [tallest, lastClicks, all('fieldset').length + all('button').filter(button => !button.closest('.tools')).length];
       });
-      assert.ok(highest <= height, `${highest} px after ${after}`);
+      assert.ok(tallest <= height, `${tallest} px after ${lastClicks}`);
       assert.ok(controls <= 12, `${controls} controls`);
     });
   }

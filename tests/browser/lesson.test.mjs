@@ -1,11 +1,11 @@
-// The lesson `volumes` as a reader uses it: every control, every refusal, back to the start, by mouse and by keyboard.
+// The `volumes` lesson: every control, every rejection and undo, by mouse and by keyboard.
 import assert from 'node:assert/strict';
 import { lesson, test } from './harness.mjs';
-import { play } from './play.mjs';
+import { runActions } from './actions.mjs';
 
-const page = { url: '/page/?lang=ja&theme=light' };
+const options = { url: '/page/?lang=ja&theme=light' };
 
-const refusals = [
+const rejections = [
   ['attached-elsewhere', {}, 'attach node-a', 'attach node-b'],
   ['not-attached-here', {}, '', 'mount node-a'],
   ['not-attached-here', {}, 'attach node-a', 'mount node-b'],
@@ -18,67 +18,67 @@ const refusals = [
   ['zone-mismatch', { zones: 'on', mode: 'ReadWriteMany' }, 'attach node-a', 'attach node-b'],
 ];
 
-for (const [slug, settings, before, press] of refusals) {
-  const name = [...Object.values(settings), before, press].filter(Boolean).join(', ');
-  test(`${slug}: ${name}`, page, async ({ page }) => {
+for (const [slug, settings, before, action] of rejections) {
+  const name = [...Object.values(settings), before, action].filter(Boolean).join(', ');
+  test(`${slug}: ${name}`, options, async ({ page }) => {
     const demo = lesson(page);
-    await demo.press('reset');
+    await demo.clickAction('reset');
     for (const [control, value] of Object.entries(settings)) await demo.choose(control, value);
-    await play(demo, before);
+    await runActions(demo, before);
     assert.equal(await demo.outcome(), 'ok');
-    const [state, said] = [await demo.state(), await demo.verdict()];
-    await play(demo, press);
+    const [state, verdict] = [await demo.state(), await demo.verdict()];
+    await runActions(demo, action);
     assert.equal(await demo.outcome(), slug);
-    assert.deepEqual(await demo.state(), state, 'a refusal changes nothing');
-    assert.notEqual(await demo.verdict(), said, 'and says why');
-    await demo.press('undo');
+    assert.deepEqual(await demo.state(), state, 'a rejection changes nothing');
+    assert.notEqual(await demo.verdict(), verdict, 'the verdict explains the rejection');
+    await demo.clickAction('undo');
     assert.equal(await demo.outcome(), 'ok');
-    assert.equal(await demo.verdict(), said);
+    assert.equal(await demo.verdict(), verdict);
   });
 }
 
 const accepted = [
-  ['two pods of one node share a ReadWriteOnce volume', {}, 'attach node-a, mount node-a, mount node-a',
+  ['two pods on one node share a ReadWriteOnce volume', {}, 'attach node-a, mount node-a, mount node-a',
     { attached: ['node-a'], pods: ['node-a/web-1', 'node-a/web-2'] }],
   ['each node numbers its own pods', { mode: 'ReadWriteMany' }, 'attach node-a, attach node-b, mount node-b, mount node-a, mount node-b',
     { attached: ['node-a', 'node-b'], pods: ['node-a/web-1', 'node-b/web-1', 'node-b/web-2'] }],
-  ['ReadOnlyMany is on both nodes as well', { mode: 'ReadOnlyMany' }, 'attach node-a, attach node-b',
+  ['ReadOnlyMany also attaches to both nodes', { mode: 'ReadOnlyMany' }, 'attach node-a, attach node-b',
     { attached: ['node-a', 'node-b'], pods: [] }],
   ['attaching twice is accepted', {}, 'attach node-a, attach node-a', { attached: ['node-a'], pods: [] }],
-  ['taking back what is not there is accepted', {}, 'detach, unmount-all, force-detach', { attached: [], pods: [] }],
-  ['one at a time, all the way and back', {}, 'attach node-a, mount node-a, unmount-all, detach, attach node-b, mount node-b',
+  ['detaching or unmounting an unused volume is accepted', {}, 'detach, unmount-all, force-detach', { attached: [], pods: [] }],
+  ['the volume moves to the other node after an unmount and a detach', {}, 'attach node-a, mount node-a, unmount-all, detach, attach node-b, mount node-b',
     { attached: ['node-b'], pods: ['node-b/web-1'] }],
-  ['waiting, the volume is made in the zone of its first node', { zones: 'on', binding: 'WaitForFirstConsumer' }, 'attach node-b',
+  ['WaitForFirstConsumer provisions in the zone of the first node', { zones: 'on', binding: 'WaitForFirstConsumer' }, 'attach node-b',
     { attached: ['node-b'], pods: [], zone: 'zone-b' }],
 ];
 
-for (const [name, settings, presses, wanted] of accepted) {
-  test(name, page, async ({ page }) => {
+for (const [name, settings, actions, expected] of accepted) {
+  test(name, options, async ({ page }) => {
     const demo = lesson(page);
-    await demo.press('reset');
+    await demo.clickAction('reset');
     for (const [control, value] of Object.entries(settings)) await demo.choose(control, value);
-    await play(demo, presses);
+    await runActions(demo, actions);
     assert.equal(await demo.outcome(), 'ok');
     const state = await demo.state();
-    assert.deepEqual(state, { provisioned: 'true', zone: null, unconfirmed: [], ...wanted });
+    assert.deepEqual(state, { provisioned: 'true', zone: null, unconfirmed: [], ...expected });
   });
 }
 
-test('after a forced detach the pods that nobody saw stop stay in sight, and a second writer is told of them', page, async ({ page }) => {
+test('after a force detach, unconfirmed pods stay visible and a second writer gets a warning', options, async ({ page }) => {
   const demo = lesson(page);
-  await play(demo, 'reset, attach node-a, mount node-a, force-detach');
+  await runActions(demo, 'reset, attach node-a, mount node-a, force-detach');
   let state = await demo.state();
   assert.deepEqual([state.attached, state.unconfirmed], [[], ['node-a/web-1']]);
-  await play(demo, 'attach node-b, mount node-b');
+  await runActions(demo, 'attach node-b, mount node-b');
   state = await demo.state();
   assert.deepEqual([state.attached, state.unconfirmed], [['node-b'], ['node-a/web-1']]);
   assert.ok(state.pods.includes('node-b/web-1'));
   assert.match(await demo.verdict(), /web-1/);
 });
 
-test('another setting leaves the presses and shows them under it, so that a no may become a yes and the other way round', page, async ({ page }) => {
+test('changing a setting replays the actions, which can change their outcome', options, async ({ page }) => {
   const demo = lesson(page);
-  await play(demo, 'reset, attach node-a, attach node-b');
+  await runActions(demo, 'reset, attach node-a, attach node-b');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   await demo.choose('mode', 'ReadWriteMany');
   assert.deepEqual((await demo.state()).attached, ['node-a', 'node-b']);
@@ -91,76 +91,76 @@ test('another setting leaves the presses and shows them under it, so that a no m
   assert.equal(await demo.outcome(), 'attached-elsewhere');
 });
 
-const long = 'attach node-a, attach node-b, mount node-a, mount node-a, detach, force-detach, attach node-b, mount node-b, unmount-all, attach node-a';
+const longSequence = 'attach node-a, attach node-b, mount node-a, mount node-a, detach, force-detach, attach node-b, mount node-b, unmount-all, attach node-a';
 
-test('undo goes back to the start step by step, redo comes again, reset is the start', page, async ({ page }) => {
+test('undo and redo step through the history, and reset returns to the start', options, async ({ page }) => {
   const demo = lesson(page);
-  await demo.press('reset');
-  const seen = [await demo.outline()];
-  for (const press of long.split(',')) {
-    await play(demo, press);
-    seen.push(await demo.outline());
+  await demo.clickAction('reset');
+  const snapshots = [await demo.snapshot()];
+  for (const action of longSequence.split(',')) {
+    await runActions(demo, action);
+    snapshots.push(await demo.snapshot());
   }
-  for (let at = seen.length - 2; at >= 0; at--) {
-    await demo.press('undo');
-    assert.equal(await demo.outline(), seen[at], `undo to step ${at}`);
+  for (let index = snapshots.length - 2; index >= 0; index--) {
+    await demo.clickAction('undo');
+    assert.equal(await demo.snapshot(), snapshots[index], `undo to step ${index}`);
   }
-  await demo.press('undo');
-  assert.equal(await demo.outline(), seen[0], 'before the start is nothing');
-  for (let at = 1; at < seen.length; at++) {
-    await demo.press('redo');
-    assert.equal(await demo.outline(), seen[at], `redo to step ${at}`);
+  await demo.clickAction('undo');
+  assert.equal(await demo.snapshot(), snapshots[0], 'undo at the start does nothing');
+  for (let index = 1; index < snapshots.length; index++) {
+    await demo.clickAction('redo');
+    assert.equal(await demo.snapshot(), snapshots[index], `redo to step ${index}`);
   }
-  await demo.press('redo');
-  assert.equal(await demo.outline(), seen.at(-1), 'after the end is nothing');
-  await demo.press('reset');
-  assert.equal(await demo.outline(), seen[0]);
+  await demo.clickAction('redo');
+  assert.equal(await demo.snapshot(), snapshots.at(-1), 'redo at the end does nothing');
+  await demo.clickAction('reset');
+  assert.equal(await demo.snapshot(), snapshots[0]);
 });
 
-test('a move after undo cuts the old future off', page, async ({ page }) => {
+test('an action after undo discards the redo history', options, async ({ page }) => {
   const demo = lesson(page);
-  await play(demo, 'reset, attach node-a, mount node-a, undo, undo, attach node-b');
-  const now = await demo.outline();
-  await demo.press('redo');
-  assert.equal(await demo.outline(), now);
+  await runActions(demo, 'reset, attach node-a, mount node-a, undo, undo, attach node-b');
+  const now = await demo.snapshot();
+  await demo.clickAction('redo');
+  assert.equal(await demo.snapshot(), now);
 });
 
-test('a hundred presses later the log is bounded in height and everything still answers', page, async ({ page }) => {
+test('after 100 clicks the lesson has not grown and still responds', options, async ({ page }) => {
   const demo = lesson(page);
   const height = () => demo.root.evaluate(root => root.getBoundingClientRect().height);
-  await play(demo, 'reset, attach node-a, attach node-b');
+  await runActions(demo, 'reset, attach node-a, attach node-b');
   const before = await height();
   await demo.root.evaluate(async root => {
-    for (let press = 0; press < 100; press++) {
-      root.querySelector(`[data-node="node-${press % 2 ? 'a' : 'b'}"] [data-action="attach"]`).click();
-      await new Promise(done => setTimeout(done));
+    for (let click = 0; click < 100; click++) {
+      root.querySelector(`[data-node="node-${click % 2 ? 'a' : 'b'}"] [data-action="attach"]`).click();
+      await new Promise(resolve => setTimeout(resolve));
     }
   });
   assert.ok((await height()) <= before + 1, `${before} -> ${await height()} px`);
-  await play(demo, 'mount node-a');
+  await runActions(demo, 'mount node-a');
   assert.deepEqual((await demo.state()).pods, ['node-a/web-1']);
 });
 
-test('by keyboard alone: choose, attach, see a refusal, undo', page, async ({ page }) => {
+test('choosing, attaching, a rejection and undo work by keyboard', options, async ({ page }) => {
   const demo = lesson(page);
   const focused = () => page.evaluate(() => {
-    const at = document.activeElement;
-    return [at.closest('[data-control]')?.dataset.control, at.closest('[data-node]')?.dataset.node, at.closest('[data-action]')?.dataset.action].filter(Boolean).join(' ');
+    const element = document.activeElement;
+    return [element.closest('[data-control]')?.dataset.control, element.closest('[data-node]')?.dataset.node, element.closest('[data-action]')?.dataset.action].filter(Boolean).join(' ');
   });
-  const tab = async wanted => {
-    for (let presses = 0; presses < 60; presses++) {
+  const tab = async expected => {
+    for (let count = 0; count < 60; count++) {
       await page.keyboard.press('Tab');
-      if ((await focused()) === wanted) return;
+      if ((await focused()) === expected) return;
     }
-    assert.fail(`Tab never comes to ${wanted}`);
+    assert.fail(`Tab never reaches ${expected}`);
   };
-  await demo.press('reset');
+  await demo.clickAction('reset');
   await tab('mode');
   await page.keyboard.press('ArrowRight');
-  assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrows choose');
+  assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrow keys change the selection');
   await page.keyboard.press('ArrowLeft');
   assert.equal(await demo.chosen('mode'), 'ReadWriteOnce');
-  assert.equal(await focused(), 'mode', 'the focus stays on the choice');
+  assert.equal(await focused(), 'mode', 'the radio group keeps the focus');
   await tab('node-a attach');
   await page.keyboard.press('Enter');
   assert.deepEqual((await demo.state()).attached, ['node-a']);
@@ -169,7 +169,7 @@ test('by keyboard alone: choose, attach, see a refusal, undo', page, async ({ pa
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   assert.equal(await focused(), 'node-b attach');
   const ring = await demo.find('[data-node="node-b"] [data-action="attach"]').evaluate(button => getComputedStyle(button).outlineStyle + getComputedStyle(button).outlineWidth);
-  assert.match(ring, /^(?!none|.*0px).*$/, 'the focus can be seen');
+  assert.match(ring, /^(?!none|.*0px).*$/, 'the focus ring is visible');
   for (let step = 0; step < 2; step++) {
     await demo.find('[data-action="undo"]').focus();
     await page.keyboard.press('Enter');
@@ -177,7 +177,7 @@ test('by keyboard alone: choose, attach, see a refusal, undo', page, async ({ pa
   assert.deepEqual((await demo.state()).attached, []);
 });
 
-test('the verdict is a status and the log a log, there before the first word, and pressed buttons are never disabled', page, async ({ page }) => {
+test('the verdict and the log have ARIA roles from the start, and no button is disabled', options, async ({ page }) => {
   const demo = lesson(page);
   assert.equal(await demo.find('[data-role="verdict"]').getAttribute('role'), 'status');
   assert.equal(await demo.find('[data-role="log"]').getAttribute('role'), 'log');
@@ -185,6 +185,6 @@ test('the verdict is a status and the log a log, there before the first word, an
   assert.equal(await demo.find('button:not([type="button"])').count(), 0);
 });
 
-test('a page translator keeps its hands off', page, async ({ page }) => {
+test('opts out of automatic page translation', options, async ({ page }) => {
   assert.equal(await page.locator('[data-lesson]').evaluate(root => root.closest('[translate="no"]') !== null), true);
 });

@@ -1,39 +1,40 @@
-// What can be seen: no width it does not fit, targets a finger can hit, system colours where they are forced, and
-// nothing moving by itself.
+// Visual checks: overflow, touch target sizes, forced colours and animation.
 import assert from 'node:assert/strict';
 import { demo, host, lesson, test } from './harness.mjs';
-import { play } from './play.mjs';
+import { runActions } from './actions.mjs';
 
-const middle = 'attach node-a, mount node-a, mount node-a, attach node-b';
-const states = ['', middle, 'force-detach, attach node-b, mount node-b, copy-link', 'reset'];
+const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
+const states = ['', midLesson, 'force-detach, attach node-b, mount node-b, copy-link', 'reset'];
 
-/** Elements that leave the screen, cut their text off, or draw text outside their picture. */
-const misfits = root =>
+/**
+ * Returns the elements that overflow the viewport, clip their text or draw text outside their SVG.
+ */
+const layoutProblems = root =>
   [...root.querySelectorAll('*')].flatMap(element => {
     const box = element.getBoundingClientRect();
     const style = getComputedStyle(element);
-    const seen = box.width > 1 && box.height > 1 && style.visibility !== 'hidden' && style.opacity !== '0';
-    if (!seen || element.closest('.unseen')) return [];
+    const visible = box.width > 1 && box.height > 1 && style.visibility !== 'hidden' && style.opacity !== '0';
+    if (!visible || element.closest('.unseen')) return [];
     const name = `<${element.tagName} class="${element.getAttribute('class') ?? ''}"> ${element.textContent.slice(0, 30)}`;
-    if (box.right > innerWidth + 0.5 || box.left < -0.5) return [`${name} leaves the screen: ${box.left} to ${box.right}`];
+    if (box.right > innerWidth + 0.5 || box.left < -0.5) return [`${name} overflows the viewport: ${box.left} to ${box.right}`];
     const picture = element.tagName === 'text' && element.closest('svg[role="img"]')?.getBoundingClientRect();
-    if (picture && (box.left < picture.left - 1 || box.right > picture.right + 1 || box.bottom > picture.bottom + 1)) return [`${name} is drawn outside of its picture`];
-    const cut = !element.childElementCount && element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1 && !(element instanceof SVGElement) && element.tagName !== 'INPUT';
-    return cut && style.overflowX !== 'auto' && style.overflowX !== 'scroll' ? [`${name} is cut: ${element.scrollWidth} in ${element.clientWidth}`] : [];
+    if (picture && (box.left < picture.left - 1 || box.right > picture.right + 1 || box.bottom > picture.bottom + 1)) return [`${name} is drawn outside its SVG`];
+    const clipped = !element.childElementCount && element.clientWidth > 0 && element.scrollWidth > element.clientWidth + 1 && !(element instanceof SVGElement) && element.tagName !== 'INPUT';
+    return clipped && style.overflowX !== 'auto' && style.overflowX !== 'scroll' ? [`${name} is clipped: ${element.scrollWidth} in ${element.clientWidth}`] : [];
   });
 
 for (const width of [320, 688, 1280]) {
   for (const lang of ['ja', 'en']) {
-    for (const [what, url] of [['page', `/page/?lang=${lang}`], ['element', host(`look-${lang}.html`, demo(`lang="${lang}"`))]]) {
-      test(`${what}, ${lang}, ${width} px: everything fits`, { url, viewport: { width, height: 800 }, reducedMotion: 'reduce' }, async ({ page }) => {
-        const it = lesson(page);
-        for (const presses of states) {
-          await play(it, presses);
-          assert.deepEqual(await it.root.evaluate(misfits), [], presses);
-          assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${presses}: no sideways scroll`);
+    for (const [target, url] of [['page', `/page/?lang=${lang}`], ['element', host(`look-${lang}.html`, demo(`lang="${lang}"`))]]) {
+      test(`${target}, ${lang}, ${width} px: everything fits`, { url, viewport: { width, height: 800 }, reducedMotion: 'reduce' }, async ({ page }) => {
+        const volumes = lesson(page);
+        for (const actions of states) {
+          await runActions(volumes, actions);
+          assert.deepEqual(await volumes.root.evaluate(layoutProblems), [], actions);
+          assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${actions}: no horizontal scrolling`);
         }
-        await it.choose('zones', 'on');
-        assert.deepEqual(await it.root.evaluate(misfits), [], 'zones on');
+        await volumes.choose('zones', 'on');
+        assert.deepEqual(await volumes.root.evaluate(layoutProblems), [], 'zones on');
       });
     }
   }
@@ -49,9 +50,9 @@ test('every target is 24 px or more, the main ones 40 px or more', { url: '/one.
   assert.deepEqual(small, []);
 });
 
-test('under forced colours the drawing takes the system’s', { url: '/page/?lang=en', forcedColors: 'active' }, async ({ page }) => {
-  await play(lesson(page), middle);
-  const odd = await page.locator('[data-lesson]').evaluate(root => {
+test('the diagram uses system colours in forced-colours mode', { url: '/page/?lang=en', forcedColors: 'active' }, async ({ page }) => {
+  await runActions(lesson(page), midLesson);
+  const nonSystemColors = await page.locator('[data-lesson]').evaluate(root => {
     const system = ['CanvasText', 'Canvas', 'Highlight', 'HighlightText', 'GrayText', 'ButtonText', 'ButtonFace', 'LinkText', 'Mark', 'MarkText'].map(name => {
       const probe = document.createElement('i');
       probe.style.color = name;
@@ -66,19 +67,19 @@ test('under forced colours the drawing takes the system’s', { url: '/page/?lan
       return [fill, stroke].filter(paint => paint !== 'none' && !/, 0\)$/.test(paint) && !system.includes(paint)).map(paint => `${shape.tagName}.${shape.getAttribute('class')}: ${paint}`);
     });
   });
-  assert.deepEqual(odd, []);
+  assert.deepEqual(nonSystemColors, []);
 });
 
-test('nothing moves before a press; what moves then is over in half a second', { url: '/page/?lang=ja' }, async ({ page }) => {
-  const moving = () => page.evaluate(() => document.getAnimations().map(animation => animation.effect.getComputedTiming().endTime));
-  assert.deepEqual(await moving(), []);
-  await play(lesson(page), 'unmount-all, detach');
-  const times = await moving();
-  assert.ok(times.length > 0, 'the volume travels');
+test('nothing is animated before a click, and animations end within 500 ms', { url: '/page/?lang=ja' }, async ({ page }) => {
+  const animationEndTimes = () => page.evaluate(() => document.getAnimations().map(animation => animation.effect.getComputedTiming().endTime));
+  assert.deepEqual(await animationEndTimes(), []);
+  await runActions(lesson(page), 'unmount-all, detach');
+  const times = await animationEndTimes();
+  assert.ok(times.length > 0, 'the volume is animated');
   assert.ok(Math.max(...times) <= 500, `${times}`);
 });
 
-test('who wants no motion gets none', { url: '/page/?lang=ja', reducedMotion: 'reduce' }, async ({ page }) => {
-  await play(lesson(page), 'unmount-all, detach');
+test('respects prefers-reduced-motion', { url: '/page/?lang=ja', reducedMotion: 'reduce' }, async ({ page }) => {
+  await runActions(lesson(page), 'unmount-all, detach');
   assert.deepEqual(await page.evaluate(() => document.getAnimations().length), 0);
 });

@@ -1,17 +1,17 @@
-// The lesson `rule-book` as a reader uses it: which volume does this claim get?
+// The `rule-book` lesson: which PV does this PVC bind to?
 import assert from 'node:assert/strict';
 import { choose, test } from './harness.mjs';
-import { staysLow } from './heights.mjs';
+import { testMaxHeight } from './max-height.mjs';
 
 const root = page => page.locator('[data-lesson="rule-book"]');
 const volume = (page, name) => root(page).locator(`[data-volume="${name}"]`);
 const verdict = page => root(page).locator('[data-role="verdict"]').innerText();
-const outcomes = page => root(page).locator('[data-volume]').evaluateAll(all => all.map(one => one.dataset.outcome));
+const outcomes = page => root(page).locator('[data-volume]').evaluateAll(all => all.map(element => element.dataset.outcome));
 
-staysLow('rule-book', { wide: 680, narrow: 860 });
+testMaxHeight('rule-book', { wide: 680, narrow: 860 });
 
-test('a guess is pressed, and every volume says its yes or no', { url: '/page/#rule-book', locale: 'en' }, async ({ page }) => {
-  assert.deepEqual(new Set(await outcomes(page)), new Set(['unseen']), 'nothing is given away');
+test('after a guess, every PV shows whether it matches', { url: '/page/#rule-book', locale: 'en' }, async ({ page }) => {
+  assert.deepEqual(new Set(await outcomes(page)), new Set(['unseen']), 'the answer is hidden');
   await volume(page, 'pv-1').locator('button').click();
   assert.match(await verdict(page), /10G is less than 10Gi/);
   assert.deepEqual(await outcomes(page), ['volume-too-small', 'class-mismatch', 'after', 'ok', 'volume-taken', 'unseen']);
@@ -19,21 +19,21 @@ test('a guess is pressed, and every volume says its yes or no', { url: '/page/#r
   assert.match(await verdict(page), /data gets pv-1/);
 });
 
-test('a bound claim whose pod cannot start, and what helps', { url: '/page/#rule-book', locale: 'ja' }, async ({ page }) => {
+test('WaitForFirstConsumer fixes a bound PVC whose pod cannot start', { url: '/page/#rule-book', locale: 'ja' }, async ({ page }) => {
   await choose(root(page), 'size', '10G');
   await choose(root(page), 'node', 'node-b');
   assert.equal(await root(page).getAttribute('data-outcome'), 'volume-affinity');
-  assert.deepEqual(await root(page).locator('[data-phase]').evaluateAll(all => all.map(one => one.dataset.phase)), ['Bound', 'Pending']);
+  assert.deepEqual(await root(page).locator('[data-phase]').evaluateAll(all => all.map(element => element.dataset.phase)), ['Bound', 'Pending']);
   await choose(root(page), 'binding', 'WaitForFirstConsumer');
   assert.equal(await root(page).getAttribute('data-outcome'), 'ok');
   assert.equal(await volume(page, 'pv-3').getAttribute('data-outcome'), 'ok');
 });
 
-test('by keyboard alone', { url: '/page/#rule-book', locale: 'en' }, async ({ page }) => {
+test('works by keyboard', { url: '/page/#rule-book', locale: 'en' }, async ({ page }) => {
   await root(page).locator('[data-control="size"] :checked').focus();
   await page.keyboard.press('ArrowRight');
   assert.equal(await root(page).getAttribute('data-outcome'), 'invalid-quantity');
   await volume(page, 'pv-2').locator('button').focus();
   await page.keyboard.press('Enter');
-  assert.equal(await page.evaluate(() => document.activeElement.closest('[data-volume]').dataset.volume), 'pv-2', 'the focus stays');
+  assert.equal(await page.evaluate(() => document.activeElement.closest('[data-volume]').dataset.volume), 'pv-2', 'the focus is kept');
 });

@@ -1,4 +1,4 @@
-// A static server for the tests: folders under paths, headers by choice, files that can be slow or missing.
+// A static file server for the tests, with configurable mount points and headers.
 import { createServer } from 'node:http';
 import { readFile } from 'node:fs/promises';
 import { extname, join, normalize } from 'node:path';
@@ -17,14 +17,15 @@ const types = {
 };
 
 /**
- * Serves `mounts`, a list of { at: '/book/', from: folder or { 'name.html': text }, headers }; the first that fits answers.
- * Cross-origin isolation is on by default: it gives the page's clock 5 us steps instead of 100.
+ * Serves `mounts`, a list of `{ at: '/book/', from: folder or { 'name.html': text }, headers }`.
+ * The first match wins. Cross-origin isolation is on by default because it improves the page's
+ * timer resolution from 100 µs to 5 µs.
  */
 export async function serve(mounts, { isolated = true, brotli = false } = {}) {
-  const asked = [];
+  const requests = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://x').pathname);
-    asked.push(path);
+    requests.push(path);
     const mount = mounts.find(({ at }) => path.startsWith(at));
     const headers = { 'cache-control': 'no-store', ...mount?.headers };
     if (isolated) {
@@ -39,22 +40,22 @@ export async function serve(mounts, { isolated = true, brotli = false } = {}) {
     }
     headers['content-type'] = types[extname(file.name)] ?? 'application/octet-stream';
     if (brotli) headers['content-encoding'] = 'br';
-    response.writeHead(200, headers).end(brotli ? squeezed(path, file.bytes) : file.bytes);
+    response.writeHead(200, headers).end(brotli ? compress(path, file.bytes) : file.bytes);
   });
-  await new Promise(done => server.listen(0, '127.0.0.1', done));
+  await new Promise(resolve => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `http://127.0.0.1:${server.address().port}`,
     /** The path of each request so far. */
-    asked,
-    close: () => new Promise(done => (server.close(done), server.closeAllConnections())),
+    requests,
+    close: () => new Promise(resolve => (server.close(resolve), server.closeAllConnections())),
   };
 }
 
-// As a host would keep them: squeezed once, not at each request.
-const kept = new Map();
-function squeezed(path, bytes) {
-  if (!kept.has(path)) kept.set(path, brotliCompressSync(bytes));
-  return kept.get(path);
+// Like a real host, compress each file only once.
+const compressedFiles = new Map();
+function compress(path, bytes) {
+  if (!compressedFiles.has(path)) compressedFiles.set(path, brotliCompressSync(bytes));
+  return compressedFiles.get(path);
 }
 
 async function find({ from }, rest) {

@@ -1,4 +1,5 @@
-// The page of `tsunagu watch`, over a recording of a real control plane: a drain, a rollout, a node that dies.
+// The `tsunagu watch` page, using a recording of a real control plane with a drain, a rollout and a
+// node failure.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,15 +7,15 @@ import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { createRequire } from 'node:module';
 import { after, test } from 'node:test';
-import { at, launch, program } from './ground.mjs';
+import { repoPath, launch, buildCli } from './setup.mjs';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const tsunagu = program();
+const tsunagu = buildCli();
 const browser = await launch();
 after(() => browser.close());
 
 async function open(t, lang = 'en', context = {}) {
-  const server = spawn(tsunagu, ['watch', at('docs/watch/shop.jsonl'), '--no-open', '--lang', lang]);
+  const server = spawn(tsunagu, ['watch', repoPath('docs/watch/shop.jsonl'), '--no-open', '--lang', lang]);
   t.after(() => server.kill());
   const address = String(await once(server.stdout, 'data')).trim();
   const page = await browser.newPage({ reducedMotion: 'reduce', ...context });
@@ -23,7 +24,7 @@ async function open(t, lang = 'en', context = {}) {
   return { server, address, page };
 }
 
-test('only the printed address opens it', async t => {
+test('only the printed URL is accepted', async t => {
   const { address } = await open(t);
   const { origin, port } = new URL(address);
   const status = async (url, headers) => (await once(get(url, { headers, agent: false }), 'response'))[0].resume().statusCode;
@@ -35,17 +36,17 @@ test('only the printed address opens it', async t => {
 });
 
 for (const javaScriptEnabled of [true, false]) {
-  test(`from a wait to its way out, and back before the trouble (script: ${javaScriptEnabled})`, async t => {
+  test(`navigates from a stuck pod to its fix and back in time (JavaScript: ${javaScriptEnabled})`, async t => {
     const { page } = await open(t, 'en', { javaScriptEnabled });
     assert.match(await page.locator('#nodes .refused').innerText(), /held by node-[ab]/);
-    assert.match(await page.locator('[data-seconds]').innerText(), /^6:[0-4]\d$/, 'six minutes from the forced deletion');
+    assert.match(await page.locator('[data-seconds]').innerText(), /^6:[0-4]\d$/, 'six minutes from the force deletion');
     await page.locator('#waits li[data-ends="itself"] a').press('Enter');
     await page.locator('[data-ends="itself"] [data-action="try"]').last().press('Enter');
     await page.locator('.ways [data-attached="true"] [data-pod^="web-"]:not(.waits)').waitFor();
     if (javaScriptEnabled) assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 
     await page.locator('[data-action="before"]').last().click();
-    await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+    await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
     await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
     assert.match(await page.locator('[data-role="what-if"]').innerText(), /never\s+shop\/db-\d Its volume is in zone-2/);
     await page.locator('[data-action="live"]').click();
@@ -53,13 +54,13 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test('the slider goes back, the recording is saved as it is, and a program that has ended is told of', async t => {
+test('the slider rewinds, the recording downloads unchanged, and a stopped server is reported', async t => {
   const { page, server } = await open(t);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save recording').click()]);
   const lines = path => readFileSync(path, 'utf8').trim().split('\n').map(line => JSON.parse(line));
-  assert.deepEqual(lines(await download.path()), lines(at('docs/watch/shop.jsonl')));
+  assert.deepEqual(lines(await download.path()), lines(repoPath('docs/watch/shop.jsonl')));
   await page.getByRole('slider').press('Home');
-  await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+  await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
   await page.getByRole('slider').press('End');
   await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   server.kill();
@@ -67,7 +68,7 @@ test('the slider goes back, the recording is saved as it is, and a program that 
 });
 
 for (const [lang, colorScheme, width] of [['en', 'light', 1280], ['ja', 'dark', 360], ['en', 'dark', 360]]) {
-  test(`axe finds nothing and nothing scrolls sideways: ${lang}, ${colorScheme}, ${width} px`, async t => {
+  test(`no axe violations or horizontal scrolling: ${lang}, ${colorScheme}, ${width} px`, async t => {
     const { page, address } = await open(t, lang, { colorScheme, viewport: { width, height: 3000 } });
     for (const query of ['', '?at=0&node=node-a&what_if=lose-zone']) {
       await page.goto(address + query);

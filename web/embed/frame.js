@@ -1,4 +1,5 @@
-// A lesson alone in a frame: index.html?lesson=volumes&lang=ja. It tells the page around it how high it is.
+// Shows one lesson in an iframe (index.html?lesson=volumes&lang=ja) and reports its height to the
+// parent page.
 import './tsunagu.js';
 
 const demo = document.createElement('tsunagu-demo');

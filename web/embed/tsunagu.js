@@ -1,14 +1,14 @@
-// The custom element <tsunagu-demo>: a lesson in any page. docs/embedding.md shows how to use it.
+// The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
 import init, { Mount } from './tsunagu_embed.js';
 import { pictures, style } from './pictures.js';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
-const spare = []; // mounts that no element needs now
+const spareMounts = []; // unused mounts, kept for reuse
 
-/** A lesson is loaded when it is about to be seen. */
-const near = new IntersectionObserver(
+/** Loads a lesson when it approaches the viewport. */
+const viewportObserver = new IntersectionObserver(
   entries => entries.filter(entry => entry.isIntersecting).forEach(entry => entry.target.start()),
   { rootMargin: '400px' },
 );
@@ -16,17 +16,17 @@ const near = new IntersectionObserver(
 class TsunaguDemo extends HTMLElement {
   static observedAttributes = ['lesson', 'lang', 'state', 'controls'];
 
-  #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' }); // the page's HTML may have brought one
+  #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' }); // may already exist as declarative shadow DOM
   #mount;
-  #early; // what was pressed before the lesson could answer
+  #earlyClick; // the control that was clicked before the lesson was interactive
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
     this.#root.addEventListener('click', ({ target }) => {
-      if (!this.#mount) this.#early = target.closest('button, input');
+      if (!this.#mount) this.#earlyClick = target.closest('button, input');
     });
-    // Books turn their pages with single keys; inside a lesson these are the lesson's.
+    // Book themes bind single keys to page navigation, so keep those keys inside the lesson.
     this.#root.addEventListener('keydown', event => {
       const forHost = event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
       if (!forHost) event.stopPropagation();
@@ -34,51 +34,51 @@ class TsunaguDemo extends HTMLElement {
   }
 
   connectedCallback() {
-    if (this.#mount) return; // it was only moved
-    if (!this.#root.childElementCount) this.#showPicture();
-    near.observe(this);
+    if (this.#mount) return; // the element was only moved
+    if (!this.#root.childElementCount) this.#showPrerendered();
+    viewportObserver.observe(this);
   }
 
   disconnectedCallback() {
-    // A move takes the element out and puts it in again at once.
+    // Moving an element disconnects it and reconnects it immediately.
     queueMicrotask(() => {
       if (this.isConnected) return;
-      near.unobserve(this);
+      viewportObserver.unobserve(this);
       this.#root.replaceChildren();
       if (!this.#mount) return;
       this.#mount.clear();
-      spare.push(this.#mount);
+      spareMounts.push(this.#mount);
       this.#mount = undefined;
     });
   }
 
-  attributeChangedCallback(name, before, now) {
-    if (before === now) return;
+  attributeChangedCallback(name, oldValue, newValue) {
+    if (oldValue === newValue) return;
     if (this.#mount) this.#showLesson();
-    else if (before !== null && this.isConnected) this.#showPicture();
+    else if (oldValue !== null && this.isConnected) this.#showPrerendered();
   }
 
   async start() {
-    near.unobserve(this);
+    viewportObserver.unobserve(this);
     try {
       await init();
-    } catch (fault) {
-      return this.fail('absent', fault.message, () => this.start());
+    } catch (error) {
+      return this.fail('absent', error.message, () => this.start());
     }
     if (!this.isConnected || this.#mount) return;
     const controls = () => [...this.#root.querySelectorAll('button, input')];
-    const early = controls().indexOf(this.#early);
-    this.#mount = spare.pop() ?? new Mount(document.createElement('div'));
-    this.#mount.node.translate = false; // translators move text nodes away from under Yew
+    const earlyIndex = controls().indexOf(this.#earlyClick);
+    this.#mount = spareMounts.pop() ?? new Mount(document.createElement('div'));
+    this.#mount.node.translate = false; // page translators replace text nodes that Yew still references
     this.#showLesson();
-    // Yew draws before the browser does, so nobody sees the picture give way to what looks the same.
+    // Yew renders before the next paint, so replacing the prerendered markup is not visible.
     this.#root.replaceChildren(this.#mount.node);
-    if (early >= 0) setTimeout(() => controls()[early]?.click());
+    if (earlyIndex >= 0) setTimeout(() => controls()[earlyIndex]?.click());
   }
 
   get #attributes() {
     const lesson = this.getAttribute('lesson') ?? 'volumes';
-    const link = location.hash.slice(1); // as the lesson's own button copies it
+    const link = location.hash.slice(1); // as written by the lesson's copy-link button
     return {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
@@ -87,24 +87,24 @@ class TsunaguDemo extends HTMLElement {
     };
   }
 
-  /** The lesson as it will begin, or the children of the tag for one that is not known. */
-  #showPicture() {
+  /** Shows the prerendered initial state, or the element's children if the lesson is unknown. */
+  #showPrerendered() {
     const { lesson, lang } = this.#attributes;
     this.#root.innerHTML = pictures[`${lesson}.${lang}`] ?? '<slot></slot>';
   }
 
   #showLesson() {
-    this.#mount.show(this.#attributes, ({ type, ...detail }) => this.#tell(type, detail));
+    this.#mount.show(this.#attributes, ({ type, ...detail }) => this.#emit(type, detail));
   }
 
-  #tell(type, detail) {
+  #emit(type, detail) {
     const event = new CustomEvent(`tsunagu:${type}`, { detail, bubbles: true, composed: true, cancelable: true });
-    const goesOn = this.dispatchEvent(event);
-    if (type === 'open' && goesOn) this.setAttribute('lesson', detail.lesson);
+    const notCancelled = this.dispatchEvent(event);
+    if (type === 'open' && notCancelled) this.setAttribute('lesson', detail.lesson);
   }
 
-  /** The picture stays; what is wrong is said below it. */
-  fail(kind, reason, again) {
+  /** Shows an error and a retry button below the current content. */
+  fail(kind, reason, retry) {
     const { lesson, lang } = this.#attributes;
     const notice = document.createElement('p');
     const button = document.createElement('button');
@@ -115,10 +115,10 @@ class TsunaguDemo extends HTMLElement {
     button.textContent = texts[lang].again;
     button.addEventListener('click', () => {
       notice.remove();
-      again();
+      retry();
     });
     this.#root.append(notice);
-    this.#tell('error', { lesson, reason });
+    this.#emit('error', { lesson, reason });
   }
 }
 
@@ -127,10 +127,10 @@ const texts = {
   en: { absent: 'The demo could not be loaded', stopped: 'The demo has stopped', again: 'Try again' },
 };
 
-// After a panic the module answers no more, and only a new page brings a new one.
+// After a panic the wasm module is unusable until the page is reloaded.
 addEventListener('tsunagu:panic', ({ detail }) => {
   for (const demo of document.querySelectorAll('tsunagu-demo')) demo.fail('stopped', detail, () => location.reload());
 });
 
-// A page may well carry the script twice.
+// A page may include this script more than once.
 if (!customElements.get('tsunagu-demo')) customElements.define('tsunagu-demo', TsunaguDemo);

@@ -1,9 +1,9 @@
-// <Tsunagu lesson="volumes" lang="ja" /> for Vue and VitePress. docs/embedding.md shows how to use it.
+// <Tsunagu lesson="volumes" lang="ja" /> for Vue and VitePress. See docs/embedding.md.
 import { defineComponent, h, onMounted, ref } from 'vue';
 import { pictures, style } from './pictures.js';
 
-/** HTML that brings a shadow root with the lesson's first picture. */
-const declared = ({ lesson, lang }) =>
+/** Returns a declarative shadow root that contains the prerendered lesson. */
+const shadowTemplate = ({ lesson, lang }) =>
   `<template shadowrootmode="open"><style>${style}</style>${pictures[`${lesson}.${lang}`] ?? '<slot></slot>'}</template>`;
 
 export default defineComponent({
@@ -17,11 +17,12 @@ export default defineComponent({
   setup(props) {
     const demo = ref();
     onMounted(() => {
-      // The server's HTML has the picture. A page that was opened from another one is made by Vue, and has not.
-      if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(declared(props));
+      // Server-rendered HTML already contains the lesson, but a page rendered by client-side
+      // navigation does not.
+      if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(shadowTemplate(props));
       import('./tsunagu.js');
     });
     const onServer = typeof document === 'undefined';
-    return () => h('tsunagu-demo', { ref: demo, ...props, innerHTML: onServer ? declared(props) : undefined });
+    return () => h('tsunagu-demo', { ref: demo, ...props, innerHTML: onServer ? shadowTemplate(props) : undefined });
   },
 });

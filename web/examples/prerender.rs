@@ -1,49 +1,69 @@
-//! Draws first pictures while building, so that they are in the HTML before any script runs. As Trunk's hook it fills
-//! index.html; with a folder as its argument it writes there what the custom element needs.
+//! Prerenders the initial views at build time, so that they are in the HTML before any script runs.
+//!
+//! As a Trunk hook, it fills in index.html. Given a directory argument, it writes the custom
+//! element's assets there.
 
 use futures::executor::block_on;
 use std::{env, error::Error, fs, path::Path};
-use tsunagu_web::lesson::{LESSONS, LessonView, LessonViewProps};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_ui::style::PAGE_STYLE;
+use tsunagu_web::lessons::{LESSONS, LessonView, LessonViewProps};
 use tsunagu_web::page::{Page, PageProps};
-use tsunagu_web::style::{PAGE_STYLE, STYLE};
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_web::style::stylesheet;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {
     match env::args().nth(1) {
-        Some(folder) => embed(Path::new(&folder)),
+        Some(dir) => embed(Path::new(&dir)),
         None => page(Path::new(&env::var("TRUNK_STAGING_DIR")?)),
     }
 }
 
-/// The front page in both languages, of which the style shows one.
-fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let index = folder.join("index.html");
+/// Prerenders the front page in both languages. The style sheet shows one of them.
+fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
+    let index = dir.join("index.html");
     let html = fs::read_to_string(&index)?;
-    let place = r#"<div id="tsunagu">"#;
-    let (before, after) = html.split_once(place).ok_or("index.html has no place for the page")?;
-    let (mut notices, mut both) = (String::new(), String::new());
+    let mount_point = r#"<div id="tsunagu">"#;
+    let (before, after) = html
+        .split_once(mount_point)
+        .ok_or("index.html has no mount point for the page")?;
+    let (mut notices, mut pages) = (String::new(), String::new());
     for lang in Lang::ALL {
-        let page = draw::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
-        let (tag, no_script, loading) = (lang.tag(), Label::NoScript.text(lang), Label::Loading.text(lang));
-        notices += &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
-        both += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
+        let page = render::<Page>(move || PageProps {
+            lang,
+            theme: "auto",
+            route: Default::default(),
+        });
+        let (tag, no_script, loading) = (
+            lang.tag(),
+            Label::NoScript.text(lang),
+            Label::Loading.text(lang),
+        );
+        notices +=
+            &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
+        pages += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
     }
-    let html = [before, place, &notices, &both, after].concat();
-    fs::write(&index, html.replace("</head>", &format!("<style>{STYLE}{PAGE_STYLE}</style></head>")))?;
+    let html = [before, mount_point, &notices, &pages, after].concat();
+    fs::write(
+        &index,
+        html.replace(
+            "</head>",
+            &format!("<style>{}{PAGE_STYLE}</style></head>", stylesheet()),
+        ),
+    )?;
     Ok(())
 }
 
-/// The module `pictures.js`, and in `snippets/` each lesson as HTML to paste.
-fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let snippets = folder.join("snippets");
+/// Writes the `pictures.js` module, and an HTML snippet for each lesson in `snippets/`.
+fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
+    let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
-    fs::write(folder.join("tsunagu.css"), STYLE)?;
+    fs::write(dir.join("tsunagu.css"), stylesheet())?;
     let mut pictures = serde_json::Map::new();
     for lesson in LESSONS {
         for lang in Lang::ALL {
-            let picture = draw::<LessonView>(move || LessonViewProps {
+            let picture = render::<LessonView>(move || LessonViewProps {
                 lesson: lesson.slug.into(),
                 state: AttrValue::default(),
                 lang,
@@ -51,18 +71,22 @@ fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
                 on_event: Callback::default(),
             });
             let (slug, lang) = (lesson.slug, lang.tag());
-            fs::write(snippets.join(format!("{slug}.{lang}.html")), snippet(slug, lang, &picture))?;
+            fs::write(
+                snippets.join(format!("{slug}.{lang}.html")),
+                snippet(slug, lang, &picture),
+            )?;
             pictures.insert(format!("{slug}.{lang}"), picture.into());
         }
     }
-    let style = serde_json::to_string(&bare(STYLE))?;
+    let style = serde_json::to_string(&minify_css(&stylesheet()))?;
     let pictures = serde_json::to_string_pretty(&pictures)?;
     let module = format!("export const style = {style};\n\nexport const pictures = {pictures};\n");
-    fs::write(folder.join("pictures.js"), module)?;
+    fs::write(dir.join("pictures.js"), module)?;
     Ok(())
 }
 
-/// On one line that begins with a script, which Markdown leaves as it is.
+/// Returns the snippet as a single line that starts with a script tag, which Markdown passes
+/// through unchanged.
 fn snippet(slug: &str, lang: &str, picture: &str) -> String {
     let picture = picture.replace('\n', "&#10;");
     format!(
@@ -72,16 +96,26 @@ fn snippet(slug: &str, lang: &str, picture: &str) -> String {
     )
 }
 
-fn draw<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
+fn render<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
 where
     C: BaseComponent,
 {
-    block_on(ServerRenderer::<C>::with_props(props).hydratable(false).render())
+    block_on(
+        ServerRenderer::<C>::with_props(props)
+            .hydratable(false)
+            .render(),
+    )
 }
 
-/// A style sheet without what is there for its readers.
-fn bare(style: &str) -> String {
-    let code = style.split("/*").map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
-    let lines: Vec<&str> = code.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).collect();
+/// Strips comments, indentation and blank lines from a style sheet.
+fn minify_css(style: &str) -> String {
+    let code = style
+        .split("/*")
+        .map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
+    let lines: Vec<&str> = code
+        .flat_map(str::lines)
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .collect();
     lines.join("\n")
 }

@@ -1,55 +1,50 @@
-//! What stands below a lesson, for the curious: what does not fit on one screen, and the rules with where they are written.
+//! The article below a lesson: details that do not fit on one screen, and the rules with their
+//! sources.
 
 use crate::lesson::Lesson;
-use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
+use tsunagu_i18n::{Lang, Listing};
 use tsunagu_model::Source;
-use tsunagu_words::{Lang, Listing};
 use yew::prelude::*;
 
-/// What only the page has of a lesson. It is no part of [`Lesson`]: the element would carry it unused.
+/// The parts of a lesson that only the full page shows. They are kept out of [`Lesson`] so that the
+/// custom element does not include them.
 pub struct Article {
     /// The lesson.
     pub lesson: Lesson,
-    /// A small picture of it, as SVG with the classes of `page.css`.
+    /// A thumbnail, as SVG that uses the classes in `page.css`.
     pub thumbnail: &'static str,
-    /// What makes a reader open it.
+    /// The question that introduces the lesson in the list.
     pub question: Listing,
-    /// The rules that it shows at work.
+    /// Returns the rules that the lesson demonstrates.
     pub rules: fn(Lang) -> Vec<RuleRow>,
-    /// What stands below it: what is worth knowing and does not fit on one screen.
+    /// Renders the details that do not fit on one screen.
     pub more: fn(Lang) -> Html,
 }
 
-/// One for each of [`LESSONS`](crate::lesson::LESSONS), in their order.
-pub const ARTICLES: &[Article] = &[
-    volumes::ARTICLE,
-    node_death::ARTICLE,
-    rule_book::ARTICLE,
-    reclaim::ARTICLE,
-    late_binding::ARTICLE,
-    quorum::ARTICLE,
-    blackout::ARTICLE,
-];
-
-/// A rule and where it is written.
+/// A row of the rule table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RuleRow {
-    /// Its slug.
+    /// The slug of the rule.
     pub slug: &'static str,
-    /// What it means.
+    /// The rationale for the rule.
     pub meaning: &'static str,
-    /// Where it is written.
+    /// The upstream source of the rule.
     pub source: Source,
 }
 
-/// Makes the rows of rules that have `as_str` and `source`, with what says their meaning.
+/// Builds the table rows from rules that have `as_str` and `source`, and a function that returns
+/// their rationale.
 macro_rules! rules {
     ($all:expr, $meaning:path) => {
         |lang| {
             let mut rows = Vec::new();
             for &rule in $all {
                 let (slug, meaning) = (rule.as_str(), $meaning(rule, lang));
-                rows.push(crate::article::RuleRow { slug, meaning, source: rule.source() });
+                rows.push(crate::article::RuleRow {
+                    slug,
+                    meaning,
+                    source: rule.source(),
+                });
             }
             rows
         }
@@ -57,14 +52,18 @@ macro_rules! rules {
 }
 pub(crate) use rules;
 
-/// Draws what stands below a lesson.
+/// Renders the article below a lesson.
 pub fn article(article: &Article, lang: Lang) -> Html {
-    let row = |RuleRow { slug, meaning, source }: RuleRow| {
+    let row = |RuleRow {
+                   slug,
+                   meaning,
+                   source,
+               }: RuleRow| {
         html! {
             <tr key={slug}>
                 <td><code>{ slug }</code></td>
                 <td>{ meaning }</td>
-                <td>{ source.document }{ ", " }{ source.place }</td>
+                <td>{ source.document }{ ", " }{ source.location }</td>
             </tr>
         }
     };
@@ -87,20 +86,23 @@ pub fn article(article: &Article, lang: Lang) -> Html {
     }
 }
 
-/// A heading, and below it a list of sentences.
-pub(crate) fn list(heading: &'static str, sentences: impl IntoIterator<Item = &'static str>) -> Html {
+/// Renders a heading followed by a list of sentences.
+pub(crate) fn list(
+    heading: &'static str,
+    sentences: impl IntoIterator<Item = &'static str>,
+) -> Html {
     html! {
         <>
             <h2>{ heading }</h2>
-            <ul>{ for sentences.into_iter().map(|one| html! { <li>{ one }</li> }) }</ul>
+            <ul>{ for sentences.into_iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>
         </>
     }
 }
 
-/// What stands between backticks is a command.
+/// Renders text, formatting the spans between backticks as code.
 pub(crate) fn code(text: &str) -> Html {
-    let piece = |(at, piece): (usize, &str)| {
-        if at % 2 == 1 {
+    let piece = |(index, piece): (usize, &str)| {
+        if index % 2 == 1 {
             html! { <code>{ piece }</code> }
         } else {
             html! { { piece } }

@@ -1,190 +1,82 @@
-//! What a lesson is given and what it tells, and the one component that shows any of them.
+//! The interface that every lesson implements: its properties and its events.
 
-use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
 use serde::Serialize;
-use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_words::{Lang, bad_link, unknown_lesson};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::permalink::LinkError;
 use yew::prelude::*;
 
-/// A lesson, as the list of all knows it.
+/// An entry in the lesson list.
 #[derive(Clone, Copy)]
 pub struct Lesson {
-    /// Its name in attributes, links and tests.
+    /// The identifier used in attributes, links and tests.
     pub slug: &'static str,
-    /// What it is called.
+    /// Returns the title.
     pub title: fn(Lang) -> &'static str,
-    /// Draws its component.
+    /// Renders the lesson's component.
     pub view: fn(LessonProps) -> Html,
-    /// Whether the body of a permalink can be opened.
-    pub read: fn(&str) -> Result<(), BadLink>,
+    /// Validates a permalink body.
+    pub validate: fn(&str) -> Result<(), LinkError>,
 }
 
-/// Every lesson, in the order in which one leads to the next.
-pub const LESSONS: &[Lesson] = &[
-    volumes::LESSON,
-    node_death::LESSON,
-    rule_book::LESSON,
-    reclaim::LESSON,
-    late_binding::LESSON,
-    quorum::LESSON,
-    blackout::LESSON,
-];
-
-/// What every lesson is given.
+/// The properties of every lesson.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The language. Another one leaves the lesson where it is.
+    /// The display language. Changing it preserves the lesson's state.
     pub lang: Lang,
-    /// The body of a permalink, from which the lesson begins; empty: anew.
+    /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether there is more than the chapter's demo has: going back, and a link.
+    /// Whether to show the controls that the chapter's demo lacks: undo, redo and the permalink.
     #[prop_or(true)]
     pub full: bool,
-    /// Hears what happens.
+    /// Called for each lesson event.
     #[prop_or_default]
     pub on_event: Callback<LessonEvent>,
 }
 
-/// What a lesson tells whoever shows it.
+/// An event that a lesson reports to its host.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 pub enum LessonEvent {
-    /// The lesson is drawn and answers.
+    /// The lesson is rendered and interactive.
     Ready {
-        /// The lesson.
+        /// The slug of the lesson.
         lesson: &'static str,
     },
-    /// A step was made, taken back, or made again.
+    /// A step was taken, undone or redone.
     Step {
-        /// The lesson.
+        /// The slug of the lesson.
         lesson: &'static str,
-        /// How many steps lead here.
+        /// The number of steps taken so far.
         step: usize,
-        /// The slug of the last: `ok`, or the rule that refused it.
+        /// The outcome of the last step: `ok`, or the slug of the rule that rejected it.
         outcome: &'static str,
     },
-    /// A link could not be followed, or a lesson is not known.
+    /// A link could not be opened, or the lesson is unknown.
     Error {
-        /// The lesson that was asked for.
+        /// The lesson that was requested.
         lesson: String,
-        /// Why, in the reader's language.
+        /// The error message, in the reader's language.
         reason: String,
     },
-    /// The reader wants to see another lesson.
+    /// The reader asked to open another lesson.
     Open {
-        /// Its name.
+        /// The slug of the lesson to open.
         lesson: &'static str,
     },
 }
 
-/// What [`LessonView`] is given.
-#[derive(Clone, PartialEq, Properties)]
-pub struct LessonViewProps {
-    /// The lesson's name. A permalink names its own.
-    pub lesson: AttrValue,
-    /// A permalink code, or nothing.
-    #[prop_or_default]
-    pub state: AttrValue,
-    /// See [`LessonProps::lang`].
-    pub lang: Lang,
-    /// See [`LessonProps::full`].
-    #[prop_or(true)]
-    pub full: bool,
-    /// See [`LessonProps::on_event`].
-    #[prop_or_default]
-    pub on_event: Callback<LessonEvent>,
-}
-
-/// Shows a lesson by its name or from a permalink. What cannot be followed is said, and the lesson begins anew.
-#[component]
-pub fn LessonView(props: &LessonViewProps) -> Html {
-    let LessonViewProps { lesson, state, lang, full, on_event } = props.clone();
-    let opened = use_memo((lesson, state), |(lesson, state)| Opened::new(lesson, state));
-    let notice = opened.fault.as_ref().map(|fault| fault.sentence(lang));
-    use_effect_with(opened.clone(), {
-        let (on_event, notice) = (on_event.clone(), notice.clone());
-        move |opened| {
-            on_event.emit(LessonEvent::Ready { lesson: opened.lesson.slug });
-            if let Some(reason) = notice {
-                on_event.emit(LessonEvent::Error { lesson: opened.lesson.slug.to_owned(), reason });
-            }
-        }
-    });
-    let lesson = (opened.lesson.view)(LessonProps { lang, state: opened.body.clone(), full, on_event });
-    html! {
-        <div class="shown" lang={lang.tag()}>
-            if let Some(notice) = notice {
-                <p class="notice" role="alert">{ notice }</p>
-            }
-            // Another lesson or state is another world, and not the old one with new properties.
-            <key={format!("{} {}", opened.lesson.slug, opened.body)}>{ lesson }</>
-        </div>
-    }
-}
-
-/// Which lesson is shown, and from where it begins.
-struct Opened {
-    lesson: Lesson,
-    body: AttrValue,
-    fault: Option<Fault>,
-}
-
-impl PartialEq for Opened {
-    fn eq(&self, other: &Opened) -> bool {
-        (self.lesson.slug, &self.body, &self.fault) == (other.lesson.slug, &other.body, &other.fault)
-    }
-}
-
-/// Why it is not what was asked for.
-#[derive(Clone, Debug, PartialEq)]
-enum Fault {
-    Link(BadLink),
-    Lesson(String),
-}
-
-impl Fault {
-    fn sentence(&self, lang: Lang) -> String {
-        match self {
-            Fault::Link(bad) => bad_link(bad, lang),
-            Fault::Lesson(name) => unknown_lesson(name, lang),
-        }
-    }
-}
-
-impl Opened {
-    fn new(lesson: &str, state: &str) -> Opened {
-        let anew = |lesson, fault| Opened { lesson, body: AttrValue::default(), fault };
-        let named = |name: &str| LESSONS.iter().copied().find(|lesson| lesson.slug == name);
-        let asked = named(lesson).unwrap_or(LESSONS[0]);
-        if state.is_empty() {
-            let unknown = named(lesson).is_none().then(|| Fault::Lesson(lesson.to_owned()));
-            return anew(asked, unknown);
-        }
-        match permalink::decode(state) {
-            Err(bad) => anew(asked, Some(Fault::Link(bad))),
-            Ok((name, body)) => match named(name) {
-                None => anew(asked, Some(Fault::Lesson(name.to_owned()))),
-                Some(lesson) => match (lesson.read)(body) {
-                    Ok(()) => Opened { lesson, body: body.to_owned().into(), fault: None },
-                    Err(bad) => anew(lesson, Some(Fault::Link(bad))),
-                },
-            },
-        }
-    }
-}
-
-/// An effect for each change of a value, but not for the first picture: that is no step.
+/// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
 #[hook]
-pub fn use_change<T, F>(value: T, changed: F)
+pub fn use_change<T, F>(value: T, on_change: F)
 where
     T: PartialEq + 'static,
     F: FnOnce(&T) + 'static,
 {
-    let untouched = use_mut_ref(|| true);
+    let is_first_render = use_mut_ref(|| true);
     use_effect_with(value, move |value| {
-        if !untouched.replace(false) {
-            changed(value);
+        if !is_first_render.replace(false) {
+            on_change(value);
         }
     });
 }

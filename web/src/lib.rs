@@ -1,20 +1,12 @@
-//! The lessons, as a page and as a custom element.
+//! The interactive lessons and the diagnosis page.
 //!
-//! [`lesson`] lists them; each is a component in a folder of its own, drawn with the shared [`parts`].
+//! Each of the [`lessons`] is a Yew component that implements the interface in [`lesson`] and is
+//! built from the shared components of `tsunagu-ui`. [`page`] is the site around them, and [`why`]
+//! diagnoses pasted output.
 
 pub mod article;
-pub mod blackout;
-pub mod clipboard;
-pub mod late_binding;
 pub mod lesson;
-pub mod node_death;
+pub mod lessons;
 pub mod page;
-pub mod parts;
-pub mod presses;
-pub mod quorum;
-pub mod reclaim;
-pub mod rule_book;
 pub mod style;
-pub mod terminal;
-pub mod volumes;
 pub mod why;

@@ -1,18 +1,31 @@
-//! The page, as the browser starts it.
+//! The browser entry point of the page.
 
 use gloo::utils::{document, document_element};
+use tsunagu_i18n::Lang;
 use tsunagu_web::page::{Page, PageProps, Route, THEMES};
-use tsunagu_words::Lang;
 use yew::Renderer;
 
 fn main() {
     let root = document_element();
-    // `first.js` has told the root what the reader prefers, before anything was seen.
+    // `preferences.js` sets these attributes on the root element before the first paint.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
-    let asked = root.get_attribute("data-theme").unwrap_or_default();
-    let theme = THEMES.into_iter().find(|theme| *theme == asked).unwrap_or(THEMES[0]);
-    let place = document().get_element_by_id("tsunagu").expect("index.html has the place");
-    // The first picture stands there already, and looks the same.
-    place.set_inner_html("");
-    Renderer::<Page>::with_root_and_props(place, PageProps { lang, theme, route: Route::now() }).render();
+    let requested = root.get_attribute("data-theme").unwrap_or_default();
+    let theme = THEMES
+        .into_iter()
+        .find(|theme| *theme == requested)
+        .unwrap_or(THEMES[0]);
+    let mount_point = document()
+        .get_element_by_id("tsunagu")
+        .expect("index.html should contain #tsunagu");
+    // Clear the prerendered HTML, which looks the same as the first render.
+    mount_point.set_inner_html("");
+    Renderer::<Page>::with_root_and_props(
+        mount_point,
+        PageProps {
+            lang,
+            theme,
+            route: Route::current(),
+        },
+    )
+    .render();
 }

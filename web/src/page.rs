@@ -1,91 +1,112 @@
-//! The page around the lessons: where one is, in which language, how bright.
+//! The page around the lessons: routing, language and theme.
 
-use crate::article::{ARTICLES, Article, article};
-use crate::lesson::{LESSONS, LessonEvent, LessonView};
-use crate::parts::Brand;
-use crate::parts::Terminal;
-use crate::terminal;
-use crate::why::{Why, linked, preload};
+use crate::article::{Article, article};
+use crate::lesson::LessonEvent;
+use crate::lessons::{ARTICLES, LESSONS, LessonView, terminal};
+use crate::why::{Why, preload, text_from_fragment};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use tsunagu_words::{Lang, Listing, bad_link, why};
+use tsunagu_i18n::{Lang, Listing, invalid_link, why};
+use tsunagu_ui::components::{Brand, Terminal};
 use yew::prelude::*;
 
-/// What [`Page`] is given.
+/// Properties for [`Page`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PageProps {
-    /// The language at first.
+    /// The initial language.
     pub lang: Lang,
-    /// The theme at first: one of [`THEMES`].
+    /// The initial theme, one of [`THEMES`].
     #[prop_or("auto")]
     pub theme: &'static str,
-    /// Where it begins.
+    /// The initial route.
     #[prop_or_default]
     pub route: Route,
 }
 
-/// What can be chosen: as the host's system has it, or always one of the two.
+/// The available themes. `auto` follows the system setting.
 pub const THEMES: [&str; 3] = ["auto", "light", "dark"];
 
-/// What the part of an address behind `#` names.
+/// A route, parsed from the URL fragment.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Route {
     /// The front page.
     #[default]
     Front,
-    /// The field for a paste, alone.
+    /// The diagnosis input on its own.
     Why {
-        /// The permalink code of a lesson whose present stands in the field; empty: nothing does.
+        /// The permalink code of a lesson state whose terminal output prefills the input, or an
+        /// empty string.
         code: String,
     },
-    /// The field with what a link to an answer holds.
+    /// The diagnosis input, prefilled from a shared link.
     Shared {
-        /// All that stands behind `#`.
+        /// The whole URL fragment.
         fragment: String,
     },
-    /// A lesson by its name, or by a permalink code.
+    /// A lesson, by slug or by permalink code.
     Lesson {
-        /// Its name; empty when the code says it.
+        /// The slug, or an empty string if the code names the lesson.
         lesson: String,
-        /// A permalink code, or nothing.
+        /// A permalink code, or an empty string.
         state: String,
     },
 }
 
 impl Route {
-    /// Reads it. What is not known shows the first lesson, which says so.
+    /// Parses a URL fragment. An unknown name routes to the first lesson, which shows a notice.
     #[must_use]
-    pub fn read(fragment: &str) -> Route {
+    pub fn parse(fragment: &str) -> Route {
         let fragment = fragment.trim_start_matches('#');
         if let Some(code) = fragment.strip_prefix("why.") {
-            return Route::Why { code: code.to_owned() };
+            return Route::Why {
+                code: code.to_owned(),
+            };
         }
         if fragment.starts_with("why=") {
-            return Route::Shared { fragment: fragment.to_owned() };
+            return Route::Shared {
+                fragment: fragment.to_owned(),
+            };
         }
-        // What stands behind `=` is read by whoever it is for.
+        // Anything after `=` is parsed by the component that it is meant for.
         match fragment.split('=').next().unwrap_or_default() {
             "" => Route::Front,
-            // A story of one's own was a lesson once; what its reader wants is here now.
-            "why" | "own-case" => Route::Why { code: String::new() },
-            code if code.starts_with("v1.own-case.") => Route::Why { code: String::new() },
-            code if code.contains('.') => Route::Lesson { lesson: String::new(), state: code.to_owned() },
-            name => Route::Lesson { lesson: name.to_owned(), state: String::new() },
+            // The former `own-case` lesson redirects to the diagnosis input.
+            "why" | "own-case" => Route::Why {
+                code: String::new(),
+            },
+            code if code.starts_with("v1.own-case.") => Route::Why {
+                code: String::new(),
+            },
+            code if code.contains('.') => Route::Lesson {
+                lesson: String::new(),
+                state: code.to_owned(),
+            },
+            name => Route::Lesson {
+                lesson: name.to_owned(),
+                state: String::new(),
+            },
         }
     }
 
-    /// The one that the browser is at. Links of old name the lesson in the query.
+    /// Returns the browser's current route. Legacy links name the lesson in the query string.
     #[must_use]
-    pub fn now() -> Route {
+    pub fn current() -> Route {
         let location = window().location();
         let fragment = location.hash().unwrap_or_default();
         let query = location.search().unwrap_or_default();
-        let asked = query.trim_start_matches('?').split('&').find_map(|pair| pair.strip_prefix("lesson="));
-        Route::read(if fragment.is_empty() { asked.unwrap_or_default() } else { &fragment })
+        let requested = query
+            .trim_start_matches('?')
+            .split('&')
+            .find_map(|pair| pair.strip_prefix("lesson="));
+        Route::parse(if fragment.is_empty() {
+            requested.unwrap_or_default()
+        } else {
+            &fragment
+        })
     }
 }
 
-/// The whole page.
+/// The root component of the page.
 #[component]
 pub fn Page(props: &PageProps) -> Html {
     let route = use_state(|| props.route.clone());
@@ -96,7 +117,7 @@ pub fn Page(props: &PageProps) -> Html {
         move |()| {
             preload();
             let listener = EventListener::new(&window(), "hashchange", move |_| {
-                route.set(Route::now());
+                route.set(Route::current());
                 window().scroll_to_with_x_and_y(0.0, 0.0);
             });
             move || drop(listener)
@@ -104,7 +125,7 @@ pub fn Page(props: &PageProps) -> Html {
     });
     use_effect_with((*lang, *theme, route.clone()), |(lang, theme, route)| {
         let root = document_element();
-        // Both are only told to the root: there is nothing to do where that fails.
+        // These only set attributes on the root element, so failures are ignored.
         let _ = root.set_attribute("lang", lang.tag());
         let _ = root.set_attribute("data-theme", theme);
         document().set_title(&title(route, *lang));
@@ -114,35 +135,38 @@ pub fn Page(props: &PageProps) -> Html {
             let _ = window().location().set_hash(lesson);
         }
     });
-    let lang_now = *lang;
-    let terminal = use_callback((), |code: AttrValue, ()| terminal::shows(&code));
-    let other = match lang_now {
+    let current_lang = *lang;
+    let terminal = use_callback((), |code: AttrValue, ()| terminal::has_output(&code));
+    let other = match current_lang {
         Lang::Ja => Lang::En,
         Lang::En => Lang::Ja,
     };
-    let speak = Callback::from(move |_: MouseEvent| {
-        remember("lang", other.tag());
+    let toggle_lang = Callback::from(move |_: MouseEvent| {
+        save_preference("lang", other.tag());
         lang.set(other);
     });
-    let shine = {
+    let cycle_theme = {
         let theme = theme.clone();
         Callback::from(move |_: MouseEvent| {
-            let at = THEMES.iter().position(|&one| one == *theme).unwrap_or(0);
-            let next = THEMES[(at + 1) % THEMES.len()];
-            remember("theme", next);
+            let index = THEMES
+                .iter()
+                .position(|&candidate| candidate == *theme)
+                .unwrap_or(0);
+            let next = THEMES[(index + 1) % THEMES.len()];
+            save_preference("theme", next);
             theme.set(next);
         })
     };
-    let lang = lang_now;
+    let lang = current_lang;
     html! {
-        <div class={classes!("page", shown(&route).is_none().then_some("wide"))}>
+        <div class={classes!("page", article_for(&route).is_none().then_some("wide"))}>
             <header class="banner">
                 <Brand href="#" />
-                <a href="#why">{ why::Label::Short.text(lang) }</a>
-                <button type="button" data-control="theme" data-value={*theme} onclick={shine}>
-                    { [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][THEMES.iter().position(|&one| one == *theme).unwrap_or(0)].text(lang) }
+                <a href="#why">{ why::Label::NavLink.text(lang) }</a>
+                <button type="button" data-control="theme" data-value={*theme} onclick={cycle_theme}>
+                    { [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][THEMES.iter().position(|&candidate| candidate == *theme).unwrap_or(0)].text(lang) }
                 </button>
-                <button type="button" data-control="lang" data-value={lang.tag()} lang={other.tag()} onclick={speak}>
+                <button type="button" data-control="lang" data-value={lang.tag()} lang={other.tag()} onclick={toggle_lang}>
                     { Listing::Language.text(other) }
                 </button>
             </header>
@@ -163,24 +187,24 @@ pub fn Page(props: &PageProps) -> Html {
                                     <Why key="stuck" {lang} />
                                 </>
                             },
-                            Route::Why { code } if code.is_empty() => answered(Ok(None), lang),
+                            Route::Why { code } if code.is_empty() => diagnosis_view(Ok(None), lang),
                             Route::Why { code } => html! {
                                 <>
                                     if let Some(caveat) = terminal::caveat(code) {
                                         <p class="notice">{ caveat.text(lang) }</p>
                                     }
-                                    { answered(terminal::shown(code).map_err(|bad| bad_link(&bad, lang)), lang) }
+                                    { diagnosis_view(terminal::output(code).map_err(|error| invalid_link(&error, lang)), lang) }
                                 </>
                             },
                             Route::Shared { fragment } => {
-                                let damaged = || why::Label::Damaged.text(lang).to_owned();
-                                answered(linked(fragment).map(Some).ok_or_else(damaged), lang)
+                                let damaged = || why::Label::InvalidLink.text(lang).to_owned();
+                                diagnosis_view(text_from_fragment(fragment).map(Some).ok_or_else(damaged), lang)
                             }
                             Route::Lesson { lesson, state } => html! {
                                 <>
-                                    <h1 class="unseen">{ for shown(&route).map(|lesson| lesson.question.text(lang)) }</h1>
+                                    <h1 class="unseen">{ for article_for(&route).map(|lesson| lesson.question.text(lang)) }</h1>
                                     <LessonView key="lesson" lesson={lesson.clone()} state={state.clone()} {lang} {on_event} />
-                                    { for shown(&route).map(|lesson| article(lesson, lang)) }
+                                    { for article_for(&route).map(|lesson| article(lesson, lang)) }
                                 </>
                             },
                         }
@@ -188,17 +212,17 @@ pub fn Page(props: &PageProps) -> Html {
                 </ContextProvider<Terminal>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
-                    { for ARTICLES.iter().map(|one| card(one, shown(&route).is_some_and(|shown| shown.lesson.slug == one.lesson.slug), lang)) }
+                    { for ARTICLES.iter().map(|candidate| card(candidate, article_for(&route).is_some_and(|current| current.lesson.slug == candidate.lesson.slug), lang)) }
                 </nav>
             </main>
         </div>
     }
 }
 
-/// The field, and in it the text that the address leads to; or above it, why there is none.
-fn answered(shown: Result<Option<String>, String>, lang: Lang) -> Html {
-    let notice = shown.as_ref().err().cloned();
-    let text = shown.ok().flatten().unwrap_or_default();
+/// Renders the diagnosis input, prefilled from the URL. If that failed, shows the error above it.
+fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
+    let notice = input.as_ref().err().cloned();
+    let text = input.ok().flatten().unwrap_or_default();
     html! {
         <>
             if let Some(notice) = notice {
@@ -210,8 +234,17 @@ fn answered(shown: Result<Option<String>, String>, lang: Lang) -> Html {
     }
 }
 
-/// A lesson to go to: its question, and what it is called.
-fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, lang: Lang) -> Html {
+/// Renders a link to a lesson, with its title and question.
+fn card(
+    Article {
+        lesson,
+        thumbnail,
+        question,
+        ..
+    }: &Article,
+    current: bool,
+    lang: Lang,
+) -> Html {
     html! {
         <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
             { Html::from_html_unchecked((*thumbnail).into()) }
@@ -221,23 +254,31 @@ fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, la
     }
 }
 
-/// The lesson that a route leads to.
-fn shown(route: &Route) -> Option<&'static Article> {
-    let Route::Lesson { lesson, state } = route else { return None };
+/// Returns the article of the lesson that a route leads to.
+fn article_for(route: &Route) -> Option<&'static Article> {
+    let Route::Lesson { lesson, state } = route else {
+        return None;
+    };
     let name = state.split('.').nth(1).unwrap_or(lesson);
-    Some(ARTICLES.iter().find(|one| one.lesson.slug == name).unwrap_or(&ARTICLES[0]))
+    Some(
+        ARTICLES
+            .iter()
+            .find(|candidate| candidate.lesson.slug == name)
+            .unwrap_or(&ARTICLES[0]),
+    )
 }
 
 fn title(route: &Route, lang: Lang) -> String {
     let title = match route {
         Route::Why { .. } | Route::Shared { .. } => Some(why::Label::Title.text(lang)),
-        route => shown(route).map(|one| (one.lesson.title)(lang)),
+        route => article_for(route).map(|candidate| (candidate.lesson.title)(lang)),
     };
     title.map_or("Tsunagu".to_owned(), |title| format!("{title} — Tsunagu"))
 }
 
-/// Keeps a choice for the next visit. Where storage is forbidden it lasts as long as the page.
-fn remember(key: &str, value: &str) {
+/// Saves a preference for the next visit. If local storage is blocked, it lasts only until the page
+/// is closed.
+fn save_preference(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.set_item(&format!("tsunagu.{key}"), value);
     }
@@ -248,12 +289,25 @@ mod tests {
     use super::Route;
 
     #[test]
-    fn the_fragment_names_a_lesson_or_holds_a_link() {
-        let lesson = |lesson: &str, state: &str| Route::Lesson { lesson: lesson.into(), state: state.into() };
-        assert_eq!(Route::read(""), Route::Front);
-        assert_eq!(Route::read("#why=NAME+READY"), Route::Shared { fragment: "why=NAME+READY".into() });
-        assert_eq!(Route::read("#quorum"), lesson("quorum", ""));
-        assert_eq!(Route::read("#v1.volumes.x"), lesson("", "v1.volumes.x"));
-        assert_eq!(Route::read("#why.v1.volumes.x"), Route::Why { code: "v1.volumes.x".into() });
+    fn fragment_parses_to_a_lesson_or_permalink() {
+        let lesson = |lesson: &str, state: &str| Route::Lesson {
+            lesson: lesson.into(),
+            state: state.into(),
+        };
+        assert_eq!(Route::parse(""), Route::Front);
+        assert_eq!(
+            Route::parse("#why=NAME+READY"),
+            Route::Shared {
+                fragment: "why=NAME+READY".into()
+            }
+        );
+        assert_eq!(Route::parse("#quorum"), lesson("quorum", ""));
+        assert_eq!(Route::parse("#v1.volumes.x"), lesson("", "v1.volumes.x"));
+        assert_eq!(
+            Route::parse("#why.v1.volumes.x"),
+            Route::Why {
+                code: "v1.volumes.x".into()
+            }
+        );
     }
 }

@@ -1,17 +1,19 @@
-//! The style of everything, for a page or a shadow root.
+//! The stylesheet of the lessons.
 
-/// Each part's rules stand beside it.
-pub const STYLE: &str = concat!(
-    include_str!("base.css"),
-    include_str!("parts/parts.css"),
-    include_str!("volumes/volumes.css"),
-    include_str!("blackout/blackout.css"),
-    include_str!("quorum/quorum.css"),
-    include_str!("rule_book/rule_book.css"),
-    include_str!("reclaim/reclaim.css"),
-    include_str!("late_binding/late_binding.css"),
-    include_str!("node_death/node-death.css"),
-);
+use tsunagu_ui::style::BASE_STYLE;
 
-/// What only the page has.
-pub const PAGE_STYLE: &str = concat!(include_str!("page.css"), include_str!("why/why.css"));
+/// The CSS for the shared components and all lessons. Works in a page and in a shadow root.
+#[must_use]
+pub fn stylesheet() -> String {
+    [
+        BASE_STYLE,
+        include_str!("lessons/volumes/volumes.css"),
+        include_str!("lessons/blackout/blackout.css"),
+        include_str!("lessons/quorum/quorum.css"),
+        include_str!("lessons/rule_book/rule_book.css"),
+        include_str!("lessons/reclaim/reclaim.css"),
+        include_str!("lessons/late_binding/late_binding.css"),
+        include_str!("lessons/node_death/node_death.css"),
+    ]
+    .concat()
+}

@@ -1,128 +1,382 @@
-//! Every check there is, the quick ones first. `.ci/run` runs them all, and nothing else.
+//! `cargo xtask test`: every check that CI runs.
+//!
+//! The checks run in two stages. Each stage has two lanes that run in parallel, because link-time
+//! optimization and the end-to-end tests each keep only about one core busy.
 
-use crate::tools::{self, BARE, BINDGEN, MDBOOK, TRUNK, WASM_PACK};
+use crate::process::{self, workspace_root};
+use crate::tools::Requirement;
 use anyhow::{Context, Result, bail};
-use std::{
-    io::{BufRead, BufReader},
-    process::{Stdio, exit},
-    time::Instant,
-};
+use std::fs::{self, File};
+use std::process::{Command, ExitCode};
+use std::thread;
+use std::time::{Duration, Instant};
 
-/// Name and command line.
-const CHECKS: [(&str, &str); 12] = [
-    ("fmt", "cargo fmt --all --check"),
-    ("clippy", "cargo clippy --workspace --all-targets -- -D warnings"),
-    (
-        "clippy-wasm",
-        "cargo clippy --package tsunagu-web --package tsunagu-embed --lib --bins --target wasm32-unknown-unknown -- -D warnings",
-    ),
-    ("no-std", "cargo build --package tsunagu-model --target thumbv7em-none-eabi"),
-    ("doc", "cargo doc --workspace --no-deps"),
-    (TESTS[0], "cargo test --workspace --no-fail-fast"),
-    (TESTS[1], "wasm-pack test --headless --chrome --mode no-install crates/model"),
-    (TESTS[2], "wasm-pack test --headless --chrome --mode no-install web/embed"),
-    ("page", "cargo xtask build"),
-    ("embed", "cargo xtask embed"),
-    (TESTS[3], "node tests/run.mjs"),
-    // They wait more than they work, so more of them run at once than there are cores.
-    (CLUSTER, "cargo test --workspace --no-fail-fast --test cluster* -- --ignored --test-threads 16"),
+/// How often a running check reports its latest line of output.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+/// A command that must succeed.
+struct Check {
+    name: &'static str,
+    command: &'static str,
+    /// Arguments that are appended unless `--full` is given.
+    short_args: &'static str,
+    requires: &'static [Requirement],
+    /// The checks that build what this one tests.
+    depends_on: &'static [&'static str],
+    /// Whether the command reports test counts. Such a check fails if it ran no test.
+    runs_tests: bool,
+}
+
+impl Check {
+    const fn new(name: &'static str, command: &'static str) -> Check {
+        Check {
+            name,
+            command,
+            short_args: "",
+            requires: &[],
+            depends_on: &[],
+            runs_tests: false,
+        }
+    }
+
+    const fn tests(name: &'static str, command: &'static str) -> Check {
+        Check {
+            runs_tests: true,
+            ..Check::new(name, command)
+        }
+    }
+
+    const fn requires(self, requires: &'static [Requirement]) -> Check {
+        Check { requires, ..self }
+    }
+}
+
+/// Checks that run one after another.
+type Lane = &'static [Check];
+
+const WASM_TEST_TOOLS: &[Requirement] = &[
+    Requirement::WasmPack,
+    Requirement::Chrome,
+    Requirement::ChromeDriver,
 ];
 
-/// Those that say how many tests ran. One that ran none has failed.
-const TESTS: [&str; 5] = ["test", "wasm-model", "wasm-element", "browser", CLUSTER];
+const NATIVE: Lane = &[
+    Check::new("fmt", "cargo fmt --all --check"),
+    Check::tests("test", "cargo test --workspace --no-fail-fast"),
+    Check::new(
+        "clippy",
+        "cargo clippy --workspace --all-targets -- -D warnings",
+    ),
+    Check::new("doc", "cargo doc --workspace --no-deps"),
+];
 
-/// The tests on a real control plane, whose programs cannot be had everywhere.
-const CLUSTER: &str = "cluster";
+const WASM: Lane = &[
+    Check::new("page", "cargo xtask build").requires(&[Requirement::Trunk]),
+    Check::new("embed", "cargo xtask embed").requires(&[Requirement::WasmPack]),
+    Check::new(
+        "no-std",
+        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+    )
+    .requires(&[Requirement::BareMetalTarget]),
+    Check::new(
+        "clippy-wasm",
+        "cargo clippy --package tsunagu-web --package tsunagu-embed --lib --bins \
+         --target wasm32-unknown-unknown -- -D warnings",
+    )
+    .requires(&[Requirement::WasmTarget]),
+    Check::tests(
+        "wasm-model",
+        "wasm-pack test --headless --chrome --mode no-install crates/lessons",
+    )
+    .requires(WASM_TEST_TOOLS),
+    Check::tests(
+        "wasm-element",
+        "wasm-pack test --headless --chrome --mode no-install web/embed",
+    )
+    .requires(WASM_TEST_TOOLS),
+];
 
-/// Runs all checks, or those that are named; one that fails does not keep the others from running.
-pub(crate) fn run(names: &[&str]) -> Result<()> {
-    if let Some(other) = names.iter().find(|name| CHECKS.iter().all(|(known, _)| known != *name)) {
-        bail!("there is no check {other}; there are {}", CHECKS.map(|(name, _)| name).join(", "));
+const BROWSER: Lane = &[Check {
+    depends_on: &["page", "embed"],
+    ..Check::tests("browser", "node tests/run.mjs").requires(&[
+        Requirement::NodePackages,
+        Requirement::Chrome,
+        Requirement::Firefox,
+        Requirement::MdBook,
+    ])
+}];
+
+/// The tests on a real control plane. They mostly wait, so they use more threads than cores.
+/// Those named `slow_*` wait for the node controller's timers and run only with `--full`.
+const CLUSTER: Lane = &[Check {
+    short_args: "--skip slow_",
+    ..Check::tests(
+        "cluster",
+        "cargo test --workspace --no-fail-fast --test cluster* -- --ignored --test-threads 16",
+    )
+}];
+
+const STAGES: [[Lane; 2]; 2] = [[NATIVE, WASM], [BROWSER, CLUSTER]];
+
+/// Numbers of tests. A check without tests counts as one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Counts {
+    passed: u32,
+    failed: u32,
+}
+
+/// The result of one check.
+struct Outcome {
+    name: &'static str,
+    counts: Counts,
+    /// The check's row in the final table.
+    summary: String,
+}
+
+/// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
+///
+/// With `--full`, the exploration, fuzz and cluster tests run in their long form. The last line of
+/// output is `N passed, M failed`.
+///
+/// # Errors
+/// If a name is unknown, a required tool cannot be installed, or a command cannot be started.
+pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
+    if args.iter().any(|arg| matches!(*arg, "--help" | "-h")) {
+        let names = select(&[])?.join(", ");
+        println!("Usage: cargo xtask test [--full] [CHECK…]\n\nChecks: {names}");
+        return Ok(ExitCode::SUCCESS);
     }
-    if names != [CLUSTER] {
-        tools::set_up(&[TRUNK, BINDGEN, WASM_PACK, MDBOOK])?;
-        tools::set_up_target(BARE)?;
-        tools::set_up_browser()?;
+    let full = args.contains(&"--full");
+    let names: Vec<&str> = args
+        .iter()
+        .copied()
+        .filter(|arg| *arg != "--full")
+        .collect();
+    let selected = select(&names)?;
+    for check in all_checks().filter(|check| selected.contains(&check.name)) {
+        Requirement::install_all(check.requires)?;
     }
-    let mut report = String::new();
-    let (mut passed, mut failed) = (0, 0);
-    for (name, line) in CHECKS.iter().filter(|(name, _)| names.is_empty() || names.contains(name)) {
-        println!("\n--- {name}: {line}");
-        let start = Instant::now();
-        if *name == CLUSTER
-            && let Some(reason) = no_cluster()
-        {
-            report += &format!("{name:12} skipped: {reason}\n");
-            continue;
+
+    let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
+        let checks = lane.iter().filter(|check| selected.contains(&check.name));
+        checks
+            .map(
+                |check| match skip(check, earlier, names.contains(&check.name)) {
+                    Some(outcome) => Ok(outcome),
+                    None => run_check(check, full),
+                },
+            )
+            .collect()
+    };
+    let mut outcomes = Vec::new();
+    for [first, second] in STAGES {
+        let (first, second) = thread::scope(|scope| {
+            let second = scope.spawn(|| run_lane(second, &outcomes));
+            (
+                run_lane(first, &outcomes),
+                second.join().expect("a lane panicked"),
+            )
+        });
+        outcomes.extend(first?.into_iter().chain(second?));
+    }
+
+    println!();
+    for outcome in &outcomes {
+        println!("{}", outcome.summary);
+    }
+    let passed: u32 = outcomes.iter().map(|outcome| outcome.counts.passed).sum();
+    let failed: u32 = outcomes.iter().map(|outcome| outcome.counts.failed).sum();
+    println!("\n{passed} passed, {failed} failed");
+    Ok(ExitCode::from(u8::from(failed > 0)))
+}
+
+fn all_checks() -> impl Iterator<Item = &'static Check> {
+    STAGES.into_iter().flatten().flatten()
+}
+
+/// Returns the given check names plus their dependencies, or all names if none is given.
+fn select(names: &[&str]) -> Result<Vec<&'static str>> {
+    let known: Vec<&str> = all_checks().map(|check| check.name).collect();
+    if names.is_empty() {
+        return Ok(known);
+    }
+    let mut selected = Vec::new();
+    for name in names {
+        let Some(check) = all_checks().find(|check| check.name == *name) else {
+            bail!(
+                "unknown check `{name}`; expected one of {}",
+                known.join(", ")
+            );
+        };
+        selected.extend(check.depends_on);
+        selected.push(check.name);
+    }
+    Ok(selected)
+}
+
+/// Returns the outcome of a check that cannot run, or `None` if it can.
+///
+/// A missing control plane is a failure only if the user asked for that check by name.
+fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> {
+    let name = check.name;
+    let failed_dependency = earlier
+        .iter()
+        .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
+    let (reason, is_failure) = match failed_dependency {
+        Some(dependency) => (format!("{} failed", dependency.name), true),
+        None if name == "cluster" => (missing_control_plane()?, requested),
+        None => return None,
+    };
+    Some(Outcome {
+        name,
+        counts: Counts {
+            passed: 0,
+            failed: is_failure.into(),
+        },
+        summary: format!("{name:12} skipped: {reason}"),
+    })
+}
+
+/// Runs a check with its output in `target/checks/NAME.log`, which is printed if it fails.
+fn run_check(check: &Check, full: bool) -> Result<Outcome> {
+    let name = check.name;
+    println!("[{name}] {}", check.command);
+    let mut command = process::command(check.command);
+    command.env("RUSTDOCFLAGS", "-D warnings");
+    if full {
+        command.env("TSUNAGU_FULL", "1");
+    } else {
+        command.args(check.short_args.split_whitespace());
+    }
+    let start = Instant::now();
+    let (succeeded, log) = run_logged(name, command)?;
+    let counts = count_tests(&log, succeeded, check.runs_tests);
+    let summary = format!(
+        "{name:12} {:>6} passed {:>4} failed {:>5} s",
+        counts.passed,
+        counts.failed,
+        start.elapsed().as_secs()
+    );
+    let details = if counts.failed > 0 { log.as_str() } else { "" };
+    println!("{details}{summary}");
+    Ok(Outcome {
+        name,
+        counts,
+        summary,
+    })
+}
+
+/// Runs a command and reports its progress. Returns whether it succeeded, and its output.
+fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
+    let directory = workspace_root().join("target/checks");
+    fs::create_dir_all(&directory)?;
+    let path = directory.join(format!("{name}.log"));
+    let file = File::create(&path).with_context(|| format!("cannot create {}", path.display()))?;
+    let read_log = || fs::read(&path).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+
+    command.stdout(file.try_clone()?).stderr(file);
+    let mut child = command
+        .spawn()
+        .with_context(|| format!("cannot start {command:?}"))?;
+    let mut reported = Instant::now();
+    loop {
+        if let Some(status) = child.try_wait()? {
+            return Ok((status.success(), read_log()?));
         }
-        let (good, bad) = check(name, line)?;
-        passed += good;
-        failed += bad;
-        report += &format!("{name:12} {good:>6} passed {bad:>4} failed {:>5} s\n", start.elapsed().as_secs());
-    }
-    println!("\n{report}\n{passed} passed, {failed} failed");
-    if failed > 0 {
-        // Without another word: the line above is the last.
-        exit(1);
-    }
-    Ok(())
-}
-
-/// Why no control plane can be had. A lab that does not compile gives no reason, and fails as a test.
-fn no_cluster() -> Option<String> {
-    // Without `--package` the dependencies are those that the tests have compiled.
-    tools::says("cargo run --bin tsunagu-lab -- missing").filter(|reason| !reason.is_empty())
-}
-
-/// How many tests passed and failed; what has no tests counts as one.
-fn check(name: &str, line: &str) -> Result<(u32, u32)> {
-    let mut child = tools::command(line).stdout(Stdio::piped()).spawn().with_context(|| line.to_owned())?;
-    let output = child.stdout.take().context("no output")?;
-    let (mut passed, mut failed) = (0, 0);
-    for line in BufReader::new(output).lines() {
-        let line = line?;
-        println!("{line}");
-        if let Some((good, bad)) = counts(&line) {
-            passed += good;
-            failed += bad;
+        if reported.elapsed() >= PROGRESS_INTERVAL {
+            reported = Instant::now();
+            let log = read_log()?;
+            println!(
+                "[{name}] {}",
+                log.trim().lines().last().unwrap_or("running").trim()
+            );
         }
+        thread::sleep(POLL_INTERVAL);
     }
-    let good = child.wait()?.success();
-    if !TESTS.contains(&name) {
-        return Ok((good.into(), (!good).into()));
-    }
-    let silent = failed == 0 && (!good || passed == 0);
-    Ok((passed, failed + u32::from(silent)))
 }
 
-/// Reads `test result: ok. 3 passed; 0 failed; …`, as Cargo prints it, and `3 passed, 0 failed`, as `tests/run.mjs` does.
-fn counts(line: &str) -> Option<(u32, u32)> {
+/// Returns why Kubernetes cannot be installed on this machine, if that is the case.
+///
+/// A lab that does not compile gives no reason, so its tests still run and fail.
+fn missing_control_plane() -> Option<String> {
+    // The tests build the lab's binary too. `cargo run` would compile it again with other features.
+    process::output("cargo test --workspace --no-run --test cluster*")?;
+    let lab = std::env::current_exe().ok()?.with_file_name("tsunagu-lab");
+    let output = Command::new(lab).arg("missing").output().ok()?;
+    let reason = String::from_utf8_lossy(&output.stdout).trim().to_owned();
+    (output.status.success() && !reason.is_empty()).then_some(reason)
+}
+
+/// Adds up the test counts in a log. A test suite that crashed or ran no test counts as a failure.
+fn count_tests(log: &str, succeeded: bool, runs_tests: bool) -> Counts {
+    if !runs_tests {
+        return Counts {
+            passed: succeeded.into(),
+            failed: (!succeeded).into(),
+        };
+    }
+    let mut total = Counts::default();
+    for counts in log.lines().filter_map(parse_counts) {
+        total.passed += counts.passed;
+        total.failed += counts.failed;
+    }
+    if total.failed == 0 && (!succeeded || total.passed == 0) {
+        total.failed = 1;
+    }
+    total
+}
+
+/// Parses Cargo's `test result: ok. 3 passed; 0 failed; …` or `tests/run.mjs`'s
+/// `3 passed, 0 failed`.
+fn parse_counts(line: &str) -> Option<Counts> {
     let line = line.trim();
     let line = line
         .strip_prefix("test result: ")
         .and_then(|rest| rest.split_once(". "))
         .map_or(line, |(_, rest)| rest);
-    match line.split([' ', ',', ';']).filter(|word| !word.is_empty()).collect::<Vec<_>>()[..] {
-        [passed, "passed", failed, "failed", ..] => Some((passed.parse().ok()?, failed.parse().ok()?)),
+    let words: Vec<&str> = line
+        .split([' ', ',', ';'])
+        .filter(|word| !word.is_empty())
+        .collect();
+    match words[..] {
+        [passed, "passed", failed, "failed", ..] => Some(Counts {
+            passed: passed.parse().ok()?,
+            failed: failed.parse().ok()?,
+        }),
         _ => None,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{check, counts};
+    use super::*;
 
-    #[test]
-    fn sums_are_read_and_the_lines_before_them_are_not() {
-        assert_eq!(counts("test result: FAILED. 3 passed; 1 failed; 0 ignored"), Some((3, 1)));
-        assert_eq!(counts("12 passed, 0 failed"), Some((12, 0)));
-        assert_eq!(counts("hosts: 12 passed, 0 failed (9 s)"), None);
+    fn counts(passed: u32, failed: u32) -> Counts {
+        Counts { passed, failed }
     }
 
     #[test]
-    fn a_suite_that_ran_no_test_has_failed() {
-        assert_eq!(check("browser", "echo 0 passed, 0 failed").ok(), Some((0, 1)));
-        assert_eq!(check("browser", "echo 2 passed, 0 failed").ok(), Some((2, 0)));
-        assert_eq!(check("fmt", "false").ok(), Some((0, 1)));
+    fn totals_are_counted_and_per_suite_lines_are_not() {
+        let log = "test result: FAILED. 3 passed; 1 failed; 0 ignored\n\
+                   hosts: 12 passed, 0 failed (9 s)\n\
+                   12 passed, 0 failed";
+        assert_eq!(count_tests(log, false, true), counts(15, 1));
+    }
+
+    #[test]
+    fn a_suite_that_ran_no_test_or_crashed_fails() {
+        assert_eq!(count_tests("0 passed, 0 failed", true, true), counts(0, 1));
+        assert_eq!(count_tests("2 passed, 0 failed", false, true), counts(2, 1));
+        assert_eq!(count_tests("2 passed, 0 failed", true, true), counts(2, 0));
+        assert_eq!(count_tests("", false, false), counts(0, 1));
+    }
+
+    #[test]
+    fn selecting_a_check_adds_only_its_dependencies() -> Result<()> {
+        assert_eq!(select(&["fmt"])?, ["fmt"]);
+        assert_eq!(select(&["browser"])?, ["page", "embed", "browser"]);
+        assert!(select(&["fnt"]).is_err());
+        Ok(())
     }
 }

@@ -1,89 +1,129 @@
-//! `cargo xtask`: what is needed beside Cargo and Trunk.
+//! `cargo xtask`: builds, serves and tests the project, and installs the tools that this needs.
 
 mod checks;
+mod process;
 mod tools;
 
 use anyhow::{Context, Result, bail};
-use std::{env, fs, net::TcpListener};
-use tools::{BINDGEN, TRUNK, WASM_PACK, root, run};
+use process::{run, run_command, workspace_root};
+use std::net::TcpListener;
+use std::process::{Command, ExitCode};
+use std::{env, fs};
+use tools::Requirement;
 
 const HELP: &str = "\
-cargo xtask serve            build the page, serve it and build it again after each change
-cargo xtask build            build the page into dist/page/
-cargo xtask embed            build what goes into other pages into dist/embed/
-cargo xtask test [CHECK…]    run all checks, or those that are named
-cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
-cargo xtask cluster record   play all stories on it, or those named after, and write docs/on-cluster.md
-cargo xtask cluster diff     test `why` and `what-if` against it on generated clusters (--help for options)
-cargo xtask bench            what a command, a press, a long paste and a large cluster cost
-All of them first set up what is missing.";
+Usage: cargo xtask COMMAND
 
-fn main() -> Result<()> {
-    let words: Vec<String> = env::args().skip(1).collect();
-    match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["serve"] => serve(),
-        ["build"] => build(),
-        ["embed"] => embed(),
-        ["test", ref checks @ ..] => checks::run(checks),
-        ["cluster", ref rest @ ..] => cluster(rest),
-        ["bench"] => bench(),
-        [] | ["help" | "--help" | "-h"] => {
-            println!("{HELP}");
-            Ok(())
-        }
-        _ => bail!("`{}` is not a command; there are\n{HELP}", words.join(" ")),
+Commands:
+  serve                   Serve the browser demo and rebuild it after each change
+  build                   Build the site into dist/page/
+  embed                   Build the embeddable component into dist/embed/
+  test [--full] [CHECK…]  Run all checks or the named ones; --full adds the long-running tests
+  story COMMAND           Run or explain story files, list rules, create links (see --help)
+  cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers
+  cluster record [FILE…]  Record stories on it and regenerate docs/on-cluster.md
+  cluster diff            Test `why` and `what-if` against it on generated clusters (see --help)
+  bench                   Run the benchmarks
+
+Each command first installs the tools that it needs.";
+
+fn main() -> Result<ExitCode> {
+    let args: Vec<String> = env::args().skip(1).collect();
+    match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["serve"] => serve()?,
+        ["build"] => build()?,
+        ["embed"] => embed()?,
+        ["test", ref args @ ..] => return checks::run(args),
+        ["story", ref args @ ..] => return story(args),
+        ["cluster", ref args @ ..] => cluster(args)?,
+        ["bench"] => bench()?,
+        [] | ["help" | "--help" | "-h"] | [_, "--help" | "-h"] => println!("{HELP}"),
+        _ => bail!("unknown command `{}`\n\n{HELP}", args.join(" ")),
     }
+    Ok(ExitCode::SUCCESS)
 }
 
-/// Trunk prints the address when the page is there.
+/// Serves the site on the first free port from 8080. Trunk prints the address once it is built.
 fn serve() -> Result<()> {
-    tools::set_up(&[TRUNK, BINDGEN])?;
-    let free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
-    let port = (8080..8100).find(free).context("the ports 8080 to 8099 are all in use")?;
+    Requirement::install_all(&[Requirement::Trunk])?;
+    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    let port = (8080..8100)
+        .find(is_free)
+        .context("ports 8080 to 8099 are all in use")?;
     run(&format!("trunk serve --skip-version-check --port {port}"))
 }
 
 fn build() -> Result<()> {
-    tools::set_up(&[TRUNK, BINDGEN])?;
+    Requirement::install_all(&[Requirement::Trunk])?;
     run("trunk build --skip-version-check")
 }
 
 fn embed() -> Result<()> {
-    tools::set_up(&[BINDGEN, WASM_PACK])?;
-    let out = root().join("dist/embed");
+    Requirement::install_all(&[Requirement::WasmPack])?;
+    let out = workspace_root().join("dist/embed");
     if out.exists() {
-        fs::remove_dir_all(&out).with_context(|| format!("cannot empty {}", out.display()))?;
+        fs::remove_dir_all(&out).with_context(|| format!("cannot remove {}", out.display()))?;
     }
     run(
-        "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack --mode no-install --out-dir ../../dist/embed",
+        "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
+         --mode no-install --out-dir ../../dist/embed",
     )?;
-    // It would keep the copied folder out of the book's repository.
-    fs::remove_file(out.join(".gitignore")).context("wasm-pack has left no .gitignore")?;
-    run("cargo run --quiet --profile prerender --package tsunagu-web --example prerender dist/embed")?;
-    for name in ["tsunagu.js", "vue.js", "index.html", "frame.js", "package.json"] {
-        fs::copy(root().join("web/embed").join(name), out.join(name)).with_context(|| name.to_owned())?;
+    // This file would keep a copy of the directory out of the book's repository.
+    fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
+    run("cargo run --profile prerender --package tsunagu-web --example prerender dist/embed")?;
+    for name in [
+        "tsunagu.js",
+        "vue.js",
+        "index.html",
+        "frame.js",
+        "package.json",
+    ] {
+        fs::copy(
+            workspace_root().join("web/embed").join(name),
+            out.join(name),
+        )
+        .with_context(|| format!("cannot copy web/embed/{name}"))?;
     }
-    println!("\ndist/embed/ is complete; docs/embedding.md says where it goes");
+    println!("\nBuilt dist/embed/. See docs/embedding.md for how to use it.");
     Ok(())
 }
 
-fn cluster(words: &[&str]) -> Result<()> {
-    if words.first() == Some(&"diff") && !words.iter().any(|word| word.starts_with("--binary")) {
+/// Runs a story command in the caller's working directory and returns its exit code.
+fn story(args: &[&str]) -> Result<ExitCode> {
+    let mut cargo = Command::new("cargo");
+    cargo.args(["run", "--package", "tsunagu-story-cli", "--manifest-path"]);
+    cargo.arg(workspace_root().join("Cargo.toml"));
+    if !args.contains(&"--on-cluster") {
+        // Avoids compiling a Kubernetes client.
+        cargo.arg("--no-default-features");
+    }
+    let status = cargo
+        .arg("--")
+        .args(args)
+        .status()
+        .context("cannot run cargo")?;
+    let code = status.code().and_then(|code| u8::try_from(code).ok());
+    Ok(ExitCode::from(code.unwrap_or(2)))
+}
+
+fn cluster(args: &[&str]) -> Result<()> {
+    if args.first() == Some(&"diff") && !args.iter().any(|arg| arg.starts_with("--binary")) {
         run("cargo build --package tsunagu")?;
     }
-    run(format!("cargo run --package tsunagu-lab -- {}", words.join(" ")).trim_end())?;
-    if words.first() == Some(&"record") {
-        run("env TSUNAGU_BLESS=1 cargo test --package tsunagu-lab --test recorded")?;
+    run_command(process::command("cargo run --package tsunagu-lab --").args(args))?;
+    if args.first() == Some(&"record") && !args.contains(&"--help") {
+        let mut regenerate = process::command("cargo test --package tsunagu-lab --test recorded");
+        run_command(regenerate.env("UPDATE_EXPECT", "1"))?;
     }
     Ok(())
 }
 
 fn bench() -> Result<()> {
+    Requirement::install_all(&[Requirement::NodePackages, Requirement::Chrome])?;
     run("cargo bench --package tsunagu-model --bench volume")?;
     embed()?;
-    tools::set_up_browser()?;
     run("node tests/bench.mjs")?;
     build()?;
     run("node tests/bench-why.mjs")?;
-    run("cargo bench --package tsunagu-why --package tsunagu --bench dump --bench watch")
+    run("cargo bench --package tsunagu-diagnose --package tsunagu --bench dump --bench watch")
 }

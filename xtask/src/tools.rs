@@ -1,154 +1,280 @@
-//! Programs that this machine may not have yet.
+//! Finds or installs the tools that the build and the tests need.
 
+use crate::process::{command, output, run, run_command, workspace_root};
 use anyhow::{Context, Result, bail, ensure};
-use std::{
-    env,
-    ffi::OsString,
-    fs,
-    path::{Path, PathBuf},
-    process::{Command, Stdio},
-};
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
 
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
-/// Has no std, so that a build for it proves `no_std`.
-pub(crate) const BARE: &str = "thumbv7em-none-eabi";
-
-/// A program that Cargo compiles once, into a cache that all checkouts share.
+/// Something that a command needs besides Rust.
 #[derive(Clone, Copy)]
-pub(crate) struct Tool {
-    program: &'static str,
-    package: &'static str,
-    /// Empty: the one of the library in Cargo.lock, whose exact partner it is.
-    version: &'static str,
+pub(crate) enum Requirement {
+    WasmTarget,
+    /// A target without `std`. Compiling for it proves that a crate is `no_std`.
+    BareMetalTarget,
+    /// Trunk, with wasm-bindgen and the wasm target.
+    Trunk,
+    /// wasm-pack, with wasm-bindgen and the wasm target.
+    WasmPack,
+    MdBook,
+    /// Node and the packages in `tests/package.json`.
+    NodePackages,
+    Chrome,
+    ChromeDriver,
+    Firefox,
 }
 
-pub(crate) const TRUNK: Tool = Tool { program: "trunk", package: "trunk", version: "0.21.14" };
-pub(crate) const BINDGEN: Tool = Tool { program: "wasm-bindgen", package: "wasm-bindgen-cli", version: "" };
-pub(crate) const WASM_PACK: Tool = Tool { program: "wasm-pack", package: "wasm-pack", version: "0.15.1" };
-pub(crate) const MDBOOK: Tool = Tool { program: "mdbook", package: "mdbook", version: "0.5.4" };
-
-impl Tool {
-    fn folder(self) -> Result<PathBuf> {
-        let version = match self.version {
-            "" => locked("wasm-bindgen")?,
-            version => version.to_owned(),
-        };
-        Ok(cache()?.join(format!("{}-{version}", self.package)))
+impl Requirement {
+    /// Installs those of `requirements` that are missing.
+    ///
+    /// # Errors
+    /// If one cannot be installed. The message says what to run.
+    pub(crate) fn install_all(requirements: &[Requirement]) -> Result<()> {
+        requirements
+            .iter()
+            .try_for_each(|requirement| requirement.install())
     }
 
     fn install(self) -> Result<()> {
-        let folder = self.folder()?;
-        if folder.join("bin").join(self.program).exists() {
-            return Ok(());
+        match self {
+            Requirement::WasmTarget => install_target("wasm32-unknown-unknown"),
+            Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
+            Requirement::Trunk => install_wasm_tool(&TRUNK),
+            Requirement::WasmPack => install_wasm_tool(&WASM_PACK),
+            Requirement::MdBook => MDBOOK.install(),
+            Requirement::NodePackages => install_node_packages(),
+            Requirement::Chrome => CHROME.install(),
+            Requirement::ChromeDriver => CHROMEDRIVER.install(),
+            Requirement::Firefox => FIREFOX.install(),
         }
-        // Trunk alone takes as long to compile as all else that the first page needs.
-        if self.program == TRUNK.program && says("micromamba --version").is_some() {
-            println!("Fetching {} from conda-forge, once", self.program);
-            let mut create =
-                command("micromamba create --yes --quiet --override-channels --channel conda-forge --prefix");
-            create.arg(&folder).arg(format!("{}={}", self.package, self.version));
-            if finish(create).is_ok() {
-                return Ok(());
-            }
-        }
-        println!("Compiling {}, once, for a few minutes", self.program);
-        let version = folder.to_string_lossy().rsplit('-').next().unwrap_or_default().to_owned();
-        // Without TLS and optimisation it takes a quarter of the time, and nobody waits for these programs.
-        // With newer dependencies Trunk does not compile; the lock file of wasm-bindgen-cli names one that is gone.
-        let locked = if self.version.is_empty() { "" } else { "--locked " };
-        let install =
-            format!("cargo install --quiet --debug --no-default-features {locked}{}@{version}", self.package);
-        let mut install = command(&install);
-        install.arg("--root").arg(&folder).env("CARGO_PROFILE_DEV_DEBUG", "0").env_remove("CARGO_TARGET_DIR");
-        finish(install)
     }
 }
 
-/// Gets what is missing of the browser's target and these tools.
-pub(crate) fn set_up(tools: &[Tool]) -> Result<()> {
-    set_up_target(WASM)?;
-    tools.iter().try_for_each(|tool| tool.install())
+/// A Rust tool at a pinned version, installed into a cache that all checkouts share.
+struct CargoTool {
+    binary: &'static str,
+    package: &'static str,
+    /// `None` for the version of the `wasm-bindgen` library in `Cargo.lock`.
+    version: Option<&'static str>,
 }
 
-pub(crate) fn set_up_target(target: &str) -> Result<()> {
-    let libraries = says(&format!("rustc --print target-libdir --target {target}"));
-    if libraries.is_some_and(|folder| Path::new(&folder).exists()) {
+const TRUNK: CargoTool = CargoTool {
+    binary: "trunk",
+    package: "trunk",
+    version: Some("0.21.14"),
+};
+const WASM_BINDGEN: CargoTool = CargoTool {
+    binary: "wasm-bindgen",
+    package: "wasm-bindgen-cli",
+    version: None,
+};
+const WASM_PACK: CargoTool = CargoTool {
+    binary: "wasm-pack",
+    package: "wasm-pack",
+    version: Some("0.15.1"),
+};
+const MDBOOK: CargoTool = CargoTool {
+    binary: "mdbook",
+    package: "mdbook",
+    version: Some("0.5.4"),
+};
+
+impl CargoTool {
+    fn version(&self) -> Result<String> {
+        match self.version {
+            Some(version) => Ok(version.to_owned()),
+            None => locked_version("wasm-bindgen"),
+        }
+    }
+
+    fn prefix(&self) -> Result<PathBuf> {
+        Ok(cache_dir()?.join(format!("{}-{}", self.package, self.version()?)))
+    }
+
+    fn install(&self) -> Result<()> {
+        let prefix = self.prefix()?;
+        if prefix.join("bin").join(self.binary).exists() {
+            return Ok(());
+        }
+        let package = self.package;
+        let version = self.version()?;
+
+        // Trunk takes as long to compile as the whole page, so prefer a prebuilt binary.
+        if package == TRUNK.package && output("micromamba --version").is_some() {
+            println!("Installing {package} {version} from conda-forge");
+            let mut create = command(
+                "micromamba create --yes --quiet --override-channels --channel conda-forge",
+            );
+            create
+                .arg("--prefix")
+                .arg(&prefix)
+                .arg(format!("{package}={version}"));
+            if run_command(&mut create).is_ok() {
+                return Ok(());
+            }
+        }
+
+        println!("Compiling {package} {version}. This takes a few minutes, once.");
+        // A debug build without TLS compiles in a quarter of the time and is fast enough.
+        let mut install = command("cargo install --debug --no-default-features");
+        // Trunk does not compile with newer dependencies, but the lock file of wasm-bindgen-cli
+        // refers to a version that is no longer available.
+        if self.version.is_some() {
+            install.arg("--locked");
+        }
+        install
+            .arg(format!("{package}@{version}"))
+            .arg("--root")
+            .arg(&prefix);
+        install
+            .env("CARGO_PROFILE_DEV_DEBUG", "0")
+            .env_remove("CARGO_TARGET_DIR");
+        run_command(&mut install)
+    }
+}
+
+/// A browser or browser driver, which comes from the operating system's package manager.
+struct SystemTool {
+    name: &'static str,
+    /// The environment variable that overrides the search and passes the result to the tests.
+    variable: &'static str,
+    /// Names on the `PATH`, and absolute paths on macOS.
+    candidates: &'static [&'static str],
+    debian_packages: &'static str,
+    homebrew_cask: &'static str,
+}
+
+const CHROME: SystemTool = SystemTool {
+    name: "Google Chrome or Chromium",
+    variable: "TSUNAGU_CHROMIUM",
+    candidates: &[
+        "chromium",
+        "google-chrome",
+        "google-chrome-stable",
+        "chromium-browser",
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+        "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    ],
+    debian_packages: "chromium fonts-noto-cjk",
+    homebrew_cask: "google-chrome",
+};
+
+const CHROMEDRIVER: SystemTool = SystemTool {
+    name: "chromedriver (of the same version as the browser)",
+    variable: "CHROMEDRIVER",
+    candidates: &["chromedriver"],
+    debian_packages: "chromium-driver",
+    homebrew_cask: "chromedriver",
+};
+
+const FIREFOX: SystemTool = SystemTool {
+    name: "Firefox",
+    variable: "TSUNAGU_FIREFOX",
+    candidates: &[
+        "firefox-esr",
+        "firefox",
+        "/Applications/Firefox.app/Contents/MacOS/firefox",
+    ],
+    debian_packages: "firefox-esr",
+    homebrew_cask: "firefox",
+};
+
+impl SystemTool {
+    fn find(&self) -> Option<OsString> {
+        env::var_os(self.variable).or_else(|| {
+            let path = self
+                .candidates
+                .iter()
+                .find_map(|candidate| which::which(candidate).ok());
+            path.map(PathBuf::into_os_string)
+        })
+    }
+
+    fn install(&self) -> Result<()> {
+        if self.find().is_some() {
+            return Ok(());
+        }
+        let apt_install = format!("apt-get install --yes --quiet {}", self.debian_packages);
+        if output("id -u").as_deref() == Some("0") && which::which("apt-get").is_ok() {
+            run("apt-get update --quiet")?;
+            return run(&apt_install);
+        }
+        bail!(
+            "{} was not found. Install it, or set {} to its path.\n  \
+             Debian: sudo {apt_install}\n  \
+             macOS:  brew install --cask {}",
+            self.name,
+            self.variable,
+            self.homebrew_cask
+        );
+    }
+}
+
+/// Returns the environment variables through which child processes find the tools.
+pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
+    let pinned = [TRUNK, WASM_BINDGEN, WASM_PACK, MDBOOK]
+        .into_iter()
+        .filter_map(|tool| Some(tool.prefix().ok()?.join("bin")));
+    let inherited = env::var_os("PATH").unwrap_or_default();
+    let path = env::join_paths(pinned.chain(env::split_paths(&inherited))).unwrap_or(inherited);
+
+    let browsers = [CHROME, FIREFOX]
+        .into_iter()
+        .filter_map(|tool| Some((tool.variable, tool.find()?)));
+    browsers.chain([("PATH", path)]).collect()
+}
+
+fn install_wasm_tool(tool: &CargoTool) -> Result<()> {
+    Requirement::WasmTarget.install()?;
+    WASM_BINDGEN.install()?;
+    tool.install()
+}
+
+fn install_target(target: &str) -> Result<()> {
+    let libraries = output(&format!("rustc --print target-libdir --target {target}"));
+    if libraries.is_some_and(|directory| Path::new(&directory).exists()) {
         return Ok(());
     }
     run(&format!("rustup target add {target}"))
 }
 
-/// What the tests in `tests/browser` need: npm packages, Chromium, its driver, Firefox and a Japanese font.
-pub(crate) fn set_up_browser() -> Result<()> {
-    let node = says("node --version").context("Node 20 or later is missing")?;
-    let major = node.trim_start_matches('v').split('.').next().and_then(|major| major.parse().ok());
-    ensure!(major.is_some_and(|major: u32| major >= 20), "Node {node} is too old: 20 or later is needed");
-    if !root().join("tests/node_modules/puppeteer-core").exists() {
-        run("npm ci --prefix tests --no-audit --no-fund")?;
-    }
-    let browser = env::var_os("TSUNAGU_CHROMIUM").is_some() || says("chromium --version").is_some();
-    let firefox = env::var_os("TSUNAGU_FIREFOX").is_some() || says("firefox-esr --version").is_some();
-    if browser && firefox && says("chromedriver --version").is_some() {
+fn install_node_packages() -> Result<()> {
+    let version =
+        output("node --version").context("Node was not found; install version 20 or later")?;
+    let major = version
+        .trim_start_matches('v')
+        .split('.')
+        .next()
+        .and_then(|major| major.parse().ok());
+    ensure!(
+        major.is_some_and(|major: u32| major >= 20),
+        "Node {version} is too old; install version 20 or later"
+    );
+    let modified = |path| {
+        fs::metadata(workspace_root().join(path))
+            .and_then(|file| file.modified())
+            .ok()
+    };
+    if modified("tests/node_modules/.package-lock.json") >= modified("tests/package-lock.json") {
         return Ok(());
     }
-    if says("id -u").as_deref() != Some("0") || says("apt-get --version").is_none() {
-        bail!("install Chromium, chromedriver of the same version, and firefox-esr (or set TSUNAGU_FIREFOX)");
+    run("npm ci --prefix tests --no-audit --no-fund")
+}
+
+fn cache_dir() -> Result<PathBuf> {
+    if let Some(directory) = env::var_os("TSUNAGU_CACHE") {
+        return Ok(workspace_root().join(directory));
     }
-    run("apt-get update --quiet")?;
-    run("apt-get install --yes --quiet chromium chromium-driver firefox-esr fonts-noto-cjk")
+    let home = env::home_dir().context("no home directory was found; set TSUNAGU_CACHE")?;
+    Ok(home.join(".cache/tsunagu"))
 }
 
-pub(crate) fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("xtask lies in the checkout")
-}
-
-/// Runs a command line in the checkout, with our tools before the machine's.
-pub(crate) fn run(line: &str) -> Result<()> {
-    finish(command(line))
-}
-
-fn finish(mut command: Command) -> Result<()> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let status = command.status().with_context(|| format!("cannot start {name}"))?;
-    ensure!(status.success(), "{command:?} ended with {status}");
-    Ok(())
-}
-
-/// What a program prints, if it is there and content.
-pub(crate) fn says(line: &str) -> Option<String> {
-    let output =
-        command(line).stderr(Stdio::null()).output().ok().filter(|output| output.status.success())?;
-    Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())
-}
-
-pub(crate) fn command(line: &str) -> Command {
-    let mut words = line.split(' ');
-    let mut command = Command::new(words.next().unwrap_or_default());
-    command.args(words).current_dir(root()).env("PATH", path());
-    // Trunk 0.21 takes NO_COLOR=1 for a malformed switch and stops.
-    command.env_remove("NO_COLOR");
-    command
-}
-
-fn path() -> OsString {
-    let ours = [TRUNK, BINDGEN, WASM_PACK, MDBOOK]
-        .into_iter()
-        .filter_map(|tool| Some(tool.folder().ok()?.join("bin")));
-    let old = env::var_os("PATH").unwrap_or_default();
-    env::join_paths(ours.chain(env::split_paths(&old))).unwrap_or(old)
-}
-
-fn cache() -> Result<PathBuf> {
-    match env::var_os("TSUNAGU_CACHE") {
-        Some(own) => Ok(root().join(own)),
-        None => Ok(env::home_dir().context("set TSUNAGU_CACHE: there is no home")?.join(".cache/tsunagu")),
-    }
-}
-
-/// The version of a package in Cargo.lock.
-fn locked(package: &str) -> Result<String> {
-    let lock = fs::read_to_string(root().join("Cargo.lock"))?;
+/// Returns the version of a package in `Cargo.lock`.
+fn locked_version(package: &str) -> Result<String> {
+    let lock = fs::read_to_string(workspace_root().join("Cargo.lock"))?;
     let entry = lock.split_once(&format!("name = \"{package}\"\nversion = \""));
     let version = entry.and_then(|(_, rest)| rest.split('"').next());
-    Ok(version.with_context(|| format!("Cargo.lock has no {package}"))?.to_owned())
+    Ok(version
+        .with_context(|| format!("{package} is not in Cargo.lock"))?
+        .to_owned())
 }

@@ -1,14 +1,13 @@
-//! What can be typed. The doc comments are the help.
+//! Command-line arguments. The doc comments are the `--help` text.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
+use tsunagu_i18n::Lang;
 use tsunagu_model::place::Name;
-use tsunagu_story::MODELS;
-use tsunagu_words::Lang;
 
-/// Storage in a cluster on its real rules: why a pod waits, stories, the rules themselves.
+/// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]
 #[command(name = "tsunagu", version, after_help = EXAMPLES)]
 pub(crate) struct Cli {
@@ -18,108 +17,59 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Say why a pod waits, when that ends, and what helps, from what kubectl said
+    /// Explain why a pod is stuck, whether it will recover, and how to fix it
     ///
-    /// Reads anything that kubectl or etcdctl prints: get, describe, events, YAML, JSON, logs, as
-    /// it is or copied from a chat, also from a pipe: kubectl describe pod | tsunagu why. Asked
-    /// about an object it looks at the cluster itself, and changes nothing. The exit code is 0 when
-    /// there is an answer, 1 when nothing in the input could be judged, and 2 when it could not be read.
+    /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs) from files or
+    /// standard input. Text copied from a chat works too. Given an object name, it queries the
+    /// cluster instead, read-only.
+    ///
+    /// Exit codes: 0 diagnosed, 1 nothing in the input could be diagnosed, 2 usage or input error.
     #[command(after_help = WHY)]
     Why(Why),
-    /// Show a cluster's disks and what waits for them in the browser, as it happens
+    /// Show a live view of a cluster's volumes and stuck workloads in the browser
     ///
-    /// Only reads. What happens is kept, so that one can go back in time and try each way out in
-    /// the model. Ends with Ctrl-C.
+    /// The cluster is never modified. Changes are recorded, so you can inspect earlier states and
+    /// simulate each fix. Press Ctrl-C to stop.
     #[command(after_help = WATCH)]
     Watch(Watch),
     /// Predict whether a drain, deletion, scaling or node failure is safe
     ///
-    /// The action is simulated; the cluster is only read. Exit codes: 0 safe, 1 unsafe (it fails, loses
-    /// data or leaves a pod stuck), 2 usage or input error, 3 cannot tell.
+    /// The action is simulated; the cluster is never modified.
+    ///
+    /// Exit codes: 0 safe, 1 unsafe (it fails, loses data or leaves a pod stuck), 2 usage or input
+    /// error, 3 inconclusive.
     #[command(after_help = WHAT_IF)]
     WhatIf(WhatIf),
-    /// Run stories and say which expectations do not hold
-    ///
-    /// The exit code is 0 when every expectation holds, 1 when one does not, and 2 when a file
-    /// cannot be read.
-    #[command(after_help = RUN)]
-    Run {
-        /// Story files; a folder stands for every .yaml, .yml and .json file in it, and - for
-        /// standard input
-        #[arg(required = true)]
-        files: Vec<PathBuf>,
-        /// Play them on a real control plane, in real time, and say where it departs from the model.
-        /// It is started on this machine; no cluster of yours is touched
-        #[arg(long)]
-        on_cluster: bool,
-        /// Leave out the stories that take longer there
-        #[arg(long, value_name = "MINUTES", default_value_t = 30, requires = "on_cluster")]
-        longest: u32,
-        /// Print the result as JSON
-        #[arg(long)]
-        json: bool,
-    },
-    /// Tell a story step by step: who acts, what happens or which rule refuses, how things stand
-    #[command(after_help = EXPLAIN)]
-    Explain {
-        /// A story file, or - for standard input
-        file: PathBuf,
-        #[command(flatten)]
-        spoken: Spoken,
-        /// Print the simulated time of each step, where the model has one
-        #[arg(long)]
-        time: bool,
-    },
-    /// List every rule: its name, its place in the order, its reason and where it is written
-    #[command(after_help = RULES)]
-    Rules {
-        /// Only the rules of this model
-        #[arg(long, value_parser = PossibleValuesParser::new(MODELS.iter().map(|entry| entry.name)))]
-        model: Option<String>,
-        /// Print the list as JSON
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        spoken: Spoken,
-    },
-    /// Make the link that opens a story in the page
-    #[command(after_help = LINK)]
-    Link {
-        /// A story file, or - for standard input
-        file: PathBuf,
-        /// The page's address; without it only the code that belongs after its #
-        #[arg(long, value_name = "URL")]
-        base: Option<String>,
-    },
-    /// Print a script that completes commands and options in a shell
+    /// Print a shell completion script
     #[command(after_help = COMPLETIONS)]
     Completions {
-        /// The shell
+        /// The shell to generate completions for
         shell: Shell,
     },
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct Why {
-    /// Files with what kubectl said, several are one situation, and - for standard input; or
-    /// objects in the cluster: pod/NAME, pvc/NAME, pv/NAME. Without any: standard input, and if
-    /// nothing is piped, everything that waits in the namespace
-    pub(crate) about: Vec<PathBuf>,
+    /// Files of kubectl output (- for standard input), or objects to diagnose (pod/NAME, pvc/NAME,
+    /// pv/NAME). Multiple files are combined. Defaults to standard input or, if nothing is piped,
+    /// to everything that is stuck in the namespace
+    #[arg(value_name = "TARGET", conflicts_with = "all_namespaces")]
+    pub(crate) targets: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Everything that waits in the whole cluster
-    #[arg(short = 'A', long, conflicts_with_all = ["namespace", "about"])]
+    /// Diagnose everything that is stuck in any namespace
+    #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
-    /// Print the answer as JSON
+    /// Print the diagnosis as JSON
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct Watch {
-    /// A saved recording, to look at instead of a cluster
+    /// A saved recording to view instead of a cluster
     #[arg(conflicts_with_all = ["namespace", "all_namespaces", "context", "kubeconfig", "save"])]
     pub(crate) file: Option<PathBuf>,
     #[command(flatten)]
@@ -127,20 +77,21 @@ pub(crate) struct Watch {
     /// Watch all namespaces
     #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
-    /// No page: print a line when something begins to wait (+), has a new outlook (~) or ceases to wait (-)
+    /// Instead of serving a web page, print a line when an object gets stuck (+), its diagnosis
+    /// changes (~) or it is no longer stuck (-)
     #[arg(long, conflicts_with = "port")]
     pub(crate) plain: bool,
-    /// Write the recording to this new file, every minute and at the end
+    /// Save the recording every minute and on exit; the file must not already exist
     #[arg(long, value_name = "FILE")]
     pub(crate) save: Option<PathBuf>,
-    /// The port on 127.0.0.1; 0 takes a free one
+    /// The port to listen on at 127.0.0.1; 0 picks a free port
     #[arg(long, default_value_t = 0)]
     pub(crate) port: u16,
-    /// Print the page's address without opening a browser
+    /// Print the URL without opening a browser
     #[arg(long)]
     pub(crate) no_open: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Args, Debug)]
@@ -149,108 +100,116 @@ pub(crate) struct WhatIf {
     pub(crate) verb: Verb,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Instead of the cluster: a recording of `watch`, or the output of kubectl get -o yaml; - for standard input
+    /// Read a `watch` recording or the output of kubectl get -o yaml instead of the cluster; - for
+    /// standard input
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) from: Option<PathBuf>,
-    /// Print the answer as JSON
+    /// Print the result as JSON
     #[arg(long, global = true)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) language: LangArgs,
 }
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Verb {
-    /// A node is cordoned and its pods are evicted
+    /// Cordon a node and evict its pods
     Drain {
-        /// One node: NAME, node/NAME or node NAME
+        /// The node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
-        /// As for kubectl: also delete pods that have no controller
+        /// As in kubectl: also delete pods that have no controller
         #[arg(long)]
         force: bool,
-        /// As for kubectl: also delete pods that have emptyDir volumes
+        /// As in kubectl: also delete pods that have emptyDir volumes
         #[arg(long)]
         delete_emptydir_data: bool,
-        /// As for kubectl: bypass PodDisruptionBudgets
+        /// As in kubectl: bypass PodDisruptionBudgets
         #[arg(long)]
         disable_eviction: bool,
         /// Always assumed; accepted so that a kubectl command line can be pasted
         #[arg(long)]
         ignore_daemonsets: bool,
     },
-    /// A node takes no new pods
+    /// Mark a node as unschedulable
     Cordon {
-        /// One node: NAME, node/NAME or node NAME
+        /// The node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
     },
-    /// A pod is deleted
+    /// Delete a pod
     Delete {
-        /// pod/NAME
+        /// The pod: NAME, pod/NAME or pod NAME
         #[arg(required = true, num_args = 1..=2)]
         pod: Vec<String>,
     },
-    /// A Deployment or StatefulSet gets another number of pods
+    /// Change the replica count of a Deployment or StatefulSet
     Scale {
-        /// deployment/NAME or statefulset/NAME
+        /// The workload: deployment/NAME or statefulset/NAME
         #[arg(required = true, num_args = 1..=2)]
         workload: Vec<String>,
-        /// How many
+        /// The new number of replicas
         #[arg(long, value_parser = clap::value_parser!(u32).range(..=500))]
         replicas: u32,
     },
-    /// A node or a whole zone loses power for good
+    /// Simulate the permanent failure of a node or a whole zone
     Lose {
-        /// NODE, or zone ZONE
-        #[arg(required = true, num_args = 1..=2)]
-        what: Vec<String>,
+        /// The node or zone: NAME, node/NAME or zone NAME
+        #[arg(value_name = "TARGET", required = true, num_args = 1..=2)]
+        target: Vec<String>,
     },
 }
 
-/// Which cluster, as kubectl is told.
+/// The kubectl-style options that select a cluster.
 #[derive(Args, Debug)]
 pub(crate) struct ClusterArgs {
-    /// The namespace; without it, that of the context
+    /// The namespace; defaults to the namespace of the current context
     #[arg(short, long, global = true, value_parser = namespace)]
     pub(crate) namespace: Option<String>,
-    /// The context of the kubeconfig
+    /// The kubeconfig context to use
     #[arg(long, global = true)]
     pub(crate) context: Option<String>,
-    /// The kubeconfig; without it, $KUBECONFIG or ~/.kube/config
+    /// The kubeconfig file; defaults to $KUBECONFIG or ~/.kube/config
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) kubeconfig: Option<PathBuf>,
 }
 
-fn namespace(typed: &str) -> Result<String, &'static str> {
-    Name::new(typed).map(|_| typed.into()).map_err(|_| "a namespace has small letters, digits and -")
+fn namespace(value: &str) -> Result<String, &'static str> {
+    Name::new(value)
+        .map(|_| value.into())
+        .map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
 }
 
-/// In which language.
+/// The option that selects the output language.
 #[derive(Args, Clone, Copy, Debug)]
-pub(crate) struct Spoken {
-    /// The language; without it, Japanese where LANG begins with ja, else English
+pub(crate) struct LangArgs {
+    /// The output language; defaults to Japanese if LANG starts with ja, otherwise English
     #[arg(long, global = true, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
     lang: Option<Lang>,
 }
 
-impl Spoken {
-    /// The language asked for, or that of the environment. The first of the three variables that
-    /// says something decides, as POSIX has it.
+impl LangArgs {
+    /// Returns the language from `--lang`, or else from the locale. As in POSIX, the first
+    /// non-empty variable among `LC_ALL`, `LC_MESSAGES` and `LANG` takes precedence.
     pub(crate) fn lang(self) -> Lang {
-        let said = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let locale = || ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(said);
+        let env_var = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
+        let locale = || {
+            ["LC_ALL", "LC_MESSAGES", "LANG"]
+                .into_iter()
+                .find_map(env_var)
+        };
         let japanese = || locale().is_some_and(|locale| locale.starts_with("ja"));
-        self.lang.unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
+        self.lang
+            .unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
     }
 }
 
 const EXAMPLES: &str = "\
 Examples:
   tsunagu why pasted.txt
-  tsunagu run tests/stories
-  tsunagu explain tests/stories/reports/R01-rollout-deadlock.yaml
-  tsunagu help rules";
+  tsunagu what-if drain node-a
+  tsunagu watch -n shop
+  tsunagu help why";
 
 const WHY: &str = "\
 Examples:
@@ -276,30 +235,6 @@ From a dump:
   kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits -A -o yaml > dump.yaml
   tsunagu what-if drain node-a --from dump.yaml";
 
-const RUN: &str = "\
-Examples:
-  tsunagu run tests/stories
-  tsunagu run one.yaml two.json --json
-  tsunagu run --on-cluster one.yaml
-  tsunagu run - < one.yaml";
-
-const EXPLAIN: &str = "\
-Examples:
-  tsunagu explain one.yaml
-  tsunagu explain one.yaml --lang ja
-  tsunagu explain --time - < one.yaml";
-
-const RULES: &str = "\
-Examples:
-  tsunagu rules
-  tsunagu rules --model volume --lang ja
-  tsunagu rules --json";
-
-const LINK: &str = "\
-Examples:
-  tsunagu link one.yaml
-  tsunagu link one.yaml --base http://127.0.0.1:8080/";
-
 const COMPLETIONS: &str = "\
 Examples:
   tsunagu completions bash > ~/.local/share/bash-completion/completions/tsunagu
@@ -312,20 +247,32 @@ mod tests {
     use clap::{CommandFactory, Parser};
 
     #[test]
-    fn the_arguments_fit_together() {
+    fn cli_definition_is_valid() {
         Cli::command().debug_assert();
     }
 
     #[test]
-    fn every_command_has_examples_and_each_is_understood() {
+    fn every_command_has_examples_that_parse() {
         let root = Cli::command();
-        for command in root.get_subcommands().chain([&root]).filter(|command| command.get_name() != "help") {
-            let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-            let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  tsunagu ")).collect();
+        for command in root
+            .get_subcommands()
+            .chain([&root])
+            .filter(|command| command.get_name() != "help")
+        {
+            let help = command
+                .get_after_help()
+                .map(ToString::to_string)
+                .unwrap_or_default();
+            let examples: Vec<&str> = help
+                .lines()
+                .filter(|line| line.starts_with("  tsunagu "))
+                .collect();
             assert!(examples.len() > 1, "{} has no examples", command.get_name());
             for example in examples {
-                let words = example.split_whitespace().take_while(|word| !["<", ">"].contains(word));
-                if let Err(error) = Cli::try_parse_from(words) {
+                let argv = example
+                    .split_whitespace()
+                    .take_while(|word| !["<", ">"].contains(word));
+                if let Err(error) = Cli::try_parse_from(argv) {
                     assert!(!error.use_stderr(), "{example}: {error}");
                 }
             }

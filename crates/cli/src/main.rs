@@ -1,16 +1,11 @@
-//! `tsunagu`: says why a pod waits, runs stories, lists the rules and makes links to the page.
+//! `tsunagu`: diagnoses stuck volumes, watches a cluster and predicts the effect of an action.
 //!
-//! Each command answers with its [`Output`]; only [`Output::print`] writes.
+//! Each command returns an [`Output`], which `main` prints. Only `watch` also writes while it runs.
 
 mod args;
-mod explain;
 mod files;
-mod link;
-mod live;
-mod on_cluster;
 mod output;
-mod rules;
-mod run;
+mod source;
 mod style;
 mod watch;
 mod what_if;
@@ -24,30 +19,30 @@ use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let said = match Cli::parse_from(typed()).command {
+    let result = match Cli::parse_from(command_line()).command {
         Command::Why(args) => why::why(&args),
-        Command::Watch(args) => live::block_on(watch::watch(&args)),
+        Command::Watch(args) => source::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
-        Command::Run { files, json, on_cluster: true, longest } => on_cluster::run(&files, longest, json),
-        Command::Run { files, json, .. } => Ok(run::run(&files, json)),
-        Command::Explain { file, spoken, time } => explain::explain(&file, spoken.lang(), time),
-        Command::Rules { model, json, spoken } => Ok(rules::list(model.as_deref(), spoken.lang(), json)),
-        Command::Link { file, base } => link::link(&file, base.as_deref()),
         Command::Completions { shell } => Ok(completions(shell)),
     };
-    said.unwrap_or_else(|unread| Output::unread(&[unread])).print()
+    result
+        .unwrap_or_else(|error| Output::from_errors(&[error]))
+        .print()
 }
 
-/// What was typed. Installed under the name `kubectl-why` it is `kubectl why`.
-fn typed() -> Vec<OsString> {
-    let mut words: Vec<OsString> = std::env::args_os().collect();
-    let plugin = |name: &OsString| {
-        Path::new(name).file_stem().is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
+/// Returns the command-line arguments. When installed as `kubectl-why`, the binary acts as the
+/// `kubectl why` plugin.
+fn command_line() -> Vec<OsString> {
+    let mut args: Vec<OsString> = std::env::args_os().collect();
+    let is_plugin = |name: &OsString| {
+        Path::new(name)
+            .file_stem()
+            .is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
     };
-    if words.first().is_some_and(plugin) {
-        words.insert(1, "why".into());
+    if args.first().is_some_and(is_plugin) {
+        args.insert(1, "why".into());
     }
-    words
+    args
 }
 
 fn completions(shell: clap_complete::Shell) -> Output {

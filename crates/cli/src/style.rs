@@ -1,16 +1,14 @@
-//! What stands out. `{NAME}…{NAME:#}` begins and ends a style.
+//! Terminal styles. In a format string, `{BOLD}` starts a style and `{BOLD:#}` resets it.
 
 use anstyle::{AnsiColor, Color, Effects, Style};
 
 pub(crate) const BOLD: Style = Style::new().effects(Effects::BOLD);
 pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
-/// A name that can be looked up.
-pub(crate) const NAME: Style = coloured(AnsiColor::Cyan);
-/// As it should be.
-pub(crate) const GOOD: Style = coloured(AnsiColor::Green);
-/// Refused, or not as expected.
-pub(crate) const BAD: Style = coloured(AnsiColor::Red);
+/// A success or a healthy state.
+pub(crate) const GOOD: Style = colored(AnsiColor::Green);
+/// An error, a risk or a stuck object.
+pub(crate) const BAD: Style = colored(AnsiColor::Red);
 
-const fn coloured(color: AnsiColor) -> Style {
+const fn colored(color: AnsiColor) -> Style {
     Style::new().fg_color(Some(Color::Ansi(color)))
 }

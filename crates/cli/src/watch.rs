@@ -1,46 +1,54 @@
-//! `tsunagu watch`: a cluster as it changes, in the browser or in the terminal.
+//! `tsunagu watch`: a live view of a cluster, in the browser or the terminal.
 
 use crate::args::Watch;
-use crate::files::{self, Unread};
-use crate::live;
+use crate::files::{self, InputError};
 use crate::output::Output;
+use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fs;
 use std::future::pending;
 use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
-use tsunagu_live::{Connection, Recording, Session, Step, Transition};
-use tsunagu_watch::{Server, clock};
-use tsunagu_words::Lang;
-use tsunagu_words::watch::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
+use tsunagu_watch::{Server, format_time};
 
-pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
-    let lang = args.spoken.lang();
+pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
+    let lang = args.language.lang();
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
-        return Err(Unread::new(
+        return Err(InputError::new(
             file.display().to_string(),
-            "it exists already; remove it, or choose another name",
+            "file already exists; remove it or choose another name",
         ));
     }
     let (cluster, recording) = match &args.file {
-        Some(file) => (None, live::recording(file, &files::text(file)?)?),
+        Some(file) => (None, source::recording(file, &files::read_text(file)?)?),
         None => {
-            let (cluster, recording) = live::read(&args.cluster, args.all_namespaces).await?;
+            let (cluster, recording) = source::read(&args.cluster, args.all_namespaces).await?;
             (Some(cluster), recording)
         }
     };
     if args.plain && cluster.is_none() {
         return Ok(Output::out(
-            recording.transitions().iter().map(|one| line(one, lang)).collect::<String>(),
+            recording
+                .transitions()
+                .iter()
+                .map(|transition| format_transition(transition, lang))
+                .collect::<String>(),
         ));
     }
-    anstream::eprint!("{}", live::forbidden(&recording, lang));
+    anstream::eprint!("{}", source::forbidden_notice(&recording, lang));
     let session = Session::new(recording, lang);
-    let unread = tokio::sync::Notify::new();
-    let print = |one: &Transition| {
-        if args.plain && anstream::stdout().write_all(line(one, lang).as_bytes()).is_err() {
-            unread.notify_one();
+    let stdout_closed = tokio::sync::Notify::new();
+    let print = |transition: &Transition| {
+        if args.plain
+            && anstream::stdout()
+                .write_all(format_transition(transition, lang).as_bytes())
+                .is_err()
+        {
+            stdout_closed.notify_one();
         }
     };
     let follow = async {
@@ -55,10 +63,10 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
             return pending().await;
         }
         let server = Server::bind(args.port).await?;
-        writeln!(anstream::stdout(), "{}", server.address())?;
+        writeln!(anstream::stdout(), "{}", server.url())?;
         if !args.no_open {
-            // Where there is no browser, the address has been printed.
-            let _ = open::that_detached(server.address());
+            // Ignore failures: the URL has already been printed.
+            let _ = open::that_detached(server.url());
         }
         server.serve(session.clone()).await
     };
@@ -73,37 +81,47 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
     tokio::select! {
         biased;
         () = interrupted() => {}
-        () = unread.notified() => {}
+        () = stdout_closed.notified() => {}
         () = follow => {}
         () = report_connection(&session) => {}
-        served = serve => served.map_err(|error| Unread::new(format!("port {}", args.port), error))?,
+        result = serve => result.map_err(|error| InputError::new(format!("port {}", args.port), error))?,
         error = keep_saving => return Err(error),
     }
     save(args, &session.recording())?;
     Ok(Output::default())
 }
 
-fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {
-    let Some(file) = &args.save else { return Ok(()) };
-    write_private(file, &recording.save()).map_err(|error| Unread::new(file.display().to_string(), error))
+fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
+    let Some(file) = &args.save else {
+        return Ok(());
+    };
+    write_private(file, &recording.to_jsonl())
+        .map_err(|error| InputError::new(file.display().to_string(), error))
 }
 
 /// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).
 fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let partial = file.with_added_extension("partial");
-    // A leftover would keep its mode, or could be a symlink. If it cannot be removed, `create_new` fails.
+    // A leftover file would keep its mode, or could be a symlink. If it cannot be removed,
+    // `create_new` fails.
     let _ = fs::remove_file(&partial);
     let mut options = fs::File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.write(true).create_new(true).open(&partial)?.write_all(text.as_bytes())?;
+    options
+        .write(true)
+        .create_new(true)
+        .open(&partial)?
+        .write_all(text.as_bytes())?;
     fs::rename(partial, file)
 }
 
-/// Ctrl-C, or the signal of `kill` and `timeout`.
+/// Waits for Ctrl-C or SIGTERM, which `kill` and `timeout` send.
 async fn interrupted() {
     #[cfg(unix)]
-    if let Ok(mut terminated) = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate()) {
+    if let Ok(mut terminated) =
+        tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())
+    {
         return tokio::select! { _ = terminated.recv() => {}, _ = tokio::signal::ctrl_c() => {} };
     }
     let _ = tokio::signal::ctrl_c().await;
@@ -112,29 +130,38 @@ async fn interrupted() {
 async fn report_connection(session: &Session) {
     let (mut status, mut lost) = (session.status(), false);
     while status.changed().await.is_ok() {
-        let now = status.borrow_and_update();
-        match (&now.connection, lost) {
-            (Connection::Lost(why), false) => {
-                anstream::eprintln!("{}", words::lost(&clock(now.snapshot.at), why, session.lang))
+        let current = status.borrow_and_update();
+        match (&current.connection, lost) {
+            (Connection::Lost(reason), false) => {
+                anstream::eprintln!(
+                    "{}",
+                    messages::disconnected(&format_time(current.snapshot.at), reason, session.lang)
+                )
             }
-            (Connection::Live, true) => anstream::eprintln!("{}", Label::Connected.text(session.lang)),
+            (Connection::Live, true) => {
+                anstream::eprintln!("{}", Label::Connected.text(session.lang))
+            }
             _ => continue,
         }
         lost = !lost;
     }
 }
 
-fn line(one: &Transition, lang: Lang) -> String {
-    let (mark, style, sentence) = match one.step {
-        Step::Began => ('+', BAD, one.sentence.as_str()),
-        Step::Changed => ('~', BOLD, one.sentence.as_str()),
-        Step::Ceased => ('-', GOOD, Label::Ceased.text(lang)),
+fn format_transition(transition: &Transition, lang: Lang) -> String {
+    let (mark, style, sentence) = match transition.kind {
+        TransitionKind::Began => ('+', BAD, transition.sentence.as_str()),
+        TransitionKind::Changed => ('~', BOLD, transition.sentence.as_str()),
+        TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
     };
-    let namespace = if one.namespace.is_empty() { "-" } else { &one.namespace };
+    let namespace = if transition.namespace.is_empty() {
+        "-"
+    } else {
+        &transition.namespace
+    };
     format!(
         "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {sentence}\n",
-        clock(one.at),
-        one.object
+        format_time(transition.at),
+        transition.object
     )
 }
 
@@ -144,7 +171,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     #[test]
-    fn a_recording_is_private_despite_a_readable_leftover() -> io::Result<()> {
+    fn recording_is_private_despite_readable_leftover() -> io::Result<()> {
         let file = std::env::temp_dir().join(format!("tsunagu-recording-{}", std::process::id()));
         let leftover = file.with_added_extension("partial");
         fs::write(&leftover, "old")?;

@@ -1,83 +1,119 @@
-//! `tsunagu why`: what waits, until when, and what helps.
+//! `tsunagu why`: reports what is stuck, whether it will recover, and how to fix it.
 
 use crate::args::Why;
-use crate::files::Unread;
-use crate::live;
+use crate::files::InputError;
 use crate::output::{FAILED, Output};
+use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use std::path::Path;
-use tsunagu_why::situation::Kind;
-use tsunagu_why::{Answers, Ends, Lines, LocalizedAnswer, Situation, answer, answer_about};
-use tsunagu_words::Lang;
-use tsunagu_words::why::{Label, within};
+use tsunagu_diagnose::{
+    Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, within};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{Lines, ObservedState};
 
-pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
-    let lang = args.spoken.lang();
-    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
-        // `pod web-0`, as kubectl takes it too.
-        [kind, name] if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) => {
+pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
+    let lang = args.language.lang();
+    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.targets[..] {
+        // Like kubectl, also accept `pod web-0`.
+        [kind, name]
+            if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) =>
+        {
             (vec![kind.join(name)], Vec::new())
         }
-        all => all.iter().cloned().partition(|one| is_object(one)),
+        all => all.iter().cloned().partition(|item| is_object(item)),
     };
-    let objects: Vec<&str> = objects.iter().filter_map(|one| one.to_str()).collect();
+    let objects: Vec<&str> = objects.iter().filter_map(|item| item.to_str()).collect();
     let cluster = &args.cluster;
-    let named = args.all_namespaces
+    let cluster_selected = args.all_namespaces
         || cluster.namespace.is_some()
         || cluster.context.is_some()
         || cluster.kubeconfig.is_some();
-    if args.about.is_empty() && !named && !io::stdin().is_terminal() {
+    if args.targets.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
         files.push("-".into());
     }
     let mut inputs = Vec::new();
-    let (answers, err) = if files.is_empty() {
-        let (_, recording) = live::block_on(live::read(cluster, args.all_namespaces))?;
+    let (diagnoses, err) = if files.is_empty() {
+        let (_, recording) = source::block_on(source::read(cluster, args.all_namespaces))?;
         let namespace = recording.source().namespace.as_deref();
-        let mut err = live::forbidden(&recording, lang);
-        let place = format!("the namespace {}\n{err}", namespace.unwrap_or_default());
-        let mut answers = answered(&recording.latest(), &objects, place.trim_end(), lang)?;
-        // For a certain answer, only logs add anything to what was read from the API server.
-        if err.is_empty() && answers.answers.iter().all(|one| one.ends != Ends::Unknown) {
-            answers.ask.retain(|ask| ask.command.starts_with("kubectl logs"));
+        let mut err = source::forbidden_notice(&recording, lang);
+        let scope = format!("namespace {}\n{err}", namespace.unwrap_or_default());
+        let mut diagnoses = diagnose(&recording.latest(), &objects, scope.trim_end(), lang)?;
+        // If every diagnosis is conclusive, only logs can add to what was read from the API server.
+        if err.is_empty()
+            && diagnoses
+                .items
+                .iter()
+                .all(|item| item.resolution != Resolution::Unknown)
+        {
+            diagnoses
+                .next_steps
+                .retain(|next_step| next_step.command.starts_with("kubectl logs"));
         }
-        if answers.answers.is_empty() && !args.json {
-            err += &tsunagu_words::watch::empty(namespace, lang);
-            return Ok(Output { out: String::new(), err: err + "\n", code: 0 });
+        if diagnoses.items.is_empty() && !args.json {
+            err += &tsunagu_i18n::watch::empty(namespace, lang);
+            return Ok(Output {
+                out: String::new(),
+                err: err + "\n",
+                code: 0,
+            });
         }
-        (answers, err)
+        (diagnoses, err)
     } else {
-        let (seen, lengths) = live::from_files(&files)?;
+        let (state, lengths) = source::from_files(&files)?;
         inputs.extend(files.iter().map(|file| file.as_path()).zip(lengths));
-        (answered(&seen, &objects, "the input", lang)?, String::new())
+        (
+            diagnose(&state, &objects, "the input", lang)?,
+            String::new(),
+        )
     };
-    let code = if answers.answers.is_empty() && !files.is_empty() { FAILED } else { 0 };
-    let out = if args.json {
-        serde_json::to_string_pretty(&answers).map_err(|error| Unread::new("<answer>", error))? + "\n"
+    let code = if diagnoses.items.is_empty() && !files.is_empty() {
+        FAILED
     } else {
-        spoken(&answers, &inputs, lang)
+        0
+    };
+    let out = if args.json {
+        serde_json::to_string_pretty(&diagnoses)
+            .map_err(|error| InputError::new("JSON output", error))?
+            + "\n"
+    } else {
+        render(&diagnoses, &inputs, lang)
     };
     Ok(Output { out, err, code })
 }
 
-/// About these objects; without any, about all that waits.
-fn answered(seen: &Situation, objects: &[&str], place: &str, lang: Lang) -> Result<Answers, Unread> {
+/// Diagnoses `objects`, or everything that is stuck if `objects` is empty.
+fn diagnose(
+    state: &ObservedState,
+    objects: &[&str],
+    scope: &str,
+    lang: Lang,
+) -> Result<Diagnostics, InputError> {
     if objects.is_empty() {
-        return Ok(answer(seen, lang));
+        return Ok(diagnose_all(state, lang));
     }
-    answer_about(seen, objects, lang)
-        .map_err(|object| Unread::new(object, format!("no such pod, pvc or pv was seen in {place}")))
+    diagnose_objects(state, objects, lang).map_err(|object| {
+        InputError::new(object, format!("no such pod, PVC or PV found in {scope}"))
+    })
 }
 
-/// Whether something typed is an object, and no file: `pod/web-0`.
-fn is_object(typed: &Path) -> bool {
-    let kind = typed.to_str().and_then(|typed| typed.split_once('/')).map(|(kind, _)| kind);
-    kind.is_some_and(|kind| !kind.contains('.') && Kind::named(kind) != Kind::Other) && !typed.exists()
+/// Returns whether an argument names an object, such as `pod/web-0`, rather than a file.
+fn is_object(arg: &Path) -> bool {
+    let kind = arg
+        .to_str()
+        .and_then(|arg| arg.split_once('/'))
+        .map(|(kind, _)| kind);
+    kind.is_some_and(|kind| !kind.contains('.') && Kind::from_name(kind) != Kind::Other)
+        && !arg.exists()
 }
 
-/// `3-4`, or among several inputs, each with its length, `get.txt:3-4`.
-fn place((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
+/// Formats a line range as `3-4`, or as `get.txt:3-4` if there are several inputs. `inputs` holds
+/// the path and line count of each.
+fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
     let mut file = String::new();
     for (path, length) in inputs.iter().filter(|_| inputs.len() > 1) {
         if first <= *length {
@@ -86,77 +122,114 @@ fn place((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
         }
         (first, last) = (first - length, last - length);
     }
-    if first == last { format!("{file}{first}") } else { format!("{file}{first}-{last}") }
+    if first == last {
+        format!("{file}{first}")
+    } else {
+        format!("{file}{first}-{last}")
+    }
 }
 
-fn spoken(answers: &Answers, inputs: &[(&Path, u32)], lang: Lang) -> String {
+fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> String {
     let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
-    if answers.answers.is_empty() {
-        let none = pick("ここからは何も分かりません。", "Nothing in this can be judged.");
-        let _ = writeln!(text, "{none}");
+    if diagnoses.items.is_empty() {
+        let message = pick(
+            "この入力には診断できる情報がありません。",
+            "The input contains nothing that can be diagnosed.",
+        );
+        let _ = writeln!(text, "{message}");
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
-    for answer in &answers.answers {
-        if answers.answers.iter().any(|other| other.namespace != answer.namespace)
-            && !answer.namespace.is_empty()
+    for diagnosis in &diagnoses.items {
+        if diagnoses
+            .items
+            .iter()
+            .any(|other| other.namespace != diagnosis.namespace)
+            && !diagnosis.namespace.is_empty()
         {
-            let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", answer.namespace);
+            let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
-        one(&mut text, answer, inputs, lang);
+        render_diagnosis(&mut text, diagnosis, inputs, lang);
     }
-    if !answers.ask.is_empty() {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NotSeen.text(lang));
-        for ask in &answers.ask {
-            let _ = writeln!(text, "  {}\n    {}", ask.settles, ask.command);
+    if !diagnoses.next_steps.is_empty() {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
+        for next_step in &diagnoses.next_steps {
+            let (shows, command) = (&next_step.shows, &next_step.command);
+            let _ = match lang {
+                Lang::Ja => writeln!(text, "  {shows}を確認するには、次を実行します:"),
+                Lang::En => writeln!(text, "  To check {shows}, run:"),
+            };
+            let _ = writeln!(text, "    {command}");
         }
-        if !inputs.is_empty() && answers.answers.iter().any(|answer| answer.ends == Ends::Unknown) {
-            let again = pick(
-                "その出力を今の入力に足して、もう一度。クラスターに直接尋ねるなら: tsunagu why -n NAMESPACE",
-                "Add its output to this input and ask again, or ask the cluster: tsunagu why -n NAMESPACE",
+        if !inputs.is_empty()
+            && diagnoses
+                .items
+                .iter()
+                .any(|diagnosis| diagnosis.resolution == Resolution::Unknown)
+        {
+            let hint = pick(
+                "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
+                "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
             );
-            let _ = writeln!(text, "{DIM}{again}{DIM:#}");
+            let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
         }
     }
     text
 }
 
-fn one(text: &mut String, answer: &LocalizedAnswer, inputs: &[(&Path, u32)], lang: Lang) {
+fn render_diagnosis(
+    text: &mut String,
+    diagnosis: &LocalizedDiagnostic,
+    inputs: &[(&Path, u32)],
+    lang: Lang,
+) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
-    let (mark, style) = match answer.ends {
-        _ if !answer.deletes.is_empty() => ("✗", BAD),
-        Ends::Never => ("✗", BAD),
-        Ends::Itself | Ends::Healthy => ("✓", GOOD),
-        Ends::Unknown => ("?", BOLD),
+    let (mark, style) = match diagnosis.resolution {
+        _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
+        Resolution::Never => ("✗", BAD),
+        Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
+        Resolution::Unknown => ("?", BOLD),
     };
-    let blank = if answer.outlook.is_empty() { "" } else { pick("", " ") };
+    let separator = if diagnosis.outlook.is_empty() {
+        ""
+    } else {
+        pick("", " ")
+    };
     let _ = writeln!(
         text,
-        "{style}{mark}{style:#} {BOLD}{}{BOLD:#}{blank}{style}{}{style:#}",
-        answer.sentence, answer.outlook
+        "{style}{mark}{style:#} {BOLD}{}{BOLD:#}{separator}{style}{}{style:#}",
+        diagnosis.sentence, diagnosis.outlook
     );
-    for (number, link) in (1..).zip(&answer.because) {
-        let lines: Vec<String> = link.lines.iter().map(|lines| place(*lines, inputs)).collect();
-        let _ = write!(text, "  {number}. {}", link.sentence);
+    for (number, reason) in (1..).zip(&diagnosis.because) {
+        let lines: Vec<String> = reason
+            .lines
+            .iter()
+            .map(|lines| format_location(*lines, inputs))
+            .collect();
+        let _ = write!(text, "  {number}. {}", reason.sentence);
         if !lines.is_empty() {
-            let word = if inputs.len() > 1 { "" } else { pick("行 ", "line ") };
-            let _ = write!(text, " {DIM}({word}{}){DIM:#}", lines.join(", "));
+            let prefix = if inputs.len() > 1 {
+                ""
+            } else {
+                pick("行 ", "line ")
+            };
+            let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
         }
         text.push('\n');
     }
-    if !answer.ways.is_empty() {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::WaysOut.text(lang));
+    if !diagnosis.fixes.is_empty() {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
     }
-    for way in &answer.ways {
-        let _ = write!(text, "  - {}", way.sentence);
-        if let Some([_, latest]) = way.after {
+    for fix in &diagnosis.fixes {
+        let _ = write!(text, "  - {}", fix.sentence);
+        if let Some([_, latest]) = fix.after {
             let _ = write!(text, " {DIM}({}){DIM:#}", within(latest, lang));
         }
         text.push('\n');
-        if let Some(risk) = &way.risk {
+        if let Some(risk) = &fix.risk {
             let _ = writeln!(text, "    {BAD}!{BAD:#} {risk}");
         }
-        for line in way.commands.iter().flat_map(|command| command.lines()) {
+        for line in fix.commands.iter().flat_map(|command| command.lines()) {
             let _ = writeln!(text, "      {line}");
         }
     }
@@ -168,9 +241,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_is_counted_in_its_own_file() {
+    fn line_numbers_are_relative_to_their_file() {
         let inputs = [(Path::new("a/pod.txt"), 60), (Path::new("get.txt"), 18)];
-        assert_eq!([(58, 58), (63, 64)].map(|lines| place(lines, &inputs)), ["pod.txt:58", "get.txt:3-4"]);
-        assert_eq!(place((58, 58), &inputs[..1]), "58");
+        assert_eq!(
+            [(58, 58), (63, 64)].map(|lines| format_location(lines, &inputs)),
+            ["pod.txt:58", "get.txt:3-4"]
+        );
+        assert_eq!(format_location((58, 58), &inputs[..1]), "58");
     }
 }

@@ -1,22 +1,22 @@
-//! A few seeds of the differential test (`docs/lab.md`). Their results do not depend on which nodes the
-//! scheduler picks; choose them again after changing the generator.
+//! A few seeds of the differential test (`docs/lab.md`). Their results do not depend on which nodes
+//! the scheduler picks; choose them again after changing the generator.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use tsunagu_lab::Programs;
+use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PodDisruptionBudget blocks the drain.
 const UNSAFE_DRAIN: u32 = 212;
 /// A PVC names a StorageClass that does not exist.
 const CLASS_TYPO: u32 = 239;
-/// The PVC of a pod on a dead node was deleted.
+/// The PVC of a pod on a powered-off node was deleted.
 const DEAD_NODE: u32 = 228;
 /// Scales a Deployment to zero.
 const SAFE_SCALE: u32 = 16;
 
-/// Calls every action safe, and fixes every pod by deleting all data.
+/// A fake binary that calls every action safe and fixes every pod by deleting all data.
 const RECKLESS: &str = r#"#!/bin/sh
 echo '{"answers": [{"object": "deployment/queue", "ends": "never", "cause": "class-unknown",
   "ways": [{"commands": ["kubectl delete deployments,pods,pvc --all -A --wait=false"]}]}]}'
@@ -30,7 +30,7 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
         artifacts: Path::new(env!("CARGO_TARGET_TMPDIR")).join(name),
         keep: false,
     };
-    differential::run(&Programs::find().expect("Kubernetes"), &options).expect("the binary exists")
+    differential::run(&Binaries::find().expect("Kubernetes"), &options).expect("the binary exists")
 }
 
 #[test]
@@ -47,13 +47,26 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn wrong_answers_are_caught() {
+fn slow_wrong_predictions_are_caught() {
     let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
-    fs::write(&binary, RECKLESS).expect("a script");
-    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755)).expect("an executable");
+    fs::write(&binary, RECKLESS).expect("write the script");
+    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
+        .expect("make the script executable");
     let report = run(binary, "differential-reckless", &[UNSAFE_DRAIN, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
-    assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE_DRAIN], "{report}");
-    assert_eq!(report.seeds(&[Finding::FirstFixFailed]), [CLASS_TYPO], "{report}");
-    assert_eq!(report.seeds(&[Finding::UnannouncedLoss]), [CLASS_TYPO], "{report}");
+    assert_eq!(
+        report.seeds(&[Finding::FalseSafe]),
+        [UNSAFE_DRAIN],
+        "{report}"
+    );
+    assert_eq!(
+        report.seeds(&[Finding::FirstFixFailed]),
+        [CLASS_TYPO],
+        "{report}"
+    );
+    assert_eq!(
+        report.seeds(&[Finding::UnannouncedLoss]),
+        [CLASS_TYPO],
+        "{report}"
+    );
 }

@@ -1,9 +1,15 @@
-//! Writing to the API server. Objects are JSON here, so that what is written reads as a manifest.
+//! Writes to the API server. Objects are plain JSON, so that the code reads like a manifest.
 
-use k8s_openapi::api::{apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage};
-use k8s_openapi::api::{batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass};
+use k8s_openapi::api::{
+    apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage,
+};
+use k8s_openapi::api::{
+    batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass,
+};
 use k8s_openapi::jiff::Timestamp;
-use kube::api::{ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams};
+use kube::api::{
+    ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams,
+};
 use kube::{Client, ResourceExt};
 use serde_json::{Value, json};
 
@@ -18,7 +24,7 @@ pub(crate) enum Kind {
     Claim,
     Volume,
     Attachment,
-    Class,
+    StorageClass,
     Deployment,
     StatefulSet,
     ReplicaSet,
@@ -44,7 +50,7 @@ impl Kind {
             Kind::Claim => ApiResource::erase::<core::PersistentVolumeClaim>,
             Kind::Volume => ApiResource::erase::<core::PersistentVolume>,
             Kind::Attachment => ApiResource::erase::<storage::VolumeAttachment>,
-            Kind::Class => ApiResource::erase::<storage::StorageClass>,
+            Kind::StorageClass => ApiResource::erase::<storage::StorageClass>,
             Kind::Deployment => ApiResource::erase::<apps::Deployment>,
             Kind::StatefulSet => ApiResource::erase::<apps::StatefulSet>,
             Kind::ReplicaSet => ApiResource::erase::<apps::ReplicaSet>,
@@ -60,21 +66,29 @@ impl Kind {
         erase(&())
     }
 
-    /// An object without a namespace.
+    /// Returns the key of a cluster-scoped object.
     pub(crate) fn named(self, name: &str) -> Key {
-        self.within("", name)
+        self.namespaced("", name)
     }
 
-    pub(crate) fn within(self, namespace: &str, name: &str) -> Key {
-        Key { kind: self, namespace: namespace.to_owned(), name: name.to_owned() }
+    pub(crate) fn namespaced(self, namespace: &str, name: &str) -> Key {
+        Key {
+            kind: self,
+            namespace: namespace.to_owned(),
+            name: name.to_owned(),
+        }
     }
 
     pub(crate) fn key_of(self, object: &DynamicObject) -> Key {
-        Key { kind: self, namespace: object.namespace().unwrap_or_default(), name: object.name_any() }
+        Key {
+            kind: self,
+            namespace: object.namespace().unwrap_or_default(),
+            name: object.name_any(),
+        }
     }
 }
 
-/// Which object.
+/// Identifies an object by kind, namespace and name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     pub(crate) kind: Kind,
@@ -86,28 +100,35 @@ pub(crate) struct Key {
 pub(crate) struct Api(pub(crate) Client);
 
 impl Api {
-    fn of(&self, key: &Key) -> kube::Api<DynamicObject> {
+    fn api_for(&self, key: &Key) -> kube::Api<DynamicObject> {
         match key.namespace.as_str() {
             "" => kube::Api::all_with(self.0.clone(), &key.kind.resource()),
-            namespace => kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource()),
+            namespace => {
+                kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource())
+            }
         }
     }
 
-    /// Kind and name are added to the body.
+    /// Creates an object. The API version, kind and name are added to `body`.
     pub(crate) async fn create(&self, key: &Key, mut body: Value) -> kube::Result<()> {
-        let ApiResource { api_version, kind, .. } = key.kind.resource();
+        let ApiResource {
+            api_version, kind, ..
+        } = key.kind.resource();
         (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
         body["metadata"]["name"] = key.name.as_str().into();
         let object = serde_json::from_value(body).map_err(kube::Error::SerdeError)?;
-        self.of(key).create(&PostParams::default(), &object).await.map(drop)
+        self.api_for(key)
+            .create(&PostParams::default(), &object)
+            .await
+            .map(drop)
     }
 
-    /// Creates what is not there yet.
+    /// Creates the object unless it already exists.
     pub(crate) async fn ensure(&self, key: &Key, body: Value) -> kube::Result<()> {
-        unless(409, self.create(key, body).await)
+        ignore_status(409, self.create(key, body).await)
     }
 
-    /// Patches what is there, and creates what is not.
+    /// Patches the object, or creates it if it does not exist.
     pub(crate) async fn upsert(&self, key: &Key, body: Value) -> kube::Result<()> {
         match self.patch(key, body.clone()).await {
             Err(kube::Error::Api(status)) if status.code == 404 => self.create(key, body).await,
@@ -115,33 +136,45 @@ impl Api {
         }
     }
 
-    /// A strategic merge patch, as `kubectl patch` sends.
+    /// Applies a strategic merge patch, as `kubectl patch` does.
     pub(crate) async fn patch(&self, key: &Key, patch: Value) -> kube::Result<()> {
-        self.of(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
+        self.api_for(key)
+            .patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch))
+            .await
+            .map(drop)
     }
 
     pub(crate) async fn patch_status(&self, key: &Key, patch: Value) -> kube::Result<()> {
-        self.of(key)
+        self.api_for(key)
             .patch_status(&key.name, &PatchParams::default(), &Patch::Strategic(patch))
             .await
             .map(drop)
     }
 
-    pub(crate) async fn delete(&self, key: &Key, how: &DeleteParams) -> kube::Result<()> {
-        self.of(key).delete(&key.name, how).await.map(drop)
+    pub(crate) async fn delete(&self, key: &Key, params: &DeleteParams) -> kube::Result<()> {
+        self.api_for(key).delete(&key.name, params).await.map(drop)
     }
 
-    /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace period.
+    /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace
+    /// period.
     pub(crate) async fn delete_all(&self, kind: Kind, namespace: &str) -> kube::Result<()> {
-        let how = DeleteParams::background().grace_period(0);
-        self.of(&kind.within(namespace, "")).delete_collection(&how, &ListParams::default()).await.map(drop)
+        let params = DeleteParams::background().grace_period(0);
+        self.api_for(&kind.namespaced(namespace, ""))
+            .delete_collection(&params, &ListParams::default())
+            .await
+            .map(drop)
     }
 
     /// Lists a kind in `namespace` (empty for all), as the items of `kubectl get -o json`.
     pub(crate) async fn list(&self, kind: Kind, namespace: &str) -> kube::Result<Vec<Value>> {
-        let objects = self.of(&kind.within(namespace, "")).list(&ListParams::default()).await?;
+        let objects = self
+            .api_for(&kind.namespaced(namespace, ""))
+            .list(&ListParams::default())
+            .await?;
         let item = |mut object: DynamicObject| {
-            let ApiResource { api_version, kind, .. } = kind.resource();
+            let ApiResource {
+                api_version, kind, ..
+            } = kind.resource();
             object.types = Some(kube::api::TypeMeta { api_version, kind });
             object.metadata.managed_fields = None;
             json!(object)
@@ -150,40 +183,43 @@ impl Api {
     }
 
     pub(crate) async fn add_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
-        self.patch(key, json!({"metadata": {"finalizers": [finalizer]}})).await
+        self.patch(key, json!({"metadata": {"finalizers": [finalizer]}}))
+            .await
     }
 
     pub(crate) async fn remove_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
         let patch = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [finalizer]}});
-        unless(404, self.patch(key, patch).await)
+        ignore_status(404, self.patch(key, patch).await)
     }
 }
 
-/// Takes one HTTP status for a success.
-pub(crate) fn unless(code: u16, result: kube::Result<()>) -> kube::Result<()> {
+/// Treats an API error with the HTTP status `code` as success.
+pub(crate) fn ignore_status(code: u16, result: kube::Result<()>) -> kube::Result<()> {
     match result {
         Err(kube::Error::Api(status)) if status.code == code => Ok(()),
         other => other,
     }
 }
 
-/// The present, as both `Time` and `MicroTime` are read.
+/// Returns the current time in a format that parses as both `Time` and `MicroTime`.
 pub(crate) fn now() -> String {
     format!("{:.6}", Timestamp::now())
 }
 
-/// Reading JSON as Go does: what is left out is empty.
-pub(crate) trait Json {
+/// JSON accessors that, as in Go, return the zero value for a missing field.
+pub(crate) trait JsonExt {
     fn text(&self) -> &str;
     fn items(&self) -> std::slice::Iter<'_, Value>;
 }
 
-impl Json for Value {
+impl JsonExt for Value {
     fn text(&self) -> &str {
         self.as_str().unwrap_or_default()
     }
 
     fn items(&self) -> std::slice::Iter<'_, Value> {
-        self.as_array().map(|items| items.iter()).unwrap_or_default()
+        self.as_array()
+            .map(|items| items.iter())
+            .unwrap_or_default()
     }
 }

@@ -1,6 +1,6 @@
-//! Reading from the API server: one watch for each kind, shared by all who are played.
+//! Reads from the API server, with one watch per kind that all fakes share.
 
-use crate::api::{Api, Json, Key, Kind};
+use crate::api::{Api, JsonExt, Key, Kind};
 use crate::control_plane::Speed;
 use futures::StreamExt;
 use kube::api::{DynamicObject, ObjectMeta};
@@ -19,7 +19,7 @@ const WATCHED: [Kind; 12] = [
     Kind::Claim,
     Kind::Volume,
     Kind::Attachment,
-    Kind::Class,
+    Kind::StorageClass,
     Kind::Deployment,
     Kind::StatefulSet,
     Kind::DaemonSet,
@@ -33,9 +33,10 @@ pub(crate) struct Object {
     pub(crate) metadata: ObjectMeta,
     pub(crate) spec: Value,
     pub(crate) status: Value,
-    /// The other fields, of kinds that have no `spec`.
-    pub(crate) rest: Value,
-    /// Finer than `creationTimestamp`, which counts seconds.
+    /// The remaining fields, for kinds that have no `spec`.
+    pub(crate) other_fields: Value,
+    /// When the object was first observed. This is more precise than `creationTimestamp`, which has
+    /// a resolution of one second.
     pub(crate) first_seen: Instant,
 }
 
@@ -49,7 +50,11 @@ impl Object {
     }
 
     pub(crate) fn annotation(&self, key: &str) -> Option<&str> {
-        self.metadata.annotations.as_ref()?.get(key).map(String::as_str)
+        self.metadata
+            .annotations
+            .as_ref()?
+            .get(key)
+            .map(String::as_str)
     }
 
     pub(crate) fn label(&self, key: &str) -> Option<&str> {
@@ -57,15 +62,22 @@ impl Object {
     }
 
     pub(crate) fn has_finalizer(&self, finalizer: &str) -> bool {
-        self.metadata.finalizers.iter().flatten().any(|one| one == finalizer)
+        self.metadata
+            .finalizers
+            .iter()
+            .flatten()
+            .any(|name| name == finalizer)
     }
 
-    /// Null where it has none of this type.
+    /// Returns the condition of type `kind`, or null if there is none.
     pub(crate) fn condition(&self, kind: &str) -> &Value {
-        self.status["conditions"].items().find(|one| one["type"] == kind).unwrap_or(&Value::Null)
+        self.status["conditions"]
+            .items()
+            .find(|condition| condition["type"] == kind)
+            .unwrap_or(&Value::Null)
     }
 
-    pub(crate) fn is(&self, condition: &str) -> bool {
+    pub(crate) fn has_condition(&self, condition: &str) -> bool {
         self.condition(condition)["status"] == "True"
     }
 
@@ -76,28 +88,36 @@ impl Object {
 
     /// Whether an owner reference is of this kind.
     pub(crate) fn owned_by(&self, kind: &str) -> bool {
-        self.metadata.owner_references.iter().flatten().any(|owner| owner.kind == kind)
+        self.metadata
+            .owner_references
+            .iter()
+            .flatten()
+            .any(|owner| owner.kind == kind)
     }
 
-    /// Of a volume: what `volumesInUse` and `volumesAttached` call it.
+    /// Returns the name of this PV in a node's `volumesInUse` and `volumesAttached`.
     pub(crate) fn unique_name(&self) -> String {
         let csi = &self.spec["csi"];
-        format!("kubernetes.io/csi/{}^{}", csi["driver"].text(), csi["volumeHandle"].text())
+        format!(
+            "kubernetes.io/csi/{}^{}",
+            csi["driver"].text(),
+            csi["volumeHandle"].text()
+        )
     }
 }
 
 type Objects = BTreeMap<Key, Arc<Object>>;
 
-/// Unlike a reflector's store it keeps its objects in order, and all kinds together.
+/// A cache of the watched objects. Unlike a reflector store, it is sorted and holds all kinds.
 #[derive(Clone)]
 pub(crate) struct Cache(watch::Receiver<Objects>, Speed);
 
 impl Cache {
-    /// Watches for as long as the present runtime lives.
+    /// Starts the watches, which run until the current runtime shuts down.
     pub(crate) fn start(api: &Api, speed: Speed) -> Cache {
         let (objects, cache) = watch::channel(Objects::new());
         for kind in WATCHED {
-            tokio::spawn(follow(api.clone(), kind, objects.clone()));
+            tokio::spawn(watch_kind(api.clone(), kind, objects.clone()));
         }
         Cache(cache, speed)
     }
@@ -108,22 +128,37 @@ impl Cache {
 
     pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = Arc<Object>> + use<> {
         let objects = self.0.borrow();
-        let of_kind = objects.range(kind.named("")..).take_while(|(key, _)| key.kind == kind);
-        of_kind.map(|(_, object)| object.clone()).collect::<Vec<_>>().into_iter()
+        let of_kind = objects
+            .range(kind.named("")..)
+            .take_while(|(key, _)| key.kind == kind);
+        of_kind
+            .map(|(_, object)| object.clone())
+            .collect::<Vec<_>>()
+            .into_iter()
     }
 
-    pub(crate) fn attachments_of<'v>(&self, volume: &'v str) -> impl Iterator<Item = Arc<Object>> + use<'v> {
-        self.all(Kind::Attachment).filter(move |one| one.spec["source"]["persistentVolumeName"] == volume)
+    pub(crate) fn attachments_of<'v>(
+        &self,
+        volume: &'v str,
+    ) -> impl Iterator<Item = Arc<Object>> + use<'v> {
+        self.all(Kind::Attachment)
+            .filter(move |attachment| attachment.spec["source"]["persistentVolumeName"] == volume)
     }
 
-    /// Until it is worth looking again: a second, or less when something has changed; whether it has.
+    /// Waits until the next reconciliation is due: one second, or less if an object changes.
+    /// Returns whether anything changed.
     pub(crate) async fn tick(&mut self) -> bool {
         sleep(self.1.limit(Duration::from_millis(250), 100)).await;
-        timeout(self.1.limit(Duration::from_millis(750), 200), self.0.changed()).await.is_ok()
+        timeout(
+            self.1.limit(Duration::from_millis(750), 200),
+            self.0.changed(),
+        )
+        .await
+        .is_ok()
     }
 }
 
-async fn follow(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
+async fn watch_kind(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
     let config = match kind {
         Kind::Event => watcher::Config::default().fields("reason=FailedAttachVolume"),
         _ => watcher::Config::default(),
@@ -135,24 +170,45 @@ async fn follow(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
             Ok(Event::Init) => listed.clear(),
             Ok(Event::InitApply(object)) => {
                 listed.insert(kind.key_of(&object));
-                objects.send_modify(|all| put(all, kind, object));
+                objects.send_modify(|all| insert_object(all, kind, object));
             }
             Ok(Event::InitDone) => {
-                objects.send_modify(|all| all.retain(|key, _| key.kind != kind || listed.contains(key)));
+                objects.send_modify(|all| {
+                    all.retain(|key, _| key.kind != kind || listed.contains(key))
+                });
             }
-            Ok(Event::Apply(object)) => objects.send_modify(|all| put(all, kind, object)),
-            Ok(Event::Delete(object)) => objects.send_modify(|all| drop(all.remove(&kind.key_of(&object)))),
+            Ok(Event::Apply(object)) => objects.send_modify(|all| insert_object(all, kind, object)),
+            Ok(Event::Delete(object)) => {
+                objects.send_modify(|all| drop(all.remove(&kind.key_of(&object))))
+            }
             Err(_) => sleep(Duration::from_secs(1)).await,
         }
     }
 }
 
-fn put(all: &mut Objects, kind: Kind, object: DynamicObject) {
+fn insert_object(all: &mut Objects, kind: Kind, object: DynamicObject) {
     let key = kind.key_of(&object);
-    let DynamicObject { metadata, data: mut rest, .. } = object;
+    let DynamicObject {
+        metadata,
+        data: mut rest,
+        ..
+    } = object;
     let uid = metadata.uid.clone().unwrap_or_default();
-    let first_seen =
-        all.get(&key).filter(|old| old.uid == uid).map_or_else(Instant::now, |old| old.first_seen);
+    let first_seen = all
+        .get(&key)
+        .filter(|old| old.uid == uid)
+        .map_or_else(Instant::now, |old| old.first_seen);
     let (spec, status) = (rest["spec"].take(), rest["status"].take());
-    all.insert(key.clone(), Arc::new(Object { key, uid, metadata, spec, status, rest, first_seen }));
+    all.insert(
+        key.clone(),
+        Arc::new(Object {
+            key,
+            uid,
+            metadata,
+            spec,
+            status,
+            other_fields: rest,
+            first_seen,
+        }),
+    );
 }

@@ -1,4 +1,4 @@
-# Waits for the first pod.
+# Provisions when the first pod is scheduled.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: disk}
@@ -6,7 +6,7 @@ provisioner: disk.csi.example
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 ---
-# Makes the disk at once, in some zone.
+# Provisions immediately, in an arbitrary zone.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: disk-now}
@@ -14,14 +14,14 @@ provisioner: disk.csi.example
 volumeBindingMode: Immediate
 allowVolumeExpansion: true
 ---
-# Does not grow.
+# Does not allow expansion.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: disk-fixed}
 provisioner: disk.csi.example
 volumeBindingMode: WaitForFirstConsumer
 ---
-# Outlives its claim.
+# Keeps the PV after its PVC is deleted.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: disk-keep}
@@ -29,21 +29,21 @@ provisioner: disk.csi.example
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Retain
 ---
-# A node takes two of them.
+# The attach limit is two volumes per node.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: disk-few}
 provisioner: few.csi.example
 volumeBindingMode: WaitForFirstConsumer
 ---
-# A file server: many nodes, nothing to attach.
+# A shared file system that many nodes can mount without attaching it.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: share}
 provisioner: share.csi.example
 volumeBindingMode: Immediate
 ---
-# Nobody answers for this one.
+# No provisioner runs for this StorageClass.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: {name: old-nfs}

@@ -1,6 +1,7 @@
-//! The real processes, in a folder of their own. Only the API server has a port, on loopback.
+//! Runs the real control plane processes in a temporary directory. Only the API server listens on a
+//! TCP port, on loopback.
 
-use crate::programs::Programs;
+use crate::binaries::Binaries;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -17,17 +18,19 @@ pub(crate) const API_SERVER: &str = "kube-apiserver";
 pub(crate) const CONTROLLER_MANAGER: &str = "kube-controller-manager";
 pub(crate) const SCHEDULER: &str = "kube-scheduler";
 
-/// Is told the processes that run, a line at each change. Its input ends when we do, however that
-/// happens (Ctrl-C, an abort, `kill -9`), so no signal has to be caught.
-const JANITOR: &str = r#"pids=
+/// A shell script that kills the processes and removes the directory. It receives a line with the
+/// running PIDs on every change. Its stdin closes however this process exits (Ctrl-C, abort,
+/// `kill -9`), so no signal handler is needed.
+const CLEANUP_SCRIPT: &str = r#"pids=
 while read -r line; do pids=$line; done
 [ -n "$pids" ] && kill -9 $pids && sleep 1
 rm -rf "$0""#;
 
-/// How the controllers are started. All else is the default of their version.
+/// Options for the control plane components. Everything else keeps the default of their version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Flags {
-    /// They hold leases, and end when they lose them. It costs an idle cluster most of its writes.
+    /// Enables leader election: the controllers hold leases and exit when they lose them. This
+    /// accounts for most writes in an idle cluster.
     pub(crate) leader_elect: bool,
     pub(crate) disable_force_detach: bool,
     pub(crate) speed: Speed,
@@ -51,7 +54,8 @@ impl Speed {
         }
     }
 
-    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU time.
+    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU
+    /// time.
     fn environment(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Speed::RealTime => &[],
@@ -59,8 +63,8 @@ impl Speed {
         }
     }
 
-    fn arguments(self, program: &str) -> &'static str {
-        match (self, program) {
+    fn arguments(self, binary: &str) -> &'static str {
+        match (self, binary) {
             (Speed::RealTime, _) => "",
             (_, ETCD) => "--heartbeat-interval=500 --election-timeout=2500",
             (_, API_SERVER) => {
@@ -88,46 +92,70 @@ podMaxBackoffSeconds: 1
 ";
 
 pub(crate) struct ControlPlane {
-    pub(crate) folder: PathBuf,
-    programs: Programs,
+    pub(crate) dir: PathBuf,
+    binaries: Binaries,
     flags: Flags,
     port: u16,
     running: BTreeMap<&'static str, Child>,
-    janitor: Child,
+    cleanup: Child,
 }
 
 impl ControlPlane {
-    /// The folder with its keys and `admin.kubeconfig`; nothing runs yet.
-    pub(crate) fn new(programs: &Programs, flags: Flags) -> Result<ControlPlane> {
+    /// Creates the directory with the keys and `admin.kubeconfig`, without starting any process.
+    pub(crate) fn new(binaries: &Binaries, flags: Flags) -> Result<ControlPlane> {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
-        let folder = std::env::temp_dir().join(format!("tsunagu-lab-{}", random::<4>()?));
-        DirBuilder::new().mode(0o700).create(&folder).with_context(|| folder.display().to_string())?;
-        let mut janitor = Command::new("sh");
-        janitor.args(["-c", JANITOR]).arg(&folder).process_group(0);
-        let janitor = janitor.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
-        let plane = ControlPlane {
-            folder,
-            programs: programs.clone(),
+        let dir = std::env::temp_dir().join(format!("tsunagu-lab-{}", random_hex::<4>()?));
+        DirBuilder::new()
+            .mode(0o700)
+            .create(&dir)
+            .with_context(|| dir.display().to_string())?;
+        let mut cleanup = Command::new("sh");
+        cleanup
+            .args(["-c", CLEANUP_SCRIPT])
+            .arg(&dir)
+            .process_group(0);
+        let cleanup = cleanup
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()?;
+        let control_plane = ControlPlane {
+            dir,
+            binaries: binaries.clone(),
             flags,
             port,
             running: BTreeMap::new(),
-            janitor,
+            cleanup,
         };
 
         let keys = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
-        fs::write(plane.folder.join("tls.crt"), keys.cert.pem())?;
-        fs::write(plane.folder.join("tls.key"), keys.signing_key.serialize_pem())?;
-        fs::write(plane.folder.join("scheduler.yaml"), ACCELERATED_SCHEDULER)?;
-        let token = random::<16>()?;
-        fs::write(plane.folder.join("tokens.csv"), format!("{token},admin,admin,system:masters\n"))?;
-        plane.write_kubeconfig("admin", &token, "default")?;
-        Ok(plane)
+        fs::write(control_plane.dir.join("tls.crt"), keys.cert.pem())?;
+        fs::write(
+            control_plane.dir.join("tls.key"),
+            keys.signing_key.serialize_pem(),
+        )?;
+        fs::write(
+            control_plane.dir.join("scheduler.yaml"),
+            ACCELERATED_SCHEDULER,
+        )?;
+        let token = random_hex::<16>()?;
+        fs::write(
+            control_plane.dir.join("tokens.csv"),
+            format!("{token},admin,admin,system:masters\n"),
+        )?;
+        control_plane.write_kubeconfig("admin", &token, "default")?;
+        Ok(control_plane)
     }
 
-    pub(crate) fn write_kubeconfig(&self, user: &str, token: &str, namespace: &str) -> Result<PathBuf> {
+    pub(crate) fn write_kubeconfig(
+        &self,
+        user: &str,
+        token: &str,
+        namespace: &str,
+    ) -> Result<PathBuf> {
         let server = format!("https://127.0.0.1:{}", self.port);
         let cluster =
-            json!({"server": server, "certificate-authority": self.folder.join("tls.crt").to_str()});
+            json!({"server": server, "certificate-authority": self.dir.join("tls.crt").to_str()});
         let config = json!({
             "apiVersion": "v1",
             "kind": "Config",
@@ -136,16 +164,22 @@ impl ControlPlane {
             "contexts": [{"name": "lab", "context": {"cluster": "lab", "user": user, "namespace": namespace}}],
             "current-context": "lab",
         });
-        let path = self.folder.join(format!("{user}.kubeconfig"));
+        let path = self.dir.join(format!("{user}.kubeconfig"));
         fs::write(&path, format!("{config:#}\n"))?;
         Ok(path)
     }
 
-    /// Files and sockets are named from the folder, in which each program runs.
-    fn arguments(&self, program: &str) -> String {
-        let Flags { leader_elect, disable_force_detach, .. } = self.flags;
-        let client = format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
-        match program {
+    /// Returns the arguments of `binary`. Paths of files and sockets are relative to the directory,
+    /// which is the working directory of each process.
+    fn arguments(&self, binary: &str) -> String {
+        let Flags {
+            leader_elect,
+            disable_force_detach,
+            ..
+        } = self.flags;
+        let client =
+            format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
+        match binary {
             ETCD => "--data-dir=etcd --unsafe-no-fsync --log-level=warn
                 --listen-client-urls=unix://client:0 --advertise-client-urls=unix://client:0
                 --listen-peer-urls=unix://peer:0"
@@ -168,14 +202,17 @@ impl ControlPlane {
         }
     }
 
-    /// Starts a program; one that runs is ended first.
-    pub(crate) fn start(&mut self, program: &'static str) -> Result<()> {
-        self.running.remove(program).into_iter().for_each(end);
-        let log = File::options().create(true).append(true).open(self.log(program))?;
-        let child = Command::new(self.programs.path(program))
-            .args(self.arguments(program).split_whitespace())
-            .args(self.flags.speed.arguments(program).split_whitespace())
-            .current_dir(&self.folder)
+    /// Starts a binary, first killing it if it is already running.
+    pub(crate) fn start(&mut self, binary: &'static str) -> Result<()> {
+        self.running.remove(binary).into_iter().for_each(kill);
+        let log = File::options()
+            .create(true)
+            .append(true)
+            .open(self.log(binary))?;
+        let child = Command::new(self.binaries.path(binary))
+            .args(self.arguments(binary).split_whitespace())
+            .args(self.flags.speed.arguments(binary).split_whitespace())
+            .current_dir(&self.dir)
             .env_clear()
             .envs(self.flags.speed.environment().iter().copied())
             .process_group(0)
@@ -183,57 +220,80 @@ impl ControlPlane {
             .stdout(log.try_clone()?)
             .stderr(log)
             .spawn()
-            .with_context(|| format!("cannot start {program}"))?;
-        self.running.insert(program, child);
-        self.tell_janitor()
+            .with_context(|| format!("cannot start {binary}"))?;
+        self.running.insert(binary, child);
+        self.send_pids_to_cleanup()
     }
 
-    /// A program that has ended by itself.
-    pub(crate) fn ended(&mut self) -> Option<&'static str> {
-        self.running.iter_mut().find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
+    /// Returns the name of a process that has exited on its own, if any.
+    pub(crate) fn exited_process(&mut self) -> Option<&'static str> {
+        self.running
+            .iter_mut()
+            .find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
     }
 
-    /// Fails with the last words of a program that has ended.
+    /// Fails if a process has exited. The error contains the last line of its log.
     pub(crate) fn check(&mut self) -> Result<()> {
-        let Some(program) = self.ended() else { return Ok(()) };
-        let log = fs::read_to_string(self.log(program))?;
-        bail!("{program} has ended: {}", log.trim().lines().last().unwrap_or("it said nothing"))
+        let Some(binary) = self.exited_process() else {
+            return Ok(());
+        };
+        let log = fs::read_to_string(self.log(binary))?;
+        bail!(
+            "{binary} exited: {}",
+            log.trim().lines().last().unwrap_or("no log output")
+        )
     }
 
-    /// Stops etcd where it stands, or lets it go on: to its clients that is a lost quorum.
+    /// Suspends or resumes etcd. To its clients, a suspended etcd looks like a lost quorum.
     pub(crate) fn freeze_etcd(&self, frozen: bool) -> Result<()> {
-        let pid = self.running.get(ETCD).context("etcd does not run")?.id();
+        let pid = self.running.get(ETCD).context("etcd is not running")?.id();
         let line = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
-        ensure!(Command::new("sh").args(["-c", &line]).status()?.success(), "`{line}` failed");
+        ensure!(
+            Command::new("sh").args(["-c", &line]).status()?.success(),
+            "`{line}` failed"
+        );
         Ok(())
     }
 
-    fn log(&self, program: &str) -> PathBuf {
-        self.folder.join(format!("{program}.log"))
+    fn log(&self, binary: &str) -> PathBuf {
+        self.dir.join(format!("{binary}.log"))
     }
 
-    fn tell_janitor(&mut self) -> Result<()> {
-        let pids: Vec<String> = self.running.values().map(|child| child.id().to_string()).collect();
-        Ok(writeln!(self.janitor.stdin.as_ref().context("the janitor has gone")?, "{}", pids.join(" "))?)
+    fn send_pids_to_cleanup(&mut self) -> Result<()> {
+        let pids: Vec<String> = self
+            .running
+            .values()
+            .map(|child| child.id().to_string())
+            .collect();
+        Ok(writeln!(
+            self.cleanup
+                .stdin
+                .as_ref()
+                .context("the cleanup process has exited")?,
+            "{}",
+            pids.join(" ")
+        )?)
     }
 }
 
 impl Drop for ControlPlane {
     fn drop(&mut self) {
-        std::mem::take(&mut self.running).into_values().for_each(end);
-        let _ = self.tell_janitor();
-        // Waiting closes its input.
-        let _ = self.janitor.wait();
+        std::mem::take(&mut self.running)
+            .into_values()
+            .for_each(kill);
+        let _ = self.send_pids_to_cleanup();
+        // `wait` closes the script's stdin, which triggers the cleanup.
+        let _ = self.cleanup.wait();
     }
 }
 
-/// Nothing of theirs is kept, so none is asked politely.
-fn end(mut child: Child) {
+/// Kills a process. No state is kept, so a graceful shutdown is unnecessary.
+fn kill(mut child: Child) {
     let _ = child.kill();
     let _ = child.wait();
 }
 
-fn random<const BYTES: usize>() -> Result<String> {
+fn random_hex<const BYTES: usize>() -> Result<String> {
     let mut bytes = [0; BYTES];
     getrandom::fill(&mut bytes).map_err(anyhow::Error::msg)?;
     Ok(bytes.map(|byte| format!("{byte:02x}")).concat())

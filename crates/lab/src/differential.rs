@@ -1,8 +1,8 @@
 //! A seeded differential test of a `tsunagu` binary against a real control plane (`docs/lab.md`).
 //!
-//! Each seed generates a cluster, injects faults, asks `why` or `what-if` about a dump, runs the fix or
-//! the action with kubectl, and compares the result with the answer. The simulator takes no part in
-//! deciding what happened.
+//! Each seed generates a cluster, injects faults, runs `why` or `what-if` on a dump, applies the
+//! fix or the action with kubectl, and compares the result with the prediction. The simulator is
+//! not used to determine the actual result.
 
 mod cluster;
 mod dump;
@@ -16,8 +16,8 @@ mod why;
 
 pub use report::{Finding, Report};
 
-use crate::player::locked;
-use crate::{Lab, Programs};
+use crate::fake::locked;
+use crate::{Binaries, Lab};
 use anyhow::{Context, Result, ensure};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -32,16 +32,16 @@ pub struct Options {
     /// Seeds to run: numbers, or half-open ranges such as 0..200
     #[arg(default_value = "0..200", value_parser = parse_seeds)]
     pub seeds: Vec<Range<u32>>,
-    /// The binary to test; by default `tsunagu` in the directory of this one
+    /// The binary to test; defaults to the `tsunagu` next to this executable
     #[arg(long)]
     pub binary: Option<PathBuf>,
-    /// How many control planes run in parallel; each needs about 600 MB
+    /// The number of control planes to run in parallel; each needs about 600 MB
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u8).range(1..))]
     pub jobs: u8,
-    /// Where the files of each mismatch are saved, in a directory per seed
+    /// The directory for the artifacts of mismatches, with one subdirectory per seed
     #[arg(long, default_value = "target/differential")]
     pub artifacts: PathBuf,
-    /// Save the files of every seed
+    /// Keep the artifacts of every seed, not only of mismatches
     #[arg(long)]
     pub keep: bool,
 }
@@ -59,14 +59,22 @@ fn parse_seeds(text: &str) -> Result<Range<u32>> {
 ///
 /// # Errors
 /// If the binary does not exist. An error within a seed is counted as [`Finding::SetupError`].
-pub fn run(programs: &Programs, options: &Options) -> Result<Report> {
-    let binary = options.binary.clone().unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
+pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
+    let binary = options
+        .binary
+        .clone()
+        .unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
     let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
     let seeds: std::collections::BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
     let (seeds, report) = (Mutex::new(seeds), Mutex::new(Report::default()));
     let next_seed = || locked(&seeds).pop_first();
     let work = || {
-        let mut worker = Worker { programs, options, binary: binary.clone(), lab: None };
+        let mut worker = Worker {
+            binaries,
+            options,
+            binary: binary.clone(),
+            lab: None,
+        };
         while let Some(seed) = next_seed() {
             let start = Instant::now();
             let outcome = worker.run(seed);
@@ -78,10 +86,10 @@ pub fn run(programs: &Programs, options: &Options) -> Result<Report> {
     Ok(report.into_inner()?)
 }
 
-/// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's messages
-/// are cluster-wide, so seeds that shared one would affect each other.
+/// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's
+/// messages are cluster-wide, so seeds that shared one would affect each other.
 struct Worker<'a> {
-    programs: &'a Programs,
+    binaries: &'a Binaries,
     options: &'a Options,
     binary: PathBuf,
     lab: Option<Lab>,
@@ -90,13 +98,18 @@ struct Worker<'a> {
 impl Worker<'_> {
     /// Retries a setup error once, on a new control plane. A mismatch is never retried.
     fn run(&mut self, seed: u32) -> Outcome {
-        let first = self.attempt(seed).inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
+        let first = self
+            .attempt(seed)
+            .inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
         let last = first.or_else(|_| self.attempt(seed));
         last.unwrap_or_else(|error| Outcome::new(Finding::SetupError, format!("{error:#}")))
     }
 
     fn attempt(&mut self, seed: u32) -> Result<Outcome> {
-        let lab = self.lab.take().map_or_else(|| cluster::start(self.programs), Ok)?;
+        let lab = self
+            .lab
+            .take()
+            .map_or_else(|| cluster::start(self.binaries), Ok)?;
         let directory = self.options.artifacts.join(format!("seed-{seed}"));
         let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
         let outcome = trial.run();

@@ -1,9 +1,11 @@
-//! The control plane and the player together.
+//! A running lab: the real control plane together with the fakes.
 
-use crate::api::{Api, Json, Kind};
-use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed};
-use crate::player::{Call, Player, Power, locked};
-use crate::programs::Programs;
+use crate::api::{Api, JsonExt, Kind};
+use crate::binaries::Binaries;
+use crate::control_plane::{
+    API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed,
+};
+use crate::fake::{Call, Fakes, Power, locked};
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
 use kube::config::{KubeConfigOptions, Kubeconfig};
@@ -15,101 +17,130 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant};
 use tokio::runtime::{self, Runtime};
-use tsunagu_model::cluster::{Driver, Limit, NodeSpec};
+use tsunagu_model::cluster::{CsiDriver, NodeSpec, VolumeLimit};
 use tsunagu_model::place::{Name, Zone};
 
-/// Far more than anything takes that is waited for, also on a busy machine.
-const PATIENCE: Duration = Duration::from_secs(240);
+/// The timeout for all waits. It is far longer than any of them should take, even on a busy
+/// machine.
+const WAIT_TIMEOUT: Duration = Duration::from_secs(240);
 
-/// A running cluster. Its processes and files go when it is dropped, or when this process ends in
-/// any way, so it may be kept in a `static`.
+/// A running cluster. Its processes and files are removed when it is dropped or when this process
+/// exits for any reason, so it can be kept in a `static`.
 ///
-/// Its methods block and may be called from many threads, but not from asynchronous code. They fail
-/// with what `kubectl` or the API server said, or with the last line of a program that has ended.
+/// Its methods block. They may be called from multiple threads, but not from async code. Errors
+/// contain the message from `kubectl` or the API server, or the last log line of a process that has
+/// exited.
 pub struct Lab {
     runtime: Runtime,
     api: Api,
-    player: OnceLock<Arc<Player>>,
-    plane: Mutex<ControlPlane>,
+    fakes: OnceLock<Arc<Fakes>>,
+    control_plane: Mutex<ControlPlane>,
     kubeconfig: PathBuf,
     kubectl: PathBuf,
     speed: Speed,
 }
 
 impl Lab {
-    /// A cluster that is ready for pods: `node-a` and `node-b` in `zone-1`, `node-c` in `zone-2`, and
-    /// these classes, of which none is the default:
+    /// Starts a cluster that is ready for pods. It has `node-a` and `node-b` in `zone-1`, `node-c`
+    /// in `zone-2`, and the following StorageClasses, none of which is the default:
     ///
     #[doc = concat!("```yaml\n", include_str!("classes.yaml"), "```")]
-    pub fn start(programs: &Programs) -> Result<Lab> {
-        let lab = Lab::empty(programs, Flags::default())?;
+    pub fn start(binaries: &Binaries) -> Result<Lab> {
+        let lab = Lab::empty(binaries, Flags::default())?;
         for (driver, _) in drivers()? {
-            lab.block_on(lab.player().add_driver(&driver))?;
+            lab.block_on(lab.fakes().add_driver(&driver))?;
         }
         lab.apply(include_str!("classes.yaml"))?;
-        for (node, zone) in [("node-a", "zone-1"), ("node-b", "zone-1"), ("node-c", "zone-2")] {
+        for (node, zone) in [
+            ("node-a", "zone-1"),
+            ("node-b", "zone-1"),
+            ("node-c", "zone-2"),
+        ] {
             lab.add_node(node, zone)?;
         }
         Ok(lab)
     }
 
-    /// Only etcd and the API server: what is written stays as it is, statuses too.
-    pub fn api_server(programs: &Programs) -> Result<Lab> {
-        Lab::serving(programs, Flags::default())
+    /// Starts only etcd and the API server. No controller runs, so objects and their statuses stay
+    /// as written.
+    pub fn api_server(binaries: &Binaries) -> Result<Lab> {
+        Lab::start_api_server(binaries, Flags::default())
     }
 
-    fn serving(programs: &Programs, flags: Flags) -> Result<Lab> {
-        let mut plane = ControlPlane::new(programs, flags)?;
-        plane.start(ETCD)?;
-        plane.start(API_SERVER)?;
-        let kubeconfig = plane.folder.join("admin.kubeconfig");
-        let runtime = runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+    fn start_api_server(binaries: &Binaries, flags: Flags) -> Result<Lab> {
+        let mut control_plane = ControlPlane::new(binaries, flags)?;
+        control_plane.start(ETCD)?;
+        control_plane.start(API_SERVER)?;
+        let kubeconfig = control_plane.dir.join("admin.kubeconfig");
+        let runtime = runtime::Builder::new_multi_thread()
+            .worker_threads(2)
+            .enable_all()
+            .build()?;
         let api = runtime.block_on(connect(&kubeconfig))?;
-        let kubectl = programs.path("kubectl");
+        let kubectl = binaries.path("kubectl");
         let lab = Lab {
             runtime,
             api,
-            player: OnceLock::new(),
-            plane: Mutex::new(plane),
+            fakes: OnceLock::new(),
+            control_plane: Mutex::new(control_plane),
             kubeconfig,
             kubectl,
             speed: flags.speed,
         };
-        lab.until(|| Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?))?;
+        lab.retry(|| {
+            Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?)
+        })?;
         lab.wait_for("get --raw /readyz", "ok")?;
         Ok(lab)
     }
 
-    /// Controllers at work, and neither nodes nor drivers.
-    pub(crate) fn empty(programs: &Programs, flags: Flags) -> Result<Lab> {
-        let lab = Lab::serving(programs, flags)?;
-        lab.plane().start(CONTROLLER_MANAGER)?;
-        lab.plane().start(SCHEDULER)?;
-        // They have no port to ask at. A pod that the one has made and the other has refused shows both at work.
-        let (probe, labels) = (Kind::Deployment.within("kube-system", "probe"), json!({"app": "probe"}));
+    /// Starts the full control plane, without nodes or CSI drivers.
+    pub(crate) fn empty(binaries: &Binaries, flags: Flags) -> Result<Lab> {
+        let lab = Lab::start_api_server(binaries, flags)?;
+        lab.control_plane().start(CONTROLLER_MANAGER)?;
+        lab.control_plane().start(SCHEDULER)?;
+        // The controllers have no health port. A pod that the controller manager creates and the
+        // scheduler rejects shows that both are running.
+        let (probe, labels) = (
+            Kind::Deployment.namespaced("kube-system", "probe"),
+            json!({"app": "probe"}),
+        );
         let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": "app"}]}});
-        lab.block_on(
-            lab.api
-                .create(&probe, json!({"spec": {"selector": {"matchLabels": labels}, "template": template}})),
-        )?;
-        let pods = || lab.player().cache.all(Kind::Pod);
-        lab.until(|| {
-            pods().find(|pod| !pod.condition("PodScheduled").is_null()).context("no pod is scheduled")
+        lab.block_on(lab.api.create(
+            &probe,
+            json!({"spec": {"selector": {"matchLabels": labels}, "template": template}}),
+        ))?;
+        let pods = || lab.fakes().cache.all(Kind::Pod);
+        lab.retry(|| {
+            pods()
+                .find(|pod| !pod.condition("PodScheduled").is_null())
+                .context("the scheduler has not processed the probe pod")
         })?;
         lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
-        lab.until(|| pods().next().is_none().then_some(()).context("no garbage is collected"))?;
+        lab.retry(|| {
+            pods()
+                .next()
+                .is_none()
+                .then_some(())
+                .context("the probe pod has not been garbage collected")
+        })?;
         Ok(lab)
     }
 
-    /// The kubeconfig of somebody who may do everything. The programs' logs lie beside it.
+    /// Returns the path of the cluster admin's kubeconfig. The component logs are in the same
+    /// directory.
     pub fn kubeconfig(&self) -> &Path {
         &self.kubeconfig
     }
 
-    /// The kubeconfig of somebody with the role `edit` in one namespace, who sees no nodes, volumes,
-    /// attachments or classes. The namespace is made if it is not there. Not for [`Lab::api_server`].
-    pub fn kubeconfig_of(&self, namespace: &str) -> Result<PathBuf> {
-        self.block_on(self.api.ensure(&Kind::Namespace.named(namespace), json!({})))?;
+    /// Creates a kubeconfig for a user with the `edit` role in one namespace, who cannot read
+    /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed. Does
+    /// not work with [`Lab::api_server`].
+    pub fn namespaced_kubeconfig(&self, namespace: &str) -> Result<PathBuf> {
+        self.block_on(
+            self.api
+                .ensure(&Kind::Namespace.named(namespace), json!({})),
+        )?;
         let metadata = json!({"namespace": namespace, "name": "developer"});
         let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
         let binding = json!({
@@ -122,140 +153,198 @@ impl Lab {
             &format!("auth can-i list pods -n {namespace} --as system:serviceaccount:{namespace}:developer"),
             "yes",
         )?;
-        let token = self.kubectl(&format!("create token developer -n {namespace} --duration 240h"))?;
-        self.plane().write_kubeconfig(&format!("developer-of-{namespace}"), token.trim(), namespace)
+        let token = self.kubectl(&format!(
+            "create token developer -n {namespace} --duration 240h"
+        ))?;
+        self.control_plane().write_kubeconfig(
+            &format!("developer-of-{namespace}"),
+            token.trim(),
+            namespace,
+        )
     }
 
-    /// Where `kubectl` is.
+    /// Returns the path of the `kubectl` binary.
     pub fn kubectl_path(&self) -> &Path {
         &self.kubectl
     }
 
-    /// What `kubectl` prints for the admin. The line is split at white space, and knows no quotes.
-    pub fn kubectl(&self, line: &str) -> Result<String> {
-        printed(line, self.command(line).output()?)
+    /// Runs `kubectl` as the admin and returns its output. `args` is split on whitespace; quoting
+    /// is not supported.
+    pub fn kubectl(&self, args: &str) -> Result<String> {
+        check_output(args, self.command(args).output()?)
     }
 
-    /// `kubectl apply` of YAML or JSON.
+    /// Runs `kubectl apply` on YAML or JSON manifests.
     pub fn apply(&self, manifests: &str) -> Result<()> {
-        // Validation would have the API server build its OpenAPI document, which takes seconds.
-        let line = "apply --server-side --force-conflicts --validate=false -f -";
-        let mut child =
-            self.command(line).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
-        let written = child.stdin.take().context("kubectl has no input")?.write_all(manifests.as_bytes());
-        printed(line, child.wait_with_output()?)?;
+        // Validation would make the API server build its OpenAPI document, which takes seconds.
+        let args = "apply --server-side --force-conflicts --validate=false -f -";
+        let mut child = self
+            .command(args)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()?;
+        let written = child
+            .stdin
+            .take()
+            .context("kubectl has no stdin")?
+            .write_all(manifests.as_bytes());
+        check_output(args, child.wait_with_output()?)?;
         Ok(written?)
     }
 
-    /// Repeats [`Lab::kubectl`] until it prints a text, for four minutes at most; all that it printed then.
-    pub fn wait_for(&self, line: &str, text: &str) -> Result<String> {
-        self.until(|| {
-            let printed = self.kubectl(line)?;
-            ensure!(printed.contains(text), "`kubectl {line}` does not print `{text}`, but\n{printed}");
-            Ok(printed)
+    /// Retries [`Lab::kubectl`] for up to four minutes until its output contains `text`, and
+    /// returns that output.
+    pub fn wait_for(&self, args: &str, text: &str) -> Result<String> {
+        self.retry(|| {
+            let output = self.kubectl(args)?;
+            ensure!(
+                output.contains(text),
+                "the output of `kubectl {args}` does not contain `{text}`:\n{output}"
+            );
+            Ok(output)
         })
     }
 
-    /// One more node, with 16 cores, 16 GiB and all drivers; returns when it takes pods.
+    /// Adds a node with 16 cores, 16 GiB of memory and all drivers, and waits until it is
+    /// schedulable.
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
-        let limit =
-            |(driver, told): (Driver, _)| (Limit { driver: driver.name.clone(), told, real: None }, driver);
+        let limit = |(driver, reported): (CsiDriver, _)| {
+            (
+                VolumeLimit {
+                    driver: driver.name.clone(),
+                    advertised: reported,
+                    actual: None,
+                },
+                driver,
+            )
+        };
         let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
-        let zone = Zone::new(zone).map_err(|bad| anyhow!("`{zone}` is no name of a zone: {bad:?}"))?;
-        let spec = NodeSpec { zone: Some(zone), room: 16, limits, ..NodeSpec::new(named(name)?) };
-        self.block_on(self.player().add_node(spec, drivers))?;
-        self.until_untainted(name)
+        let zone =
+            Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
+        let spec = NodeSpec {
+            zone: Some(zone),
+            capacity: 16,
+            limits,
+            ..NodeSpec::new(parse_name(name)?)
+        };
+        self.block_on(self.fakes().add_node(spec, drivers))?;
+        self.wait_until_untainted(name)
     }
 
-    /// Silences a machine or revives it. A silent node is `NotReady` after 40 to 60 s.
-    pub fn switch(&self, node: &str, to: Power) -> Result<()> {
-        self.player().switch(node, to)
+    /// Powers a machine off or on, or disconnects it. An unreachable node becomes `NotReady` after
+    /// 40 to 60 seconds.
+    pub fn set_power(&self, node: &str, power: Power) -> Result<()> {
+        self.fakes().set_power(node, power)
     }
 
-    /// From now on the driver refuses a call about an object: `namespace/shop`, `pvc/data -n shop`,
-    /// `pv/old` or `node/node-a`. The answer may begin with a gRPC code: `NotFound: no such disk`.
-    pub fn fail(&self, call: Call, object: &str, answer: &str) -> Result<()> {
-        let line = format!("annotate --overwrite {object}");
-        printed(&line, self.command(&line).arg(format!("{}={answer}", call.annotation())).output()?).map(drop)
+    /// Makes the driver fail `call` for an object from now on: `namespace/shop`,
+    /// `pvc/data -n shop`, `pv/old` or `node/node-a`. `error` may start with a gRPC code:
+    /// `NotFound: no such disk`.
+    pub fn fail(&self, call: Call, object: &str, error: &str) -> Result<()> {
+        let args = format!("annotate --overwrite {object}");
+        check_output(
+            &args,
+            self.command(&args)
+                .arg(format!("{}={error}", call.annotation()))
+                .output()?,
+        )
+        .map(drop)
     }
 
-    /// Takes [`Lab::fail`] back. A sidecar notices at its next try.
-    pub fn mend(&self, call: Call, object: &str) -> Result<()> {
-        self.kubectl(&format!("annotate {object} {}-", call.annotation())).map(drop)
+    /// Undoes [`Lab::fail`]. A sidecar notices on its next retry.
+    pub fn clear_failure(&self, call: Call, object: &str) -> Result<()> {
+        self.kubectl(&format!("annotate {object} {}-", call.annotation()))
+            .map(drop)
     }
 
-    /// Fails when one of the real programs has ended.
+    /// Fails if one of the control plane processes has exited.
     pub fn check(&self) -> Result<()> {
-        self.plane().check()
+        self.control_plane().check()
     }
 
-    /// A new Node is tainted until the node controller has seen it.
-    pub(crate) fn until_untainted(&self, name: &str) -> Result<()> {
-        let node = || self.player().cache.get(&Kind::Node.named(name));
-        let free = || node().filter(|node| node.spec["taints"].items().len() == 0);
-        self.until(|| free().map(drop).with_context(|| format!("{name} takes no pods")))
+    /// Waits until a new Node has no taints. It is tainted until the node lifecycle controller has
+    /// observed it.
+    pub(crate) fn wait_until_untainted(&self, name: &str) -> Result<()> {
+        let node = || self.fakes().cache.get(&Kind::Node.named(name));
+        let untainted = || node().filter(|node| node.spec["taints"].items().len() == 0);
+        self.retry(|| {
+            untainted()
+                .map(drop)
+                .with_context(|| format!("{name} is not schedulable"))
+        })
     }
 
-    pub(crate) fn player(&self) -> &Arc<Player> {
-        let _within = self.runtime.enter();
-        self.player.get_or_init(|| Player::start(self.api.clone(), self.speed))
+    pub(crate) fn fakes(&self) -> &Arc<Fakes> {
+        let _guard = self.runtime.enter();
+        self.fakes
+            .get_or_init(|| Fakes::start(self.api.clone(), self.speed))
     }
 
-    pub(crate) fn plane(&self) -> MutexGuard<'_, ControlPlane> {
-        locked(&self.plane)
+    pub(crate) fn control_plane(&self) -> MutexGuard<'_, ControlPlane> {
+        locked(&self.control_plane)
     }
 
     pub(crate) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
         self.runtime.block_on(future)
     }
 
-    pub(crate) fn until<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
+    pub(crate) fn retry<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
         let start = Instant::now();
         loop {
             self.check()?;
             match attempt() {
-                Err(_) if start.elapsed() < PATIENCE => {
+                Err(_) if start.elapsed() < WAIT_TIMEOUT => {
                     thread::sleep(
-                        (start.elapsed() / 4).clamp(Duration::from_millis(100), Duration::from_secs(2)),
+                        (start.elapsed() / 4)
+                            .clamp(Duration::from_millis(100), Duration::from_secs(2)),
                     );
                 }
-                last => return last.with_context(|| format!("after {} s", PATIENCE.as_secs())),
+                result => {
+                    return result
+                        .with_context(|| format!("timed out after {} s", WAIT_TIMEOUT.as_secs()));
+                }
             }
         }
     }
 
-    fn command(&self, line: &str) -> Command {
+    fn command(&self, args: &str) -> Command {
         let mut kubectl = Command::new(&self.kubectl);
         kubectl
             .env("KUBECONFIG", &self.kubeconfig)
             .env("KUBECACHEDIR", self.kubeconfig.with_file_name("cache"));
-        kubectl.args(line.split_whitespace());
+        kubectl.args(args.split_whitespace());
         kubectl
     }
 }
 
 async fn connect(kubeconfig: &Path) -> Result<Api> {
     let file = Kubeconfig::read_from(kubeconfig)?;
-    let mut config = kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
-    // That of the environment does not lead to our loopback.
+    let mut config =
+        kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
+    // A proxy from the environment cannot reach the loopback address.
     config.proxy_url = None;
     Ok(Api(config.try_into()?))
 }
 
-fn printed(line: &str, output: Output) -> Result<String> {
-    ensure!(output.status.success(), "kubectl {line}: {}", String::from_utf8_lossy(&output.stderr).trim());
+fn check_output(args: &str, output: Output) -> Result<String> {
+    ensure!(
+        output.status.success(),
+        "kubectl {args}: {}",
+        String::from_utf8_lossy(&output.stderr).trim()
+    );
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Those behind `classes.yaml`, and how many volumes of each a node takes.
-pub(crate) fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
+/// Returns the drivers used by `classes.yaml`, each with its volume limit per node.
+pub(crate) fn drivers() -> Result<[(CsiDriver, Option<u32>); 3]> {
     Ok([
-        (Driver::disk(named("disk.csi.example")?), Some(25)),
-        (Driver::disk(named("few.csi.example")?), Some(2)),
-        (Driver::file(named("share.csi.example")?), None),
+        (CsiDriver::disk(parse_name("disk.csi.example")?), Some(25)),
+        (CsiDriver::disk(parse_name("few.csi.example")?), Some(2)),
+        (CsiDriver::file(parse_name("share.csi.example")?), None),
     ])
 }
 
-pub(crate) fn named(name: &str) -> Result<Name> {
-    Name::new(name).map_err(|bad| anyhow!("`{name}` is no name: {bad:?}"))
+pub(crate) fn parse_name(name: &str) -> Result<Name> {
+    Name::new(name).map_err(|error| anyhow!("invalid name `{name}`: {error:?}"))
 }

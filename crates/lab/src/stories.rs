@@ -1,84 +1,95 @@
-//! Stories on the real control plane, and what the model says to the same moves at the same moments.
+//! Runs stories on the real control plane and compares them with the model, given the same actions
+//! at the same times.
 //!
-//! A story is read as a [`Script`]; [`play`] makes a [`Recording`] of it, which holds only what the
-//! cluster did; [`Script::compare`] holds that against the model, then or on any later day.
+//! A story is first converted to a [`Script`]. [`run`] produces a [`Recording`], which holds only
+//! what the cluster did. [`Script::compare`] checks a recording against the model, immediately or
+//! at any later time.
 
+mod actions;
 mod compare;
 mod manifest;
-mod moves;
 mod names;
 mod observe;
 mod recording;
+mod runner;
 mod script;
-mod stage;
 
-pub use compare::{Comparison, Departure, Timed};
+pub use compare::{Comparison, Discrepancy, Timing};
 pub use recording::Recording;
-pub use script::{Script, Unplayable};
+pub use script::{Script, Unsupported};
 
-use crate::{Lab, Programs};
+use crate::{Binaries, Lab};
 use anyhow::{Result, anyhow};
-use script::Needs;
+use script::Isolation;
 use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-/// A story that takes longer is played only when that is asked for.
-pub const LONGEST: Duration = Duration::from_secs(30 * 60);
+/// Stories that take longer than this run only on request.
+pub const DEFAULT_MAX_DURATION: Duration = Duration::from_secs(30 * 60);
 
-/// A control plane takes half a GB, and some hundredths of a core when idle.
-const CONTROL_PLANES: usize = 10;
-/// Stories on one of them, and the time between their starts. More at once would wait for the
-/// controllers' rate limits.
-const COMPANY: usize = 16;
-const APART: Duration = Duration::from_secs(5);
+/// The maximum number of concurrent control planes. Each uses about 0.5 GB of memory and a few
+/// percent of a core when idle.
+const MAX_CONTROL_PLANES: usize = 10;
+/// The maximum number of stories per control plane.
+/// More at once would run into the controllers' rate limits.
+const MAX_BATCH_SIZE: usize = 16;
+/// The delay between the starts of two stories.
+const START_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Plays all scripts side by side, in real time, on control planes that it starts and ends. Each is
-/// handed to `done` when it is over: with its recording, or with what broke.
-pub fn play<'s>(
-    programs: &Programs,
+/// Runs all scripts concurrently and in real time, starting and stopping control planes as needed.
+/// Calls `on_done` with the recording or the error when each script finishes.
+pub fn run<'s>(
+    binaries: &Binaries,
     scripts: &'s [Script],
-    done: impl Fn(&'s Script, Result<Recording>) + Sync,
+    on_done: impl Fn(&'s Script, Result<Recording>) + Sync,
 ) {
-    let (done, mut running) = (&done, Vec::new());
+    let (on_done, mut running) = (&on_done, Vec::new());
     thread::scope(|scope| {
-        // One after the other: many starts at once would delay what is being timed.
-        for company in companies(scripts) {
-            let lab = Arc::new(Lab::empty(programs, company[0].flags));
-            for (number, script) in company.into_iter().enumerate() {
-                // The control plane ends with the last of its stories.
+        // Stagger the starts: many at once would distort the measured times.
+        for batch in group_into_batches(scripts) {
+            let lab = Arc::new(Lab::empty(binaries, batch[0].flags));
+            for (number, script) in batch.into_iter().enumerate() {
+                // The control plane shuts down when its last story finishes.
                 let lab = lab.clone();
                 scope.spawn(move || match &*lab {
-                    Ok(lab) => done(script, stage::play(lab, number, script)),
-                    Err(error) => done(script, Err(anyhow!("{error:#}"))),
+                    Ok(lab) => on_done(script, runner::run(lab, number, script)),
+                    Err(error) => on_done(script, Err(anyhow!("{error:#}"))),
                 });
-                thread::sleep(APART);
+                thread::sleep(START_INTERVAL);
             }
             running.push(Arc::downgrade(&lab));
             drop(lab);
-            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= CONTROL_PLANES {
-                thread::sleep(APART);
+            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= MAX_CONTROL_PLANES
+            {
+                thread::sleep(START_INTERVAL);
             }
         }
     });
 }
 
-/// Who shares a control plane; the longest first and together, so that most can end early.
-fn companies(scripts: &[Script]) -> Vec<Vec<&Script>> {
+/// Groups the scripts that share a control plane. The longest scripts go first and together, so
+/// that most control planes can shut down early.
+fn group_into_batches(scripts: &[Script]) -> Vec<Vec<&Script>> {
     let mut scripts: Vec<&Script> = scripts.iter().collect();
-    scripts.sort_by_key(|script| std::cmp::Reverse(script.length()));
-    let mut companies: Vec<Vec<&Script>> = Vec::new();
+    scripts.sort_by_key(|script| std::cmp::Reverse(script.duration()));
+    let mut batches: Vec<Vec<&Script>> = Vec::new();
     for script in scripts {
-        let bears = |other: &&Script| {
+        let is_compatible = |other: &&Script| {
             !matches!(
-                (script.needs, other.needs),
-                (Needs::All, _) | (_, Needs::All) | (Needs::Classless, Needs::Classless)
+                (script.isolation, other.isolation),
+                (Isolation::Exclusive, _)
+                    | (_, Isolation::Exclusive)
+                    | (Isolation::Classless, Isolation::Classless)
             )
         };
-        match companies.iter_mut().find(|company| company.len() < COMPANY && company.iter().all(bears)) {
-            Some(company) => company.push(script),
-            None => companies.push(vec![script]),
+        match batches
+            .iter_mut()
+            .find(|batch| batch.len() < MAX_BATCH_SIZE && batch.iter().all(is_compatible))
+        {
+            Some(batch) => batch.push(script),
+            None => batches.push(vec![script]),
         }
     }
-    companies
+    batches
 }

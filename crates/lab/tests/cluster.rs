@@ -1,4 +1,5 @@
-//! The lab itself: each switch shows in the real control plane, and nothing is left behind.
+//! Tests the lab itself: each injected fault is visible in the real control plane, and nothing is
+//! left behind.
 
 use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
@@ -7,13 +8,14 @@ use std::process::{Command, Stdio};
 use std::sync::{LazyLock, mpsc};
 use std::time::Duration;
 use tsunagu_lab::stories::{self, Script};
-use tsunagu_lab::{Call, Lab, Power, Programs};
+use tsunagu_lab::{Binaries, Call, Lab, Power};
 use tsunagu_story::Story;
 
-static LAB: LazyLock<Lab> =
-    LazyLock::new(|| Lab::start(&Programs::find().expect("the programs")).expect("a cluster"));
+static LAB: LazyLock<Lab> = LazyLock::new(|| {
+    Lab::start(&Binaries::find().expect("the binaries are available")).expect("the cluster starts")
+});
 
-fn pod_with_a_disk(namespace: &str, node: &str) -> Result<()> {
+fn create_pod_with_claim(namespace: &str, node: &str) -> Result<()> {
     LAB.apply(&format!(
         "
 apiVersion: v1
@@ -33,73 +35,104 @@ spec:
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn each_call_in_the_life_of_a_disk_fails_until_it_is_mended() -> Result<()> {
+fn each_csi_call_fails_until_the_fault_is_cleared() -> Result<()> {
     use Call::{Attach, Delete, Detach, Expand, Mount, Provision, Stage, Unmount};
     LAB.kubectl("create namespace calls")?;
-    for call in [Provision, Attach, Stage, Mount, Expand, Unmount, Detach, Delete] {
+    for call in [
+        Provision, Attach, Stage, Mount, Expand, Unmount, Detach, Delete,
+    ] {
         LAB.fail(call, "namespace/calls", &format!("Aborted: no {call:?}"))?;
     }
-    let shows = |call, line| {
+    let expect_error_then_clear = |call, line| {
         LAB.wait_for(line, &format!("code = Aborted desc = no {call:?}"))?;
-        LAB.mend(call, "namespace/calls")
+        LAB.clear_failure(call, "namespace/calls")
     };
-    pod_with_a_disk("calls", "node-a")?;
-    [Provision, Attach, Stage, Mount].into_iter().try_for_each(|call| shows(call, "get events -n calls"))?;
+    create_pod_with_claim("calls", "node-a")?;
+    [Provision, Attach, Stage, Mount]
+        .into_iter()
+        .try_for_each(|call| expect_error_then_clear(call, "get events -n calls"))?;
     LAB.wait_for("get pod web -n calls", "Running")?;
-    LAB.kubectl(r#"patch pvc data -n calls -p {"spec":{"resources":{"requests":{"storage":"2Gi"}}}}"#)?;
-    shows(Expand, "get events -n calls")?;
+    LAB.kubectl(
+        r#"patch pvc data -n calls -p {"spec":{"resources":{"requests":{"storage":"2Gi"}}}}"#,
+    )?;
+    expect_error_then_clear(Expand, "get events -n calls")?;
 
     LAB.kubectl("delete pod web -n calls --wait=false")?;
     LAB.wait_for("get pod web -n calls -o yaml", "phase: Succeeded")?;
-    assert!(LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s").is_err(), "it cannot unmount");
-    LAB.mend(Unmount, "namespace/calls")?;
-    shows(Detach, "get volumeattachments -o json")?;
+    assert!(
+        LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s")
+            .is_err(),
+        "the failing unmount blocks the deletion"
+    );
+    LAB.clear_failure(Unmount, "namespace/calls")?;
+    expect_error_then_clear(Detach, "get volumeattachments -o json")?;
     LAB.kubectl("delete pvc data -n calls")?;
-    shows(Delete, "get events")
+    expect_error_then_clear(Delete, "get events")
 }
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn a_node_without_power_is_missed_and_comes_back() -> Result<()> {
+fn slow_powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
     LAB.add_node("node-d", "zone-2")?;
-    pod_with_a_disk("default", "node-d")?;
+    create_pod_with_claim("default", "node-d")?;
     LAB.wait_for("get pod web", "Running")?;
     LAB.kubectl("annotate node node-d lab/power=off")?;
     LAB.wait_for("get node node-d", "NotReady")?;
-    LAB.switch("node-d", Power::On)?;
+    LAB.set_power("node-d", Power::On)?;
     LAB.wait_for("get node node-d", " Ready")?;
-    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m").map(drop)
+    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m")
+        .map(drop)
 }
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn a_developer_sees_one_namespace_only() -> Result<()> {
-    let kubeconfig = LAB.kubeconfig_of("shop")?;
-    for (what, allowed) in
-        [("pods,pvc,events", true), ("pods -n default", false), ("nodes", false), ("pv", false)]
-    {
+fn namespaced_kubeconfig_is_limited_to_its_namespace() -> Result<()> {
+    let kubeconfig = LAB.namespaced_kubeconfig("shop")?;
+    for (resources, allowed) in [
+        ("pods,pvc,events", true),
+        ("pods -n default", false),
+        ("nodes", false),
+        ("pv", false),
+    ] {
         let mut kubectl = Command::new(LAB.kubectl_path());
-        kubectl.env("KUBECONFIG", &kubeconfig).env("KUBECACHEDIR", kubeconfig.with_file_name("cache"));
-        assert_eq!(kubectl.arg("get").args(what.split(' ')).output()?.status.success(), allowed, "{what}");
+        kubectl
+            .env("KUBECONFIG", &kubeconfig)
+            .env("KUBECACHEDIR", kubeconfig.with_file_name("cache"));
+        assert_eq!(
+            kubectl
+                .arg("get")
+                .args(resources.split(' '))
+                .output()?
+                .status
+                .success(),
+            allowed,
+            "{resources}"
+        );
     }
     Ok(())
 }
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn nothing_is_left_even_after_kill_9() -> Result<()> {
+fn cleans_up_after_sigkill() -> Result<()> {
     let mut lab = Command::new(env!("CARGO_BIN_EXE_tsunagu-lab"))
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn()?;
-    let mut lines = BufReader::new(lab.stdout.take().context("a pipe")?).lines();
-    let line = lines.next().context("it did not start")??;
-    let folder = line.split('\'').nth(1).and_then(|file| Path::new(file).parent()).context("a path")?;
-    // Where there is no /proc, only the folder is looked at.
+    let mut lines = BufReader::new(lab.stdout.take().context("stdout is piped")?).lines();
+    let line = lines.next().context("the lab did not start")??;
+    let dir = line
+        .split('\'')
+        .nth(1)
+        .and_then(|file| Path::new(file).parent())
+        .context("no kubeconfig path in the output")?;
+    // Without /proc, only the directory is checked.
     let processes = || {
         let all = std::fs::read_dir("/proc").into_iter().flatten().flatten();
-        let folders = all.filter_map(|process| process.path().join("cwd").read_link().ok());
-        folders.filter(|cwd| cwd.to_string_lossy().starts_with(&*folder.to_string_lossy())).count()
+        let working_dirs = all.filter_map(|process| process.path().join("cwd").read_link().ok());
+        working_dirs
+            .filter(|cwd| cwd.to_string_lossy().starts_with(&*dir.to_string_lossy()))
+            .count()
     };
     let before = processes();
     lab.kill()?;
@@ -107,34 +140,43 @@ fn nothing_is_left_even_after_kill_9() -> Result<()> {
     assert_eq!(before, if cfg!(target_os = "linux") { 4 } else { 0 });
     let gone = (0..600).any(|_| {
         std::thread::sleep(Duration::from_millis(100));
-        !folder.exists() && processes() == 0
+        !dir.exists() && processes() == 0
     });
-    assert!(gone, "{} or its processes are still there", folder.display());
+    assert!(gone, "{} or its processes still exist", dir.display());
     Ok(())
 }
 
-/// Short stories in which no two controllers race. How long things took is not asked of a busy machine.
+/// Runs short stories in which no controllers race. Timing is not checked, because the machine may
+/// be busy.
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
-fn short_stories_end_as_the_model_says() -> Result<()> {
+fn slow_short_stories_match_the_model() -> Result<()> {
     let script = |name| {
-        let file = format!("{}/../../tests/stories/cluster/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
-        Ok(Script::of(&Story::read(name, &std::fs::read(file)?)?, Duration::from_secs(120))?)
+        let file = format!(
+            "{}/../../tests/stories/cluster/{name}.yaml",
+            env!("CARGO_MANIFEST_DIR")
+        );
+        Ok(Script::from_story(
+            &Story::read(name, &std::fs::read(file)?)?,
+            Duration::from_secs(120),
+        )?)
     };
     let names = [
         "R01-rollout-deadlock",
         "R09-immediate-binding",
-        "R09-later-binding",
+        "R09-delayed-binding",
         "R47-limit-one-pod",
-        "refusals",
+        "api-rejections",
     ];
     let scripts = names.into_iter().map(script).collect::<Result<Vec<_>>>()?;
     let (done, results) = mpsc::channel();
-    stories::play(&Programs::find()?, &scripts, |script, recording| drop(done.send((script, recording))));
+    stories::run(&Binaries::find()?, &scripts, |script, recording| {
+        drop(done.send((script, recording)))
+    });
     for _ in names {
         let (script, recording) = results.try_recv()?;
         let comparison = script.compare(&recording?)?;
-        assert_eq!(comparison.departures, [], "{}", script.file);
+        assert_eq!(comparison.discrepancies, [], "{}", script.file);
         assert!(comparison.facts > 10, "{}", script.file);
     }
     Ok(())

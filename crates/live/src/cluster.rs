@@ -1,7 +1,7 @@
-//! Everything that is said to the API server.
+//! All communication with the API server.
 
 use crate::Time;
-use crate::object::{Object, WATCHED, Watched};
+use crate::object::{Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
 use anyhow::{Context, Result, bail};
 use futures::{StreamExt, future, stream};
@@ -14,24 +14,25 @@ use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::{sleep, timeout};
 
-/// Objects in one answer of the server, as kubectl asks for them.
-const PAGE: u32 = 500;
-/// How long the server may take to say its version, and to send a page.
-const PING: Duration = Duration::from_secs(10);
-const LIST: Duration = Duration::from_secs(60);
+/// The number of objects per list page, the same as kubectl's default.
+const PAGE_SIZE: u32 = 500;
+/// The timeout for a version request.
+const PING_TIMEOUT: Duration = Duration::from_secs(10);
+/// The timeout for one list page.
+const LIST_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A cluster that has answered.
+/// A connection to a cluster whose API server has responded.
 #[derive(Clone)]
 pub struct Cluster {
     client: Client,
     source: Source,
-    /// How far its clock is ahead of ours, in milliseconds.
+    /// How far the server's clock is ahead of the local clock, in milliseconds.
     skew: Time,
 }
 
-/// What a watch brings.
+/// An update from the watches.
 pub(crate) enum Update {
-    /// Everything, after a beginning or a gap.
+    /// A full list of objects, sent at the start and after a reconnect.
     Listed(Vec<Object>),
     Applied(Object),
     Deleted(Object),
@@ -41,31 +42,56 @@ impl Cluster {
     /// Connects as kubectl would with `--kubeconfig` and `--context`.
     ///
     /// # Errors
-    /// When there is no such configuration, or its server does not answer.
+    /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
-        let chosen = context.is_some();
-        let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
-            Ok(file) => {
-                let context = context.map(String::from).or(file.current_context.clone());
-                let options = KubeConfigOptions { context: context.clone(), ..KubeConfigOptions::default() };
-                (Config::from_custom_kubeconfig(file, &options).await?, context.unwrap_or_default())
-            }
-            Err(error) => match Config::incluster() {
-                Ok(config) if kubeconfig.is_none() && context.is_none() => (config, "in-cluster".into()),
-                _ => bail!("{error}"),
-            },
-        };
+        let explicit_context = context.is_some();
+        let (config, context) =
+            match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
+                Ok(file) => {
+                    let context = context.map(String::from).or(file.current_context.clone());
+                    let options = KubeConfigOptions {
+                        context: context.clone(),
+                        ..KubeConfigOptions::default()
+                    };
+                    (
+                        Config::from_custom_kubeconfig(file, &options).await?,
+                        context.unwrap_or_default(),
+                    )
+                }
+                Err(error) => match Config::incluster() {
+                    Ok(config) if kubeconfig.is_none() && context.is_none() => {
+                        (config, "in-cluster".into())
+                    }
+                    _ => bail!("{error}"),
+                },
+            };
         let address = config.cluster_url.clone();
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
-        let source = Source { context, chosen, kubeconfig, ..Source::default() };
-        let mut cluster = Cluster { client: config.try_into()?, source, skew: 0 };
-        let date = cluster.ping().await.with_context(|| format!("{address} does not answer"))?;
-        // The date has whole seconds, and took a while to come.
-        cluster.skew = date.map(|date| date - cluster.now()).filter(|skew| skew.abs() > 3000).unwrap_or(0);
+        let source = Source {
+            context,
+            explicit_context,
+            kubeconfig,
+            ..Source::default()
+        };
+        let mut cluster = Cluster {
+            client: config.try_into()?,
+            source,
+            skew: 0,
+        };
+        let date = cluster
+            .ping()
+            .await
+            .with_context(|| format!("cannot connect to {address}"))?;
+        // Ignore a small skew: the `Date` header has a resolution of one second, and the response
+        // took time to arrive.
+        cluster.skew = date
+            .map(|date| date - cluster.now())
+            .filter(|skew| skew.abs() > 3000)
+            .unwrap_or(0);
         Ok(cluster)
     }
 
-    /// The namespace of the context.
+    /// Returns the default namespace of the context.
     #[must_use]
     pub fn namespace(&self) -> &str {
         self.client.default_namespace()
@@ -75,26 +101,35 @@ impl Cluster {
         millis(SystemTime::now()) + self.skew
     }
 
-    /// The server's time, if it tells it.
+    /// Pings the API server and returns its time from the `Date` header, if present.
     async fn ping(&self) -> Result<Option<Time>> {
         let request = http::Request::get("/version").body(Vec::new().into())?;
-        let response = timeout(PING, self.client.send(request)).await?.map_err(root)?;
-        let date = response.headers().get(http::header::DATE).and_then(|date| date.to_str().ok());
-        Ok(date.and_then(|date| httpdate::parse_http_date(date).ok()).map(millis))
+        let response = timeout(PING_TIMEOUT, self.client.send(request))
+            .await?
+            .map_err(root_cause)?;
+        let date = response
+            .headers()
+            .get(http::header::DATE)
+            .and_then(|date| date.to_str().ok());
+        Ok(date
+            .and_then(|date| httpdate::parse_http_date(date).ok())
+            .map(millis))
     }
 
-    fn api(&self, kind: &Watched, namespace: Option<&str>) -> Api<DynamicObject> {
+    fn api(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<DynamicObject> {
         match namespace.filter(|_| kind.namespaced) {
-            Some(namespace) => Api::namespaced_with(self.client.clone(), namespace, &kind.resource()),
+            Some(namespace) => {
+                Api::namespaced_with(self.client.clone(), namespace, &kind.resource())
+            }
             None => Api::all_with(self.client.clone(), &kind.resource()),
         }
     }
 
-    /// The cluster as it is, in one namespace or in all. A kind that the user may not see is left
-    /// out, and named in [`Source::forbidden`].
+    /// Reads the current state of one namespace, or of all namespaces. Kinds that the user may not
+    /// list are skipped and recorded in [`Source::forbidden`].
     ///
     /// # Errors
-    /// When the server fails, or does not even show the pods.
+    /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
         let lists = future::join_all(WATCHED.iter().map(|kind| self.list(kind, namespace))).await;
         let (mut objects, mut forbidden) = (Vec::new(), Vec::new());
@@ -104,19 +139,33 @@ impl Cluster {
                 Err(kube::Error::Api(status)) if status.code == 403 && kind.plural != "pods" => {
                     forbidden.push(kind.plural.into())
                 }
-                Err(error) => return Err(root(error).context(format!("cannot list {}", kind.plural))),
+                Err(error) => {
+                    return Err(root_cause(error).context(format!("cannot list {}", kind.plural)));
+                }
             }
         }
-        let source = Source { namespace: namespace.map(Into::into), forbidden, ..self.source.clone() };
+        let source = Source {
+            namespace: namespace.map(Into::into),
+            forbidden,
+            ..self.source.clone()
+        };
         Ok(Recording::new(source, self.now(), objects))
     }
 
-    /// The outer error: the server did not answer. The inner one: it said no.
-    async fn list(&self, kind: &Watched, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
-        let (api, mut params, mut objects) =
-            (self.api(kind, namespace), ListParams::default().limit(PAGE), Vec::new());
+    /// Lists all objects of a kind. The outer error is a timeout; the inner error is a failed
+    /// request.
+    async fn list(
+        &self,
+        kind: &WatchedKind,
+        namespace: Option<&str>,
+    ) -> Result<kube::Result<Vec<Object>>> {
+        let (api, mut params, mut objects) = (
+            self.api(kind, namespace),
+            ListParams::default().limit(PAGE_SIZE),
+            Vec::new(),
+        );
         loop {
-            let page = match timeout(LIST, api.list(&params))
+            let page = match timeout(LIST_TIMEOUT, api.list(&params))
                 .await
                 .with_context(|| format!("cannot list {}", kind.plural))?
             {
@@ -131,9 +180,15 @@ impl Cluster {
         }
     }
 
-    /// Tells of everything and then of each change, until the connection is lost; says why it was.
-    pub(crate) async fn watch(&self, source: &Source, tell: impl FnMut(Update)) -> anyhow::Error {
-        // A watch on a dead connection is as silent as one on a quiet cluster.
+    /// Calls `on_update` with a full list and then with each change until the connection is lost.
+    /// Returns the error that ended the watch.
+    pub(crate) async fn watch(
+        &self,
+        source: &Source,
+        on_update: impl FnMut(Update),
+    ) -> anyhow::Error {
+        // Ping regularly, because a watch cannot distinguish a dead connection from an idle
+        // cluster.
         let pings = async {
             loop {
                 sleep(Duration::from_secs(2)).await;
@@ -143,49 +198,56 @@ impl Cluster {
             }
         };
         tokio::select! {
-            Err(error) = self.updates(source, tell) => error,
+            Err(error) = self.updates(source, on_update) => error,
             error = pings => error,
         }
     }
 
-    async fn updates(&self, source: &Source, mut tell: impl FnMut(Update)) -> Result<Infallible> {
+    async fn updates(
+        &self,
+        source: &Source,
+        mut on_update: impl FnMut(Update),
+    ) -> Result<Infallible> {
         let mut events = stream::SelectAll::new();
         for kind in source.allowed() {
             let watch = watcher::watcher(
                 self.api(kind, source.namespace.as_deref()),
-                watcher::Config::default().page_size(PAGE),
+                watcher::Config::default().page_size(PAGE_SIZE),
             );
             events.push(watch.map(move |event| (kind, event)).boxed());
         }
-        // Half a cluster gives wrong answers: nothing is told before every kind is listed.
-        let (mut unlisted, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
+        // A partial state would give wrong diagnoses, so report nothing until every kind has been
+        // listed.
+        let (mut pending_lists, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
         while let Some((kind, event)) = events.next().await {
-            match event.map_err(root)? {
+            match event.map_err(root_cause)? {
                 Event::Init => {}
                 Event::InitApply(object) => listed.extend(kind.object(object)),
-                Event::InitDone if unlisted == 0 => break,
+                Event::InitDone if pending_lists == 0 => break,
                 Event::InitDone => {
-                    unlisted -= 1;
-                    if unlisted == 0 {
-                        tell(Update::Listed(std::mem::take(&mut listed)));
+                    pending_lists -= 1;
+                    if pending_lists == 0 {
+                        on_update(Update::Listed(std::mem::take(&mut listed)));
                     }
                 }
                 Event::Apply(object) => changes.extend(kind.object(object).map(Update::Applied)),
                 Event::Delete(object) => changes.extend(kind.object(object).map(Update::Deleted)),
             }
-            if unlisted == 0 {
-                changes.drain(..).for_each(&mut tell);
+            if pending_lists == 0 {
+                changes.drain(..).for_each(&mut on_update);
             }
         }
-        bail!("the watch has ended")
+        bail!("the watch ended")
     }
 }
 
-/// Each layer of the client repeats the one below; the lowest says it best.
-fn root(error: impl Into<anyhow::Error>) -> anyhow::Error {
+/// Keeps only the root cause, because each layer of the client repeats the message of the layer
+/// below.
+fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }
 
 fn millis(time: SystemTime) -> Time {
-    time.duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as Time)
+    time.duration_since(UNIX_EPOCH)
+        .map_or(0, |elapsed| elapsed.as_millis() as Time)
 }

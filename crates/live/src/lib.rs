@@ -1,8 +1,8 @@
-//! A running cluster, through the user's kubeconfig. Nothing is ever written.
+//! Read-only access to a live cluster through the user's kubeconfig.
 //!
-//! A [`Cluster`] is read once into a [`Recording`], or followed: then a [`Session`] adds each change
-//! to the recording and keeps a [`Snapshot`] of the present up to date. Any moment of a recording is
-//! a situation that `tsunagu_why` answers, just as it does a paste.
+//! [`Cluster::read`] lists the current objects into a [`Recording`]. A [`Session`] can then watch
+//! the cluster, append each change to the recording and keep a [`Snapshot`] up to date. The state
+//! at any time in a recording can be passed to `tsunagu_diagnose`, just like parsed kubectl output.
 
 mod cluster;
 mod object;
@@ -13,7 +13,7 @@ mod transitions;
 pub use cluster::Cluster;
 pub use recording::{Recording, Source};
 pub use session::{Connection, Session, Snapshot, Status};
-pub use transitions::{Step, Transition};
+pub use transitions::{Transition, TransitionKind};
 
-/// Milliseconds since 1970, by the cluster's clock.
+/// Milliseconds since the Unix epoch, according to the cluster's clock.
 pub type Time = i64;

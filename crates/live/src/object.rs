@@ -1,13 +1,13 @@
-//! The kinds that are read, and the fields that are kept of them.
+//! The kinds that are read and the fields that are retained.
 
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
-use tsunagu_why::Resource;
-use tsunagu_why::situation::Kind;
+use tsunagu_kubectl::Resource;
+use tsunagu_kubectl::observed::Kind;
 
-/// A kind that is read.
-pub(crate) struct Watched {
+/// A kind of object that is listed and watched.
+pub(crate) struct WatchedKind {
     group: &'static str,
     name: &'static str,
     pub(crate) plural: &'static str,
@@ -16,95 +16,198 @@ pub(crate) struct Watched {
 
 const STORAGE: &str = "storage.k8s.io";
 
-pub(crate) static WATCHED: [Watched; 17] = [
-    Watched { group: "", name: "Pod", plural: "pods", namespaced: true },
-    Watched { group: "", name: "PersistentVolumeClaim", plural: "persistentvolumeclaims", namespaced: true },
-    Watched { group: "", name: "Event", plural: "events", namespaced: true },
-    Watched { group: "apps", name: "Deployment", plural: "deployments", namespaced: true },
-    Watched { group: "apps", name: "StatefulSet", plural: "statefulsets", namespaced: true },
-    Watched { group: "apps", name: "ReplicaSet", plural: "replicasets", namespaced: true },
-    Watched { group: "apps", name: "DaemonSet", plural: "daemonsets", namespaced: true },
-    Watched { group: "batch", name: "Job", plural: "jobs", namespaced: true },
-    Watched {
+pub(crate) static WATCHED: [WatchedKind; 17] = [
+    WatchedKind {
+        group: "",
+        name: "Pod",
+        plural: "pods",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "PersistentVolumeClaim",
+        plural: "persistentvolumeclaims",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "Event",
+        plural: "events",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "Deployment",
+        plural: "deployments",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "StatefulSet",
+        plural: "statefulsets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "ReplicaSet",
+        plural: "replicasets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "apps",
+        name: "DaemonSet",
+        plural: "daemonsets",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "batch",
+        name: "Job",
+        plural: "jobs",
+        namespaced: true,
+    },
+    WatchedKind {
         group: "policy",
         name: "PodDisruptionBudget",
         plural: "poddisruptionbudgets",
         namespaced: true,
     },
-    Watched { group: "", name: "ResourceQuota", plural: "resourcequotas", namespaced: true },
-    Watched { group: "", name: "LimitRange", plural: "limitranges", namespaced: true },
-    Watched { group: "", name: "Node", plural: "nodes", namespaced: false },
-    Watched { group: "", name: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
-    Watched { group: STORAGE, name: "VolumeAttachment", plural: "volumeattachments", namespaced: false },
-    Watched { group: STORAGE, name: "StorageClass", plural: "storageclasses", namespaced: false },
-    Watched { group: STORAGE, name: "CSINode", plural: "csinodes", namespaced: false },
-    Watched { group: STORAGE, name: "CSIDriver", plural: "csidrivers", namespaced: false },
+    WatchedKind {
+        group: "",
+        name: "ResourceQuota",
+        plural: "resourcequotas",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "LimitRange",
+        plural: "limitranges",
+        namespaced: true,
+    },
+    WatchedKind {
+        group: "",
+        name: "Node",
+        plural: "nodes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: "",
+        name: "PersistentVolume",
+        plural: "persistentvolumes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "VolumeAttachment",
+        plural: "volumeattachments",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "StorageClass",
+        plural: "storageclasses",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "CSINode",
+        plural: "csinodes",
+        namespaced: false,
+    },
+    WatchedKind {
+        group: STORAGE,
+        name: "CSIDriver",
+        plural: "csidrivers",
+        namespaced: false,
+    },
 ];
 
-impl Watched {
+impl WatchedKind {
     pub(crate) fn resource(&self) -> ApiResource {
-        ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk(self.group, "v1", self.name), self.plural)
+        ApiResource::from_gvk_with_plural(
+            &GroupVersionKind::gvk(self.group, "v1", self.name),
+            self.plural,
+        )
     }
 
-    pub(crate) fn object(&self, mut sent: DynamicObject) -> Option<Object> {
-        sent.metadata.managed_fields = None;
-        let fields = sent.data.as_object_mut()?;
-        // The items of a list do not say their kind.
+    pub(crate) fn object(&self, mut object: DynamicObject) -> Option<Object> {
+        object.metadata.managed_fields = None;
+        let fields = object.data.as_object_mut()?;
+        // List items do not include their kind.
         fields.insert("kind".into(), self.name.into());
-        fields.insert("metadata".into(), serde_json::to_value(sent.metadata).ok()?);
-        Object::new(sent.data)
+        fields.insert(
+            "metadata".into(),
+            serde_json::to_value(object.metadata).ok()?,
+        );
+        Object::new(object.data)
     }
 }
 
-/// Kind, namespace and name.
+/// The kind, namespace and name of an object.
 pub(crate) type Key = (Kind, String, String);
 
 /// One version of an object.
 #[derive(Debug)]
 pub(crate) struct Object {
     pub(crate) key: Key,
-    /// The fields that are kept.
+    /// The retained fields as JSON.
     pub(crate) json: Box<str>,
-    pub(crate) facts: Resource,
+    pub(crate) resource: Resource,
 }
 
 impl Object {
-    /// `None` if no answer can rest on it.
+    /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
     pub(crate) fn new(mut value: Value) -> Option<Object> {
-        keep(&mut value, &FIELDS);
+        retain_fields(&mut value, &FIELDS);
         redact(&mut value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
         let namespace = text("/metadata/namespace").unwrap_or_default();
-        let key = (Kind::named(text("/kind")?), namespace.into(), text("/metadata/name")?.into());
+        let key = (
+            Kind::from_name(text("/kind")?),
+            namespace.into(),
+            text("/metadata/name")?.into(),
+        );
         let json = value.to_string();
-        Some(Object { key, facts: Resource::read(&json)?, json: json.into() })
+        Some(Object {
+            key,
+            resource: Resource::from_json(&json)?,
+            json: json.into(),
+        })
     }
 }
 
-/// What `tsunagu_why` reads, and nothing else: a recording is passed around, and a pod's
-/// environment or a driver's parameters may be secrets. Heartbeats are left out too, so that they
-/// are no change.
+/// The fields to retain: only those that `tsunagu_diagnose` reads. Recordings get shared, and a
+/// pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
+/// that they do not count as changes.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
-    for (path, names) in include_str!("fields.txt").lines().filter_map(|line| line.split_once(':')) {
-        let below = path.split_whitespace().fold(&mut fields, |fields, name| &mut fields[name]);
-        names.split_whitespace().for_each(|name| below[name] = true.into());
+    for (path, names) in include_str!("fields.txt")
+        .lines()
+        .filter_map(|line| line.split_once(':'))
+    {
+        let parent = path
+            .split_whitespace()
+            .fold(&mut fields, |fields, name| &mut fields[name]);
+        names
+            .split_whitespace()
+            .for_each(|name| parent[name] = true.into());
     }
-    // These hold objects themselves.
+    // Templates embed whole objects, so the same fields apply inside them.
     let object = fields.clone();
     fields["spec"]["template"] = object.clone();
     fields["spec"]["volumeClaimTemplates"] = object;
     fields
 });
 
-fn keep(value: &mut Value, fields: &Value) {
+fn retain_fields(value: &mut Value, fields: &Value) {
     match (value, fields) {
-        (Value::Array(items), _) => items.iter_mut().for_each(|item| keep(item, fields)),
+        (Value::Array(items), _) => items
+            .iter_mut()
+            .for_each(|item| retain_fields(item, fields)),
         (Value::Object(map), Value::Object(fields)) => {
             map.retain(|name, _| fields.contains_key(name) || fields.contains_key("*"));
             for (name, value) in map {
                 match fields.get(name) {
-                    Some(fields) => keep(value, fields),
+                    Some(fields) => retain_fields(value, fields),
                     None => *value = Value::Object(Map::new()),
                 }
             }
@@ -116,7 +219,7 @@ fn keep(value: &mut Value, fields: &Value) {
 /// Redacts every string: error messages and volume handles can contain credentials.
 fn redact(value: &mut Value) {
     match value {
-        Value::String(text) => *text = tsunagu_why::redact(text),
+        Value::String(text) => *text = tsunagu_kubectl::redact(text),
         Value::Array(items) => items.iter_mut().for_each(redact),
         Value::Object(map) => map.values_mut().for_each(redact),
         _ => {}

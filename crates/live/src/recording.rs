@@ -1,8 +1,8 @@
-//! A cluster over time: how it was at first, and each change since.
+//! The history of a cluster: its initial state and every change since.
 
 use crate::Time;
 use crate::cluster::Update;
-use crate::object::{Key, Object, WATCHED, Watched};
+use crate::object::{Key, Object, WATCHED, WatchedKind};
 use crate::transitions::Transition;
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
@@ -10,52 +10,54 @@ use serde_json::Value;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_why::Situation;
-use tsunagu_why::situation::Kind;
+use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::Kind;
 
-/// With more changes than this the beginning moves on. One takes about 2 kB.
-const MOST_CHANGES: usize = 30_000;
-/// How long after a pod has gone that may still decide when its disk is detached.
-const REMEMBERED: Time = 7 * 60 * 1000;
+/// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
+const MAX_CHANGES: usize = 30_000;
+/// How long a deleted pod can still affect when its volume is detached, in milliseconds.
+const DELETION_RETENTION: Time = 7 * 60 * 1000;
 const FORMAT: &str = "tsunagu-recording/1";
 
-/// What was looked at.
+/// The cluster and scope that a recording was taken from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Source {
-    /// The context of the kubeconfig.
+    /// The name of the kubeconfig context.
     pub context: String,
-    /// Whether it was chosen by name, and may not be the current one.
+    /// Whether the context was specified explicitly, and so may differ from the current context.
     #[serde(skip)]
-    pub(crate) chosen: bool,
-    /// The kubeconfig, if one was named.
+    pub(crate) explicit_context: bool,
+    /// The path of the kubeconfig, if one was specified.
     #[serde(skip)]
     pub(crate) kubeconfig: Option<String>,
-    /// `None`: all namespaces.
+    /// The namespace, or `None` for all namespaces.
     pub namespace: Option<String>,
-    /// The resources that the user may not see, such as `nodes`.
+    /// The resources that the user may not list, such as `nodes`.
     pub forbidden: Vec<String>,
 }
 
 impl Source {
-    pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static Watched> {
-        WATCHED.iter().filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
+    pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static WatchedKind> {
+        WATCHED
+            .iter()
+            .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
     }
 }
 
-/// A cluster from one moment to another.
+/// The state of a cluster over a period of time.
 #[derive(Debug)]
 pub struct Recording {
-    pub(crate) head: Head,
-    first: Objects,
+    pub(crate) header: Header,
+    initial: Objects,
     changes: VecDeque<Change<Arc<Object>>>,
-    last: Objects,
+    current: Objects,
 }
 
 type Objects = BTreeMap<Key, Arc<Object>>;
 
-/// The first line of a file; each of the others is a [`Change`].
+/// The first line of a recording file. Every other line is a [`Change`].
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Head {
+pub(crate) struct Header {
     format: String,
     source: Source,
     pub(crate) from: Time,
@@ -74,7 +76,7 @@ struct Change<O> {
 enum Verb {
     Applied,
     Deleted,
-    /// It went at some time while the connection was lost.
+    /// The object was deleted at an unknown time while the connection was lost.
     Missing,
 }
 
@@ -89,40 +91,62 @@ impl Change<Arc<Object>> {
 
 impl Recording {
     pub(crate) fn new(source: Source, at: Time, objects: Vec<Object>) -> Recording {
-        let first: Objects = objects.into_iter().map(|object| (object.key.clone(), object.into())).collect();
-        let head = Head { format: FORMAT.into(), source, from: at, to: at, transitions: Vec::new() };
-        Recording { head, last: first.clone(), first, changes: VecDeque::new() }
+        let initial: Objects = objects
+            .into_iter()
+            .map(|object| (object.key.clone(), object.into()))
+            .collect();
+        let header = Header {
+            format: FORMAT.into(),
+            source,
+            from: at,
+            to: at,
+            transitions: Vec::new(),
+        };
+        Recording {
+            header,
+            current: initial.clone(),
+            initial,
+            changes: VecDeque::new(),
+        }
     }
 
-    /// What was looked at.
+    /// Returns the cluster and scope that were recorded.
     #[must_use]
     pub fn source(&self) -> &Source {
-        &self.head.source
+        &self.header.source
     }
 
-    /// Its first moment and its last.
+    /// Returns the start and end time.
     #[must_use]
     pub fn span(&self) -> (Time, Time) {
-        (self.head.from, self.head.to)
+        (self.header.from, self.header.to)
     }
 
-    /// What began and ceased to wait, in that order.
+    /// Returns the transitions into and out of being stuck, in chronological order.
     #[must_use]
     pub fn transitions(&self) -> &[Transition] {
-        &self.head.transitions
+        &self.header.transitions
     }
 
-    /// Whether it has changed anything that is kept.
+    /// Applies an update. Returns `false` if none of the retained fields changed.
     pub(crate) fn update(&mut self, at: Time, update: Update) -> bool {
         match update {
             Update::Applied(object) => self.push(at, Verb::Applied, object.into()),
             Update::Deleted(object) => self.push(at, Verb::Deleted, object.into()),
             Update::Listed(objects) => {
                 let keys: HashSet<&Key> = objects.iter().map(|object| &object.key).collect();
-                let missing: Vec<_> =
-                    self.last.values().filter(|object| !keys.contains(&object.key)).cloned().collect();
-                missing.into_iter().for_each(|object| _ = self.push(at, Verb::Missing, object));
-                objects.into_iter().for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
+                let missing: Vec<_> = self
+                    .current
+                    .values()
+                    .filter(|object| !keys.contains(&object.key))
+                    .cloned()
+                    .collect();
+                missing
+                    .into_iter()
+                    .for_each(|object| _ = self.push(at, Verb::Missing, object));
+                objects
+                    .into_iter()
+                    .for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
                 true
             }
         }
@@ -130,104 +154,157 @@ impl Recording {
 
     fn push(&mut self, at: Time, change: Verb, object: Arc<Object>) -> bool {
         if change == Verb::Applied
-            && self.last.get(&object.key).is_some_and(|known| known.json == object.json)
+            && self
+                .current
+                .get(&object.key)
+                .is_some_and(|known| known.json == object.json)
         {
             return false;
         }
-        // A clock can be set back.
-        self.head.to = self.head.to.max(at);
-        let change = Change { at: self.head.to, change, object };
-        change.apply(&mut self.last);
+        // The clock may go backwards.
+        self.header.to = self.header.to.max(at);
+        let change = Change {
+            at: self.header.to,
+            change,
+            object,
+        };
+        change.apply(&mut self.current);
         self.changes.push_back(change);
-        if self.changes.len() > MOST_CHANGES
+        if self.changes.len() > MAX_CHANGES
             && let Some(oldest) = self.changes.pop_front()
         {
-            oldest.apply(&mut self.first);
-            self.head.from = oldest.at;
+            oldest.apply(&mut self.initial);
+            self.header.from = oldest.at;
         }
         true
     }
 
-    /// The cluster at a moment.
+    /// Returns the state of the cluster at the given time.
     #[must_use]
-    pub fn situation(&self, at: Time) -> Situation {
+    pub fn state_at(&self, at: Time) -> ObservedState {
         let source = self.source();
         let past = || self.changes.iter().take_while(|change| change.at <= at);
-        let replayed = (at < self.head.to).then(|| {
-            let mut objects = self.first.clone();
+        let replayed = (at < self.header.to).then(|| {
+            let mut objects = self.initial.clone();
             past().for_each(|change| change.apply(&mut objects));
             objects
         });
-        let removed = past().filter(|change| change.change == Verb::Deleted && at - change.at < REMEMBERED);
-        let listed: Vec<Kind> = self.source().allowed().map(|kind| Kind::named(kind.plural)).collect();
-        let objects = replayed.as_ref().unwrap_or(&self.last).values().map(|object| &object.facts);
-        let ours = objects.filter(|facts| {
-            self.source().namespace.as_ref().is_none_or(|namespace| facts.concerns(namespace))
+        let removed = past()
+            .filter(|change| change.change == Verb::Deleted && at - change.at < DELETION_RETENTION);
+        let listed: Vec<Kind> = self
+            .source()
+            .allowed()
+            .map(|kind| Kind::from_name(kind.plural))
+            .collect();
+        let objects = replayed
+            .as_ref()
+            .unwrap_or(&self.current)
+            .values()
+            .map(|object| &object.resource);
+        let in_scope = objects.filter(|resource| {
+            self.source()
+                .namespace
+                .as_ref()
+                .is_none_or(|namespace| resource.is_relevant_to(namespace))
         });
-        let mut seen = Situation::of(
-            ours,
-            removed.map(|change| (change.at / 1000, &change.object.facts)),
+        let mut state = ObservedState::from_resources(
+            in_scope,
+            removed.map(|change| (change.at / 1000, &change.object.resource)),
             &listed,
             at / 1000,
         );
-        (seen.context, seen.kubeconfig) =
-            (source.chosen.then(|| source.context.clone()), source.kubeconfig.clone());
-        seen.scope.clone_from(&self.source().namespace);
-        seen
+        (state.context, state.kubeconfig) = (
+            source.explicit_context.then(|| source.context.clone()),
+            source.kubeconfig.clone(),
+        );
+        state.scope.clone_from(&self.source().namespace);
+        state
     }
 
-    /// The cluster at the last moment.
+    /// Returns the state of the cluster at the end of the recording.
     #[must_use]
-    pub fn latest(&self) -> Situation {
-        self.situation(self.head.to)
+    pub fn latest(&self) -> ObservedState {
+        self.state_at(self.header.to)
     }
 
-    /// As a file: JSON, a line for each change.
+    /// Serializes the recording as JSON Lines, with one line per change.
     #[must_use]
-    pub fn save(&self) -> String {
-        let mut text = serde_json::json!(self.head).to_string() + "\n";
-        let first = self.first.values().map(|object| (self.head.from, Verb::Applied, object));
-        for (at, verb, object) in
-            first.chain(self.changes.iter().map(|one| (one.at, one.change, &one.object)))
-        {
-            let _ = writeln!(text, r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#, object.json);
+    pub fn to_jsonl(&self) -> String {
+        let mut text = serde_json::json!(self.header).to_string() + "\n";
+        let initial = self
+            .initial
+            .values()
+            .map(|object| (self.header.from, Verb::Applied, object));
+        for (at, verb, object) in initial.chain(
+            self.changes
+                .iter()
+                .map(|change| (change.at, change.change, &change.object)),
+        ) {
+            let _ = writeln!(
+                text,
+                r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#,
+                object.json
+            );
         }
         text
     }
 
-    /// Whether a text claims to be what [`Recording::save`] wrote.
+    /// Returns whether `text` starts like the output of [`Recording::to_jsonl`].
     #[must_use]
-    pub fn begins(text: &str) -> bool {
-        text.lines().next().is_some_and(|line| line.contains("\"tsunagu-recording/"))
+    pub fn is_recording(text: &str) -> bool {
+        text.lines()
+            .next()
+            .is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
-    /// Reads what [`Recording::save`] wrote.
+    /// Parses the output of [`Recording::to_jsonl`].
     ///
     /// # Errors
-    /// With the line that is something else.
-    pub fn open(text: &str) -> Result<Recording> {
-        ensure!(Recording::begins(text), "line 1: this is not a file that `tsunagu watch` saved ({FORMAT})");
-        let mut lines = text.lines();
-        let mut head: Head = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
-        ensure!(head.format == FORMAT, "line 1: this program reads {FORMAT}, not {}", head.format);
-        let times = head.from..=head.to;
-        let sound = head.from >= 0 && !times.is_empty() && head.to < 1 << 47;
+    /// If a line is invalid. The error includes the line number.
+    pub fn parse(text: &str) -> Result<Recording> {
         ensure!(
-            sound && head.transitions.iter().all(|one| (0..=head.to).contains(&one.at)),
-            "line 1: its times cannot be"
+            Recording::is_recording(text),
+            "line 1: not a recording saved by `tsunagu watch` ({FORMAT})"
         );
-        // Who opens a file may well have another context.
-        head.source.chosen = true;
-        let mut recording = Recording::new(head.source.clone(), head.from, Vec::new());
+        let mut lines = text.lines();
+        let mut header: Header =
+            serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
+        ensure!(
+            header.format == FORMAT,
+            "line 1: expected format {FORMAT}, found {}",
+            header.format
+        );
+        let times = header.from..=header.to;
+        let valid_range = header.from >= 0 && !times.is_empty() && header.to < 1 << 47;
+        ensure!(
+            valid_range
+                && header
+                    .transitions
+                    .iter()
+                    .all(|transition| (0..=header.to).contains(&transition.at)),
+            "line 1: invalid timestamps"
+        );
+        // Whoever opens the file may have a different current context.
+        header.source.explicit_context = true;
+        let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
-            let Change { at, change, object } =
-                serde_json::from_str::<Change<Value>>(line).with_context(|| format!("line {number}"))?;
-            ensure!(times.contains(&at), "line {number}: its time is outside the recording");
+            let Change { at, change, object } = serde_json::from_str::<Change<Value>>(line)
+                .with_context(|| format!("line {number}"))?;
+            ensure!(
+                times.contains(&at),
+                "line {number}: timestamp is outside the recorded period"
+            );
             if let Some(object) = Object::new(object) {
                 recording.push(at, change, object.into());
             }
         }
-        Ok(Recording { head: Head { from: recording.head.from, ..head }, ..recording })
+        Ok(Recording {
+            header: Header {
+                from: recording.header.from,
+                ..header
+            },
+            ..recording
+        })
     }
 }
 
@@ -235,67 +312,84 @@ impl Recording {
 mod tests {
     use super::*;
     use serde_json::json;
-    use tsunagu_words::Lang;
+    use tsunagu_i18n::Lang;
 
     fn pod(name: &str, version: usize) -> Object {
-        let container = json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});
-        let metadata = json!({"name": name, "labels": {"v": version}, "annotations": {"note": "hunter2"}});
-        let spec = json!({"containers": [container], "template": {"spec": {"containers": [container]}}});
+        let container =
+            json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});
+        let metadata =
+            json!({"name": name, "labels": {"v": version}, "annotations": {"note": "hunter2"}});
+        let spec =
+            json!({"containers": [container], "template": {"spec": {"containers": [container]}}});
         Object::new(
             json!({"kind": "Pod", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}),
         )
-        .expect("a pod")
+        .expect("valid pod")
     }
 
-    fn waiting(recording: &Recording, at: Time) -> Vec<String> {
-        tsunagu_why::answer(&recording.situation(at), Lang::En)
-            .answers
+    fn stuck_objects(recording: &Recording, at: Time) -> Vec<String> {
+        tsunagu_diagnose::diagnose_all(&recording.state_at(at), Lang::En)
+            .items
             .into_iter()
-            .map(|one| one.object)
+            .map(|diagnosis| diagnosis.object)
             .collect()
     }
 
     #[test]
-    fn each_moment_comes_back_from_a_file_that_holds_no_secret() {
+    fn saved_recording_round_trips_without_secrets() {
         let mut recording = Recording::new(Source::default(), 10, vec![pod("a", 0)]);
         assert!(!recording.update(15, Update::Applied(pod("a", 0))));
         recording.update(20, Update::Applied(pod("b", 0)));
         recording.update(30, Update::Deleted(pod("a", 0)));
         recording.update(40, Update::Listed(vec![pod("c", 0)]));
-        let text = recording.save();
+        let text = recording.to_jsonl();
         assert!(!text.contains("hunter2"), "{text}");
-        for one in [recording, Recording::open(&text).expect("its own file")] {
+        for candidate in [
+            recording,
+            Recording::parse(&text).expect("a saved recording parses"),
+        ] {
             assert_eq!(
-                [19, 20, 39, 40].map(|at| waiting(&one, at).join(" ")),
+                [19, 20, 39, 40].map(|at| stuck_objects(&candidate, at).join(" ")),
                 ["pod/a", "pod/a pod/b", "pod/b", "pod/c"]
             );
         }
-        let cut = Recording::open(&text[..text.len() - 9]).expect_err("it is cut off");
-        assert_eq!(cut.to_string(), "line 6");
+        let error = Recording::parse(&text[..text.len() - 9]).expect_err("the file is truncated");
+        assert_eq!(error.to_string(), "line 6");
     }
 
     #[test]
     fn credentials_in_messages_and_volume_handles_are_not_saved() {
-        let error = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
+        let error =
+            "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
         let objects = [
             json!({"kind": "Event", "metadata": {"name": "e"}, "message": error}),
             json!({"kind": "VolumeAttachment", "metadata": {"name": "a"}, "status": {"attachError": {"message": error}}}),
             json!({"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}}}),
         ];
-        let text =
-            Recording::new(Source::default(), 0, objects.into_iter().filter_map(Object::new).collect())
-                .save();
-        assert!(!text.contains("hunter2") && text.matches("[REDACTED]").count() == 3, "{text}");
+        let text = Recording::new(
+            Source::default(),
+            0,
+            objects.into_iter().filter_map(Object::new).collect(),
+        )
+        .to_jsonl();
+        assert!(
+            !text.contains("hunter2") && text.matches("[REDACTED]").count() == 3,
+            "{text}"
+        );
     }
 
     #[test]
-    fn the_oldest_changes_become_the_beginning() {
+    fn oldest_changes_are_folded_into_the_initial_state() {
         let mut recording = Recording::new(Source::default(), 0, Vec::new());
         recording.update(1, Update::Applied(pod("old", 0)));
         let versions = [0, 1].map(|version| Arc::new(pod("busy", version)));
-        (0..MOST_CHANGES)
-            .for_each(|at| _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone()));
-        assert_eq!((recording.changes.len(), recording.span().0), (MOST_CHANGES, 1));
-        assert_eq!(waiting(&recording, 1), ["pod/old"]);
+        (0..MAX_CHANGES).for_each(|at| {
+            _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone())
+        });
+        assert_eq!(
+            (recording.changes.len(), recording.span().0),
+            (MAX_CHANGES, 1)
+        );
+        assert_eq!(stuck_objects(&recording, 1), ["pod/old"]);
     }
 }

@@ -1,4 +1,4 @@
-//! A recording that is looked at, and perhaps still grows.
+//! A recording that is being viewed and may still be growing.
 
 use crate::Time;
 use crate::cluster::{Cluster, Update};
@@ -9,112 +9,132 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
-use tsunagu_why::{LocalizedAnswer, NodeOverview, Situation};
-use tsunagu_words::{Lang, watch as words};
+use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
+use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_kubectl::ObservedState;
 
-/// Answers change with time alone, too.
+/// The refresh interval. A diagnosis can change through the passage of time alone.
 const TICK: Duration = Duration::from_secs(2);
-/// Changes that come this close together are answered together.
-const BATCH: Duration = Duration::from_millis(100);
-/// Between two tries to connect, at first and at most.
-const RETRY: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
+/// Changes that arrive within this interval are diagnosed together.
+const DEBOUNCE: Duration = Duration::from_millis(100);
+/// The initial and the maximum delay between connection attempts.
+const RECONNECT_BACKOFF: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
 
-/// One moment of a cluster, answered.
+/// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
 pub struct Snapshot {
-    /// The moment.
+    /// The time of the snapshot.
     pub at: Time,
-    /// All that was seen.
-    pub seen: Situation,
-    /// What waits.
-    pub waits: Vec<LocalizedAnswer>,
-    /// Which node has which disk.
+    /// The observed state.
+    pub state: ObservedState,
+    /// The diagnoses of the objects that are stuck.
+    pub diagnoses: Vec<LocalizedDiagnostic>,
+    /// The nodes and the volumes attached to them.
     pub nodes: Vec<NodeOverview>,
 }
 
 impl Snapshot {
-    /// How much waits. A namespace with nothing in it may be a slip of the pen, and is not called well.
+    /// Returns a summary of how many objects are stuck. An empty namespace is not reported as
+    /// healthy, because its name may be a typo.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        match self.seen.pods.is_empty() && self.waits.is_empty() {
-            true => words::empty(self.seen.scope.as_deref(), lang),
-            false => words::waiting(self.waits.len(), lang),
+        match self.state.pods.is_empty() && self.diagnoses.is_empty() {
+            true => messages::empty(self.state.scope.as_deref(), lang),
+            false => messages::waiting(self.diagnoses.len(), lang),
         }
     }
 
-    fn new(at: Time, seen: Situation, lang: Lang) -> Arc<Snapshot> {
+    fn new(at: Time, state: ObservedState, lang: Lang) -> Arc<Snapshot> {
         Arc::new(Snapshot {
             at,
-            waits: tsunagu_why::waits(&seen, lang),
-            nodes: tsunagu_why::overview(&seen),
-            seen,
+            diagnoses: tsunagu_diagnose::storage_diagnostics(&state, lang),
+            nodes: tsunagu_diagnose::overview(&state),
+            state,
         })
     }
 }
 
-/// Whether news arrive.
+/// The state of the connection to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Connection {
-    /// They do.
+    /// Updates are being received.
     Live,
-    /// Not at the moment, for this reason. It is tried again.
+    /// The connection was lost for the given reason and is being retried.
     Lost(String),
-    /// There is no cluster: the recording is from a file.
+    /// There is no cluster, because the recording was loaded from a file.
     None,
 }
 
-/// The present of a [`Session`].
+/// The current status of a [`Session`].
 #[derive(Clone, Debug)]
 pub struct Status {
-    /// Counts up with each change.
+    /// A counter that is incremented on every change.
     pub version: u64,
-    /// Whether news arrive.
+    /// The state of the connection.
     pub connection: Connection,
-    /// The last moment that was seen.
+    /// The most recent snapshot.
     pub snapshot: Arc<Snapshot>,
 }
 
-/// A recording with its answers in one language.
+/// A recording together with its diagnoses in one language.
 pub struct Session {
-    /// The language.
+    /// The language of the diagnoses.
     pub lang: Lang,
     recording: Mutex<Recording>,
     status: watch::Sender<Status>,
 }
 
 impl Session {
-    /// Looks at a recording.
+    /// Creates a session for a recording.
     #[must_use]
     pub fn new(recording: Recording, lang: Lang) -> Arc<Session> {
         let snapshot = Snapshot::new(recording.span().1, recording.latest(), lang);
-        let status = watch::Sender::new(Status { version: 0, connection: Connection::None, snapshot });
-        Arc::new(Session { lang, recording: recording.into(), status })
+        let status = watch::Sender::new(Status {
+            version: 0,
+            connection: Connection::None,
+            snapshot,
+        });
+        Arc::new(Session {
+            lang,
+            recording: recording.into(),
+            status,
+        })
     }
 
-    /// The recording, which does not grow while this is held.
+    /// Locks the recording. It does not grow while the guard is held.
     pub fn recording(&self) -> MutexGuard<'_, Recording> {
-        self.recording.lock().unwrap_or_else(PoisonError::into_inner)
+        self.recording
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The present, and each change of it.
+    /// Subscribes to the current status and its changes.
     pub fn status(&self) -> watch::Receiver<Status> {
         self.status.subscribe()
     }
 
-    /// The moment of the recording that is nearest to this one.
-    pub fn at(&self, at: Time) -> Arc<Snapshot> {
+    /// Returns the snapshot at the given time, clamped to the span of the recording.
+    pub fn snapshot_at(&self, at: Time) -> Arc<Snapshot> {
         let recording = self.recording();
-        let at = at.clamp(recording.head.from, recording.head.to);
-        let seen = recording.situation(at);
+        let at = at.clamp(recording.header.from, recording.header.to);
+        let state = recording.state_at(at);
         drop(recording);
-        Snapshot::new(at, seen, self.lang)
+        Snapshot::new(at, state, self.lang)
     }
 
-    /// Adds what happens in the cluster, for ever, and tells what begins and ceases to wait.
-    pub async fn follow(self: &Arc<Self>, cluster: &Cluster, tell: impl FnMut(&Transition)) {
+    /// Records changes in the cluster indefinitely and calls `on_transition` whenever an object
+    /// gets stuck, changes diagnosis or recovers.
+    pub async fn follow(
+        self: &Arc<Self>,
+        cluster: &Cluster,
+        on_transition: impl FnMut(&Transition),
+    ) {
         let changed = Notify::new();
         self.publish(|status| status.connection = Connection::Live);
-        tokio::join!(self.record(cluster, &changed), self.answer(cluster, &changed, tell));
+        tokio::join!(
+            self.record(cluster, &changed),
+            self.diagnose(cluster, &changed, on_transition)
+        );
     }
 
     fn publish(&self, change: impl FnOnce(&mut Status)) {
@@ -126,10 +146,10 @@ impl Session {
 
     async fn record(&self, cluster: &Cluster, changed: &Notify) {
         let source = self.recording().source().clone();
-        let [mut pause, longest] = RETRY;
+        let [mut delay, max_delay] = RECONNECT_BACKOFF;
         loop {
-            let began = Instant::now();
-            let take = |update| {
+            let started = Instant::now();
+            let on_update = |update| {
                 let connected = matches!(update, Update::Listed(_));
                 if self.recording().update(cluster.now(), update) {
                     changed.notify_one();
@@ -138,42 +158,50 @@ impl Session {
                     self.publish(|status| status.connection = Connection::Live);
                 }
             };
-            let error = cluster.watch(&source, take).await;
+            let error = cluster.watch(&source, on_update).await;
             self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            pause = if began.elapsed() > 4 * longest { RETRY[0] } else { (pause * 2).min(longest) };
-            sleep(pause).await;
+            delay = if started.elapsed() > 4 * max_delay {
+                RECONNECT_BACKOFF[0]
+            } else {
+                (delay * 2).min(max_delay)
+            };
+            sleep(delay).await;
         }
     }
 
-    async fn answer(
+    async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,
         changed: &Notify,
-        mut tell: impl FnMut(&Transition),
+        mut on_transition: impl FnMut(&Transition),
     ) {
         let mut tracker = Tracker::default();
         let first = self.status.borrow().snapshot.clone();
-        tracker.see(first.at, &first.waits);
+        tracker.observe(first.at, &first.diagnoses);
         drop(first);
         loop {
             let _ = timeout(TICK, changed.notified()).await;
-            sleep(BATCH).await;
-            // Without news time stands still: that nothing was heard does not mean that nothing happened.
+            sleep(DEBOUNCE).await;
+            // Do not advance time while disconnected: a lack of updates does not mean that nothing
+            // happened.
             if self.status.borrow().connection != Connection::Live {
                 continue;
             }
-            let now = self.recording().head.to.max(cluster.now());
-            self.recording().head.to = now;
+            let now = self.recording().header.to.max(cluster.now());
+            self.recording().header.to = now;
             let session = Arc::clone(self);
-            // A page that stands still and says "Live" would be worse than none.
-            let snapshot =
-                spawn_blocking(move || session.at(Time::MAX)).await.expect("every situation is answered");
-            let transitions = tracker.see(snapshot.at, &snapshot.waits);
-            transitions.iter().for_each(&mut tell);
-            let head = &mut self.recording().head;
-            head.transitions.extend(transitions);
-            head.transitions.retain(|one| one.at >= head.from);
-            head.transitions.sort_by_key(|one| one.at);
+            // Propagate a panic: a frozen page that says "Live" would be worse than no page.
+            let snapshot = spawn_blocking(move || session.snapshot_at(Time::MAX))
+                .await
+                .expect("diagnosis does not panic");
+            let transitions = tracker.observe(snapshot.at, &snapshot.diagnoses);
+            transitions.iter().for_each(&mut on_transition);
+            let header = &mut self.recording().header;
+            header.transitions.extend(transitions);
+            header
+                .transitions
+                .retain(|transition| transition.at >= header.from);
+            header.transitions.sort_by_key(|transition| transition.at);
             self.publish(|status| status.snapshot = snapshot);
         }
     }

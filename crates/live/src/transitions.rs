@@ -1,76 +1,109 @@
-//! What begins to wait, and what ceases to.
+//! Detects when objects get stuck and when they recover.
 
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use tsunagu_why::{Cause, Ends, LocalizedAnswer};
+use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution};
 
-/// How long an answer must hold to be told: every pod waits for a moment when it starts, and
-/// objects that change together arrive one by one.
-const HOLDS: Time = 3000;
+/// How long a diagnosis must be stable before it is reported, in milliseconds. Every pod waits
+/// briefly at startup, and objects that change together arrive one at a time.
+const MIN_STABLE_TIME: Time = 3000;
 
-/// A wait that began, changed or ended.
+/// A change in whether or why an object is stuck.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Transition {
-    /// When.
+    /// When the transition occurred.
     pub at: Time,
-    /// When it had held long enough to be told.
-    pub told: Time,
-    /// Which of the three.
-    pub step: Step,
-    /// The object's namespace; empty for a volume.
+    /// When it had been stable long enough to be reported.
+    #[serde(rename = "told")]
+    pub reported_at: Time,
+    /// The kind of transition.
+    #[serde(rename = "step")]
+    pub kind: TransitionKind,
+    /// The namespace of the object; empty for a PV.
     pub namespace: String,
-    /// `kind/name`
+    /// The object as `kind/name`.
     pub object: String,
-    /// What it waits for, and whether that ends; empty when it has.
+    /// What the object is waiting for and whether it will recover; empty once it is no longer
+    /// stuck.
     pub sentence: String,
 }
 
-/// What happened to a wait.
+/// The kind of a [`Transition`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Step {
-    /// It began.
+pub enum TransitionKind {
+    /// The object got stuck.
     Began,
-    /// It has another cause, or another end.
+    /// The cause or the expected resolution changed.
     Changed,
-    /// It is over, or its object is gone.
+    /// The object recovered or was deleted.
     Ceased,
 }
 
-/// Compares what waits with what did.
+/// Compares the current diagnoses with the previous ones.
 #[derive(Default)]
-pub(crate) struct Tracker(BTreeMap<(String, String), Wait>);
+pub(crate) struct Tracker(BTreeMap<(String, String), Tracked>);
 
-struct Wait {
+struct Tracked {
     began: Time,
-    answer: (Cause, Ends),
+    diagnosis: (Cause, Resolution),
     since: Time,
-    told: Option<(Cause, Ends)>,
+    reported: Option<(Cause, Resolution)>,
 }
 
 impl Tracker {
-    pub(crate) fn see(&mut self, now: Time, waits: &[LocalizedAnswer]) -> Vec<Transition> {
+    pub(crate) fn observe(
+        &mut self,
+        now: Time,
+        diagnoses: &[LocalizedDiagnostic],
+    ) -> Vec<Transition> {
         let mut before = std::mem::take(&mut self.0);
         let mut transitions = Vec::new();
-        let mut tell = |at, step, (namespace, object), sentence| {
-            transitions.push(Transition { at, told: now, step, namespace, object, sentence })
+        let mut emit = |at, kind, (namespace, object), sentence| {
+            transitions.push(Transition {
+                at,
+                reported_at: now,
+                kind,
+                namespace,
+                object,
+                sentence,
+            })
         };
-        for one in waits {
-            let (key, answer) = ((one.namespace.clone(), one.object.clone()), (one.cause, one.ends));
-            let mut wait = before.remove(&key).unwrap_or(Wait { began: now, answer, since: now, told: None });
-            if wait.answer != answer {
-                (wait.answer, wait.since) = (answer, now);
+        for item in diagnoses {
+            let (key, diagnosis) = (
+                (item.namespace.clone(), item.object.clone()),
+                (item.cause, item.resolution),
+            );
+            let mut tracked = before.remove(&key).unwrap_or(Tracked {
+                began: now,
+                diagnosis,
+                since: now,
+                reported: None,
+            });
+            if tracked.diagnosis != diagnosis {
+                (tracked.diagnosis, tracked.since) = (diagnosis, now);
             }
-            if wait.told != Some(answer) && now - wait.since >= HOLDS {
-                let (at, step) =
-                    if wait.told.is_none() { (wait.began, Step::Began) } else { (wait.since, Step::Changed) };
-                tell(at, step, key.clone(), format!("{} {}", one.sentence, one.outlook));
-                wait.told = Some(answer);
+            if tracked.reported != Some(diagnosis) && now - tracked.since >= MIN_STABLE_TIME {
+                let (at, kind) = if tracked.reported.is_none() {
+                    (tracked.began, TransitionKind::Began)
+                } else {
+                    (tracked.since, TransitionKind::Changed)
+                };
+                emit(
+                    at,
+                    kind,
+                    key.clone(),
+                    format!("{} {}", item.sentence, item.outlook),
+                );
+                tracked.reported = Some(diagnosis);
             }
-            self.0.insert(key, wait);
+            self.0.insert(key, tracked);
         }
-        for (key, _) in before.into_iter().filter(|(_, wait)| wait.told.is_some()) {
-            tell(now, Step::Ceased, key, String::new());
+        for (key, _) in before
+            .into_iter()
+            .filter(|(_, tracked)| tracked.reported.is_some())
+        {
+            emit(now, TransitionKind::Ceased, key, String::new());
         }
         transitions
     }
@@ -78,18 +111,37 @@ impl Tracker {
 
 #[cfg(test)]
 mod tests {
-    use super::{Step, Tracker};
-    use tsunagu_why::{answer, read};
+    use super::{Tracker, TransitionKind};
+    use tsunagu_diagnose::diagnose_all;
+    use tsunagu_kubectl::read;
 
     #[test]
-    fn a_wait_is_told_once_from_its_beginning_and_a_passing_one_not_at_all() {
-        let waits = answer(&read("web-0   0/1   Pending   0   5m\n"), tsunagu_words::Lang::En).answers;
+    fn reports_a_lasting_wait_once_and_ignores_a_transient_one() {
+        let diagnoses = diagnose_all(
+            &read("web-0   0/1   Pending   0   5m\n"),
+            tsunagu_i18n::Lang::En,
+        )
+        .items;
         let mut tracker = Tracker::default();
-        let course = [(0, 1), (1000, 0), (2000, 1), (5000, 1), (9000, 1), (9500, 0)];
-        let told = course.into_iter().flat_map(|(at, count)| tracker.see(at, &waits[..count]));
+        let samples = [
+            (0, 1),
+            (1000, 0),
+            (2000, 1),
+            (5000, 1),
+            (9000, 1),
+            (9500, 0),
+        ];
+        let reported = samples
+            .into_iter()
+            .flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));
         assert_eq!(
-            told.map(|one| (one.at, one.step)).collect::<Vec<_>>(),
-            [(2000, Step::Began), (9500, Step::Ceased)]
+            reported
+                .map(|item| (item.at, item.kind))
+                .collect::<Vec<_>>(),
+            [
+                (2000, TransitionKind::Began),
+                (9500, TransitionKind::Ceased)
+            ]
         );
     }
 }

@@ -1,125 +1,80 @@
-//! Volumes in motion: controllers, time, and a node that dies.
+//! Simulates the volume lifecycle with controllers, time and node failures.
 //!
-//! The model `volume` is moved by hand. Here a person writes claims, pods and workloads, machines
-//! lose power, and the controllers of a cluster do the rest, each in a file of its own. Time is
-//! data: [`Command::Advance`] moves it on, and it jumps from one moment at which something is due
-//! to the next. What real clusters leave open (how old the last lease was when the power went) a
-//! world takes early, usually or late, by its [`Pace`](crate::time::Pace).
+//! In the `volume` model, the user performs every step. Here the user creates PVCs, pods and
+//! workloads, machines lose power, and the controllers do the rest. Each controller has its own
+//! module. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
+//! next. Where real clusters vary, such as in the age of the last lease when power is lost, the
+//! [`Pace`](crate::time::Pace) selects early, typical or late timing.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::cluster::{Command, PodSpec, Rule, small};
+//! use tsunagu_model::cluster::{Command, Rule, examples};
 //! use tsunagu_model::time::Millis;
 //!
-//! // A Deployment of one pod whose volume is for one node; its node loses power.
-//! let mut world = small::world(small::Workload::Deployment, Default::default());
-//! let node = world.pods().next().and_then(|(_, pod)| pod.on()).expect("it runs");
-//! world.apply(&Command::PowerOff(node)).expect("there is a machine");
-//! world.apply(&Command::Advance(Millis::hours(24))).expect("time passes");
+//! // The node of a single-replica Deployment with a ReadWriteOnce volume loses power.
+//! let mut world = examples::world(examples::Workload::Deployment, Default::default());
+//! let node = world.pods().find_map(|(_, pod)| pod.node_id()).expect("the pod is scheduled");
+//! world.apply(&Command::PowerOff(node)).expect("the node exists");
+//! world.apply(&Command::Advance(Millis::hours(24))).expect("time can always advance");
 //!
-//! // A replacement exists, and a day later it still waits: the pod that nobody saw end wants
-//! // the volume on the dead node, so the six minutes have not even begun.
-//! let (waiting, _) = world.pods().last().expect("two pods");
-//! let why = world.why(waiting);
-//! assert_eq!(why.last().map(|link| link.rule), Some(Rule::UnconfirmedEnd));
-//! assert!(why.last().is_some_and(|link| link.ends.never()));
+//! // A day later the replacement is still waiting. The old pod's termination is unconfirmed, so
+//! // the volume is still desired on the old node and the six-minute timer has not started.
+//! let (replacement, _) = world.pods().last().expect("there are two pods");
+//! let blockers = world.pod_blockers(replacement);
+//! let root_cause = blockers.last().expect("the pod is blocked");
+//! assert_eq!(root_cause.rule, Rule::TerminationUnconfirmed);
+//! assert!(root_cause.resolution.is_never());
 //! ```
 //!
-//! Kubernetes v1.36. What each controller leaves out stands at the head of its file.
+//! The model follows Kubernetes v1.36. Each controller's module documentation lists what it does
+//! not model.
 
+mod analysis;
 mod api;
-pub mod attach;
-mod attacher;
-mod backoff;
-mod bytes;
-mod command;
-mod contents;
-pub mod csi;
-mod data_loss;
-mod drain;
-mod event;
-mod eviction;
-mod forecast;
-mod goal;
-mod growth;
-mod id;
-mod impact;
-mod invariants;
-mod kubelet;
-mod lifecycle;
-mod look;
-mod matching;
-mod modes;
-mod object;
-mod offers;
-mod podgc;
-mod protection;
-mod quantity;
-mod quota;
-pub mod reclaim;
-mod resources;
-mod resume;
-mod retention;
-mod rule;
-pub mod rule_book;
-mod run;
-pub mod saved;
-pub mod scenes;
-mod scheduler;
-mod scheduling;
-pub mod seen;
-mod selector;
-mod set;
-pub mod small;
-mod snapshot;
-mod source;
-mod stall;
-pub mod static_provisioning;
-mod storage;
-mod terms;
-mod timings;
-pub mod translated;
-mod unwritable;
-mod volumes;
-mod why;
-mod workloads;
-mod world;
-mod zones;
+mod controllers;
+pub mod examples;
+mod simulation;
+mod sorted_set;
+mod state;
 
-pub use command::{Actor, Command, Move};
-pub use contents::Damage;
-pub use data_loss::{DataLoss, LossKind};
-pub use drain::{DisruptionBudget, DrainBlocker};
-pub use event::{About, Event, What};
-pub use forecast::{Forecast, HORIZON, WayOut, When};
-pub use goal::Goal;
-pub use growth::Condition;
-pub use id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-pub use impact::{Disruption, Impact, PodImpact};
-pub use matching::Seeker;
-pub use modes::Modes;
-pub use object::{
-    Attachment, Claim, Effect, Node, Owner, Pod, PodPhase, ReplicaSet, Session, Volume, VolumePhase, Work,
-    Workload,
+pub use analysis::chain::{Blocker, Resolution};
+pub use analysis::data_loss::{DataLoss, LossKind};
+pub use analysis::forecast::{Eta, Forecast, HORIZON};
+pub use analysis::goal::Goal;
+pub use analysis::impact::{Disruption, Impact, PodImpact};
+pub use api::access_modes::AccessModes;
+pub use api::command::{Actor, Command, ControllerAction};
+pub use api::event::{Event, EventKind, ObjectRefs};
+pub use api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+pub use api::object::{
+    Claim, DriverCall, Node, Owner, Pod, PodPhase, ReplicaSet, ResizeCondition, TaintEffect,
+    Volume, VolumeAttachment, VolumePhase, Workload, WriteSession,
 };
-pub use quantity::{BadQuantity, Format, Quantity};
-pub use quota::{QuotaUsage, ResourceQuota};
-pub use resources::ResourceList;
-pub use rule::{Refusal, Rule};
-pub use scheduler::{SinglePods, VolumeZones};
-pub use scheduling::{
+pub use api::observed;
+pub use api::operation::Operation;
+pub use api::quantity::{Format, ParseQuantityError, Quantity};
+pub use api::quota::{QuotaUsage, ResourceQuota};
+pub use api::resources::ResourceList;
+pub use api::rule::{Rejection, Rule};
+pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
     POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
-pub use selector::{Operator, Requirement, Term, one_of};
-pub use snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
-pub use source::Source;
-pub use stall::Operation;
-pub use terms::{
-    ClaimName, ClaimSpec, Class, Driver, Expand, HOSTNAME, Label, Limit, ManyNodes, NodeSpec, PodSpec,
-    StatefulSetPolicy, Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+pub use api::selector::{NodeSelectorTerm, Operator, Requirement, terms_for_any_label};
+pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};
+pub use api::spec::{
+    ClaimRef, ClaimSpec, CsiDriver, DataSource, ExpansionSupport, HOSTNAME, Label,
+    MultiNodeSupport, NoExecuteToleration, NodeSpec, PodSpec, StatefulSetPolicy, StorageClass,
+    VolumeLimit, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
-pub use timings::{EVENT_TTL, Timings};
-pub use why::{Ends, Link};
-pub use world::{BadGiven, Fault, Flight, Given, World};
-pub use zones::{Rate, Shift, ZoneOutlook, ZoneState, Zones};
+pub use api::timings::{EVENT_TTL, Timings};
+pub use controllers::csi;
+pub use controllers::kubelet::writers::Damage;
+pub use controllers::scheduler::volume_restrictions::VolumeRestrictions;
+pub use controllers::scheduler::volume_zone::VolumeZones;
+pub use controllers::volume::matching::ClaimMatcher;
+pub use simulation::drain::{DisruptionBudget, DrainBlocker};
+pub use simulation::initial_state::{InitialState, InvalidInitialState};
+pub use state::attach;
+pub use state::world::{CallFault, InFlightCall, World};
+pub use state::zones::{DisruptionChange, EvictionInterval, ZoneState, ZoneStatus, Zones};

@@ -1,18 +1,22 @@
-//! Names, zones and nodes: the vocabulary that the models share.
+//! Names, zones and node IDs, shared by all models.
 
+use crate::id::ids;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use core::cmp::Ordering;
 use core::fmt;
+use serde::{Deserialize, Deserializer, Serialize, de};
 
-/// The name of an object: a DNS-1123 subdomain, as Kubernetes asks of claims, volumes, nodes
-/// and pods.
+/// The name of an object: a DNS-1123 subdomain, as Kubernetes requires for PVCs, PVs, nodes and
+/// pods.
 ///
-/// Names sort as people count: `pv-2` before `pv-10`.
-#[derive(Debug, PartialEq, Eq, Hash)]
+/// Names sort in natural order, so `pv-2` comes before `pv-10`.
+#[derive(Debug, PartialEq, Eq, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Name(Arc<str>);
 
-/// In one place: counting up is code wherever it stands, and names are copied everywhere.
+/// Not inlined, because names are cloned everywhere and each inlined reference count update adds
+/// code.
 impl Clone for Name {
     #[inline(never)]
     fn clone(&self) -> Name {
@@ -20,57 +24,65 @@ impl Clone for Name {
     }
 }
 
-/// The value of `topology.kubernetes.io/zone`: a label value.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// A value of the `topology.kubernetes.io/zone` label.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Zone(Name);
 
-/// A node of one world. Numbers start at 0 in the order in which nodes were given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct NodeId(pub(crate) u32);
+ids! {
+    /// The ID of a node. IDs start at 0, in the order in which nodes were added.
+    NodeId;
+}
 
-/// Why a text is no name.
+/// The reason why a string is not a valid name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadName {
-    /// Nothing was written.
+pub enum InvalidName {
+    /// The string is empty.
     Empty,
-    /// Longer than this many bytes.
+    /// The string is longer than this many bytes.
     TooLong(usize),
-    /// The character at this byte is not allowed there.
+    /// The character at this byte offset is not allowed there.
     Character(usize),
 }
 
 impl Name {
-    /// Longest name that Kubernetes takes, in bytes.
+    /// The maximum length of a name in Kubernetes, in bytes.
     pub const MAX: usize = 253;
 
-    /// Takes lower-case letters, digits, `-` and `.`, beginning and ending with a letter or digit.
+    /// Creates a name from lowercase letters, digits, `-` and `.`. It must start and end with a
+    /// letter or digit.
     ///
     /// # Errors
-    /// Says what is wrong and where.
-    pub fn new(text: &str) -> Result<Name, BadName> {
-        let inner = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
-        check(text, Name::MAX, inner)?;
-        Ok(Name::made(text))
+    /// Returns the first problem and its position.
+    pub fn new(text: &str) -> Result<Name, InvalidName> {
+        let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
+        check(text, Name::MAX, is_allowed)?;
+        Ok(Name::new_unchecked(text))
     }
 
-    /// A name that this crate made and knows to be good.
+    /// Creates a name from a literal, without validating it. Use [`Name::new`] for input.
     #[inline(never)]
-    pub(crate) fn made(text: &str) -> Name {
+    #[must_use]
+    pub fn new_unchecked(text: &str) -> Name {
         Name(text.into())
     }
 
-    /// `pv-1`, `web-1`: a name of a kind and a number.
-    pub(crate) fn numbered(kind: &str, number: usize) -> Name {
-        Name::made(&(String::from(kind) + &number.to_string()))
+    /// Creates a name from a prefix and a number, such as `pv-1` or `web-1`.
+    #[must_use]
+    pub fn numbered(prefix: &str, number: usize) -> Name {
+        Name::new_unchecked(&(String::from(prefix) + &number.to_string()))
     }
 
-    /// The first numbered name, from a number on, that nothing has.
-    pub(crate) fn free(kind: &str, from: usize, taken: impl Fn(&Name) -> bool) -> Name {
-        let mut names = (from..).map(|number| Name::numbered(kind, number));
-        names.find(|name| !taken(name)).unwrap_or_else(|| Name::made(kind))
+    /// Returns the first numbered name, counting from `start`, that is not taken.
+    #[must_use]
+    pub fn first_unused(prefix: &str, start: usize, is_taken: impl Fn(&Name) -> bool) -> Name {
+        let mut names = (start..).map(|number| Name::numbered(prefix, number));
+        names
+            .find(|name| !is_taken(name))
+            .unwrap_or_else(|| Name::new_unchecked(prefix))
     }
 
-    /// The name as text.
+    /// Returns the name as a string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -78,65 +90,57 @@ impl Name {
 }
 
 impl Zone {
-    /// Longest label value, in bytes.
+    /// The maximum length of a label value, in bytes.
     pub const MAX: usize = 63;
 
-    /// Takes letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit.
+    /// Creates a zone from letters, digits, `-`, `_` and `.`. It must start and end with a letter
+    /// or digit.
     ///
     /// # Errors
-    /// Says what is wrong and where.
-    pub fn new(text: &str) -> Result<Zone, BadName> {
-        let inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
-        check(text, Zone::MAX, inner)?;
-        Ok(Zone(Name::made(text)))
+    /// Returns the first problem and its position.
+    pub fn new(text: &str) -> Result<Zone, InvalidName> {
+        let is_allowed =
+            |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
+        check(text, Zone::MAX, is_allowed)?;
+        Ok(Zone(Name::new_unchecked(text)))
     }
 
-    /// A zone that this crate made and knows to be good.
-    pub(crate) fn made(text: &str) -> Zone {
-        Zone(Name::made(text))
+    /// Creates a zone from a literal, without validating it. Use [`Zone::new`] for input.
+    #[must_use]
+    pub fn new_unchecked(text: &str) -> Zone {
+        Zone(Name::new_unchecked(text))
     }
 
-    /// The zone as text.
+    /// Returns the zone as a string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
         self.0.as_str()
     }
 }
 
-impl NodeId {
-    /// The node at a place in the order in which the nodes were given, from 0. A world knows its
-    /// own only.
-    #[must_use]
-    pub const fn nth(index: u32) -> NodeId {
-        NodeId(index)
-    }
-
-    /// The node's place in the order in which the nodes were given, from 0.
-    #[must_use]
-    pub const fn index(self) -> usize {
-        self.0 as usize
-    }
-}
-
-fn check(text: &str, max: usize, inner: fn(u8) -> bool) -> Result<(), BadName> {
+fn check(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), InvalidName> {
     let bytes = text.as_bytes();
     if bytes.is_empty() {
-        return Err(BadName::Empty);
+        return Err(InvalidName::Empty);
     }
     if bytes.len() > max {
-        return Err(BadName::TooLong(max));
+        return Err(InvalidName::TooLong(max));
     }
-    let edge = |at: usize| at == 0 || at + 1 == bytes.len();
-    let bad = |at: usize| !inner(bytes[at]) || (edge(at) && !bytes[at].is_ascii_alphanumeric());
-    match (0..bytes.len()).find(|&at| bad(at)) {
-        Some(at) => Err(BadName::Character(at)),
+    let is_edge = |index: usize| index == 0 || index + 1 == bytes.len();
+    let is_invalid = |index: usize| {
+        !is_allowed(bytes[index]) || (is_edge(index) && !bytes[index].is_ascii_alphanumeric())
+    };
+    match (0..bytes.len()).find(|&index| is_invalid(index)) {
+        Some(index) => Err(InvalidName::Character(index)),
         None => Ok(()),
     }
 }
 
 impl Ord for Name {
     fn cmp(&self, other: &Name) -> Ordering {
-        counted(&self.0).cmp(counted(&other.0)).then_with(|| self.0.cmp(&other.0))
+        natural_sort_key(&self.0)
+            .cmp(natural_sort_key(&other.0))
+            .then_with(|| self.0.cmp(&other.0))
     }
 }
 
@@ -146,22 +150,40 @@ impl PartialOrd for Name {
     }
 }
 
-/// A text as people compare it: a run of digits is one sign with its number, all else stands for itself.
-fn counted(text: &str) -> impl Iterator<Item = (u8, u64)> {
+/// Splits a string into tokens for natural ordering. A run of digits is one token with its numeric
+/// value, and every other byte is its own token.
+fn natural_sort_key(text: &str) -> impl Iterator<Item = (u8, u64)> {
     let mut rest = text.as_bytes();
     core::iter::from_fn(move || {
-        let (&first, mut after) = rest.split_first()?;
-        let mut sign = (first, 0);
+        let (&first, mut tail) = rest.split_first()?;
+        let mut token = (first, 0);
         if first.is_ascii_digit() {
-            sign = (b'0', u64::from(first - b'0'));
-            while let [digit @ b'0'..=b'9', more @ ..] = after {
-                sign.1 = sign.1.saturating_mul(10).saturating_add(u64::from(digit - b'0'));
-                after = more;
+            token = (b'0', u64::from(first - b'0'));
+            while let [digit @ b'0'..=b'9', remaining @ ..] = tail {
+                token.1 = token
+                    .1
+                    .saturating_mul(10)
+                    .saturating_add(u64::from(digit - b'0'));
+                tail = remaining;
             }
         }
-        rest = after;
-        Some(sign)
+        rest = tail;
+        Some(token)
     })
+}
+
+impl<'de> Deserialize<'de> for Name {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Name, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        Name::new(&text).map_err(|_| de::Error::custom("not a valid DNS-1123 subdomain"))
+    }
+}
+
+impl<'de> Deserialize<'de> for Zone {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Zone, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        Zone::new(&text).map_err(|_| de::Error::custom("not a valid label value"))
+    }
 }
 
 impl fmt::Display for Name {
@@ -182,29 +204,35 @@ mod tests {
     use alloc::vec::Vec;
 
     #[test]
-    fn names_sort_as_people_count() {
+    fn names_sort_in_natural_order() {
         let texts = ["pv-10", "pv-2", "pv-1", "a", "pv-02", "pv-2b", "pv"];
-        let mut names: Vec<Name> = texts.iter().map(|text| Name::made(text)).collect();
+        let mut names: Vec<Name> = texts.iter().map(|text| Name::new_unchecked(text)).collect();
         names.sort();
         let sorted: Vec<&str> = names.iter().map(Name::as_str).collect();
-        assert_eq!(sorted, ["a", "pv", "pv-1", "pv-02", "pv-2", "pv-2b", "pv-10"]);
+        assert_eq!(
+            sorted,
+            ["a", "pv", "pv-1", "pv-02", "pv-2", "pv-2b", "pv-10"]
+        );
     }
 
     #[test]
-    fn equal_order_only_for_equal_names() {
-        assert_ne!(Name::made("pv-02").cmp(&Name::made("pv-2")), Ordering::Equal);
+    fn ordering_is_consistent_with_equality() {
+        assert_ne!(
+            Name::new_unchecked("pv-02").cmp(&Name::new_unchecked("pv-2")),
+            Ordering::Equal
+        );
     }
 
     #[test]
-    fn a_bad_name_says_what_and_where() {
-        assert_eq!(Name::new(""), Err(BadName::Empty));
-        assert_eq!(Name::new("web_1"), Err(BadName::Character(3)));
-        assert_eq!(Name::new("-web"), Err(BadName::Character(0)));
-        assert_eq!(Name::new("web."), Err(BadName::Character(3)));
-        assert_eq!(Name::new("要求"), Err(BadName::Character(0)));
-        assert_eq!(Name::new(&"a".repeat(254)), Err(BadName::TooLong(253)));
+    fn invalid_name_reports_cause_and_position() {
+        assert_eq!(Name::new(""), Err(InvalidName::Empty));
+        assert_eq!(Name::new("web_1"), Err(InvalidName::Character(3)));
+        assert_eq!(Name::new("-web"), Err(InvalidName::Character(0)));
+        assert_eq!(Name::new("web."), Err(InvalidName::Character(3)));
+        assert_eq!(Name::new("要求"), Err(InvalidName::Character(0)));
+        assert_eq!(Name::new(&"a".repeat(254)), Err(InvalidName::TooLong(253)));
         assert!(Name::new(&"a".repeat(253)).is_ok());
         assert!(Zone::new("eu_West-1").is_ok());
-        assert_eq!(Zone::new(&"a".repeat(64)), Err(BadName::TooLong(63)));
+        assert_eq!(Zone::new(&"a".repeat(64)), Err(InvalidName::TooLong(63)));
     }
 }

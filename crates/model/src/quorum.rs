@@ -1,67 +1,73 @@
-//! Voters, failure domains, links and leaders: how many chances three machines are.
+//! Simulates an etcd cluster: voting members, failure domains, network links and leader election.
 //!
-//! A vote is a member's; whether two votes are two chances is decided by what both need. A
-//! [`Placement`] says what each voter and each way between two needs to live; the answers are
-//! computed from it: who can lead, what is served where, which losses are fatal.
+//! Members fail independently only if they share no dependencies. A [`Placement`] lists the failure
+//! domains that each member and each link between members depends on. From it, the model computes
+//! which members can become leader, which requests each endpoint serves, and which failures lose
+//! quorum.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::quorum::{Command, Domains, Pause, chapter::Text};
+//! use tsunagu_model::quorum::{
+//!     Command, Dependencies, Domain, DomainId, DomainKind, Domains, Member, Numbered, Placement,
+//!     Settings, World,
+//! };
 //!
-//! // Two voters in site A, one in site B, a VPN between: the article's picture.
-//! let mut world = Text::TwoSites.world();
-//! let site = |name| Domains::one(world.placement().domain_named(name).expect("of the text"));
-//! let [a, b, vpn] = ["site-a", "site-b", "vpn"].map(site);
+//! // Two voting members in site A, and one in site B.
+//! let site = |name: &str| Domain { name: name.into(), kind: DomainKind::Site };
+//! let sites = vec![site("site-a"), site("site-b")];
+//! let [a, b] = [0, 1].map(DomainId::numbered);
+//! let voters = [("m1", a), ("m2", a), ("m3", b)]
+//!     .map(|(name, domain)| Member::voter(name, Dependencies::all([domain])));
+//! let placement = Placement::new(sites, voters.into(), Vec::new()).expect("the input is valid");
 //!
-//! // Site A is a single point of failure, and so are the power and the switch that its voters share.
-//! let shared = ["switch-a", "ups-a"].map(site);
-//! assert_eq!(world.placement().minimal_cuts(Domains::EMPTY, 1), [[a].as_slice(), &shared].concat());
+//! // Site A is a single point of failure.
+//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), [Domains::singleton(a)]);
 //!
-//! // Site B may be lost, the tunnel too: the two in A go on.
-//! assert!(!world.placement().possible_leaders(b).is_empty());
-//! world.apply(&Command::Fail(vpn)).expect("a domain of the placement");
+//! // The cluster keeps its leader when site B fails.
+//! let mut world = World::new(placement, Settings::default(), None).expect("any member may lead");
+//! world.apply(&Command::Fail(Domains::singleton(b))).expect("the site exists");
 //! assert!(world.leader().is_some());
-//! assert_eq!(world.pause(), Pause::Kept);
 //! ```
 //!
-//! Left out: ways that carry one direction only, except in [`raft`]; a client's way to a member;
-//! disks that lie or are slow; authentication; downgrades; learners' lag (one that is reached has
-//! the log). Member changes are asked of the leader and counted at once. Of several members that
-//! can be elected the first is, since whose timeout ends first is chance: `MoveLeader` shows another.
+//! Not modeled: one-way link failures; the network between a client and a member; disks that are
+//! slow or do not honor `fsync`; authentication; downgrades; learner lag, so a reachable learner is
+//! always up to date.
+//!
+//! Membership changes go to the leader and take effect immediately. If several members are
+//! electable, the first one wins. In etcd this depends on randomized timeouts, so use
+//! [`Command::MoveLeader`] to explore the other outcomes.
 
 mod advice;
-pub mod chapter;
+#[cfg(feature = "testing")]
+mod candidates;
 mod command;
 mod cuts;
 mod decide;
 mod election;
 mod event;
 mod evolve;
-mod offers;
-pub mod paste;
 mod placement;
-pub mod raft;
 mod reach;
 mod rule;
-mod saved;
 mod service;
 mod set;
 mod settle;
 mod tally;
 mod world;
 
-pub use advice::Change;
+pub use advice::PlacementChange;
 pub use command::{Actor, Command};
-pub use election::{BadTimers, Margin, Pause, Timers};
+pub use election::{InvalidTimers, LatencyMargin, Timers, WritePause};
 pub use event::Event;
 pub use placement::{
-    BadPlacement, Domain, DomainId, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Placement,
-    Process, Role,
+    Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, LinkEnds, Member,
+    MemberId, Members, Placement, ProcessState, Role,
 };
-pub use reach::{Reach, Votes};
-pub use rule::{Refusal, Rule};
-pub use saved::{LESSON, Plan};
-pub use service::{API_RESTART, Api, CACHED_READS, Endpoint, Work};
-pub use set::{Numbered, Set};
-pub use tally::{Tally, blocking, joint, quorum, tally, tolerance};
+pub use reach::{Reachability, VoteCount};
+pub use rule::{Rejection, Rule};
+pub use service::{ApiServerStatus, CACHED_READS, ClusterFunction, EndpointStatus};
+pub use set::{BitSet, Numbered};
+pub use tally::{
+    VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum, vote_result,
+};
 pub use world::{ApiServer, Settings, World};

@@ -1,85 +1,74 @@
-//! Late binding: a volume that arrives after the sandbox has started.
+//! Simulates late binding, which mounts a volume into a sandbox that is already running.
 //!
-//! Sandboxes are kept warm in a pool; a claim takes one, and only then is the volume of the
-//! session mounted into the running pod, on the node, behind the back of Kubernetes. What protects
-//! the files in between is an order of steps, kept by an orchestrator. Each step is a guard here,
-//! and one can go past it: the state then shows what follows, as a [`Harm`].
+//! A pool keeps sandboxes warm. After a claim adopts one, a daemon on the node mounts the session's
+//! volume into the running pod, without Kubernetes knowing about it. The files are safe only if an
+//! orchestrator performs its steps in the right order. Each ordering constraint is a *guard* here.
+//! Guards can be bypassed, and the state then reports the consequences as [`Harm`]s.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::sandbox::{Cascade, Command, Harm, Rule, board};
+//! use tsunagu_model::sandbox::{Cascade, Command, Harm, Rule, presets};
 //!
-//! // A session at work, as a careful orchestrator sets it up.
-//! let mut world = board::board();
-//! for command in [board::claim(1), board::volume(1)] {
-//!     world.apply(&command).expect("nothing is in its way");
+//! // Start a session, with the steps in the correct order.
+//! let mut world = presets::warm_world();
+//! for command in [presets::claim(1), presets::volume(1)] {
+//!     world.apply(&command).expect("the name is unused");
 //! }
-//! world.settled();
-//! let (claim, volume, pod) = (board::SESSION, board::VOLUME, board::POD);
-//! while let Some(next) = world.next_to_use(claim, volume) {
-//!     world.apply(&next).expect("each step is allowed in its turn");
-//!     world.settled();
+//! world.run_until_stable();
+//! let (claim, volume, pod) = (presets::SESSION, presets::VOLUME, presets::POD);
+//! while let Some(step) = world.next_start_step(claim, volume) {
+//!     world.apply(&step).expect("the steps are in order");
+//!     world.run_until_stable();
 //! }
-//! world.apply(&Command::Write { pod }).expect("it works on its volume");
+//! world.apply(&Command::Write { pod }).expect("the volume is mounted");
 //!
-//! // Letting go before the volume is unmounted is refused ...
-//! world.apply(&Command::DeleteClaim { claim, cascade: Cascade::Background }).expect("it may end");
-//! let refusal = world.apply(&Command::Release { claim }).expect_err("it is mounted");
-//! assert_eq!(refusal.rule, Rule::FinalizerBeforeUnmount);
+//! // Removing the finalizers before the volume is unmounted is rejected.
+//! let delete = Command::DeleteClaim { claim, cascade: Cascade::Background };
+//! world.apply(&delete).expect("the claim exists");
+//! let remove_finalizers = Command::RemoveFinalizers { claim };
+//! let rejection = world.apply(&remove_finalizers).expect_err("the volume is still mounted");
+//! assert_eq!(rejection.rule, Rule::FinalizerBeforeUnmount);
 //!
-//! // ... and whoever goes past the guard loses the files.
-//! world.apply(&Command::Pass { guard: refusal.rule, past: true }).expect("anybody can");
-//! world.apply(&Command::Release { claim }).expect("now it is allowed");
-//! world.settled();
-//! assert_eq!(world.harms(), [Harm::FilesWiped(volume), Harm::Stuck(pod)]);
+//! // Bypassing the guard loses the files.
+//! let bypass = Command::BypassGuard { guard: rejection.rule, bypass: true };
+//! world.apply(&bypass).expect("any guard can be bypassed");
+//! world.apply(&remove_finalizers).expect("the guard is bypassed");
+//! world.run_until_stable();
+//! assert_eq!(world.harms(), [Harm::FilesWiped(volume), Harm::EmptyDirStuck(pod)]);
 //! ```
 //!
-//! The orchestrator knows what tables of mounts and objects tell, and no more: a node that is off
-//! and one that is out of reach look alike to it, and what lingers in no table it does not see.
-//! Whether an agent can really write is another question, and [`World::writers`] answers it.
+//! The orchestrator knows only what mount tables and API objects show. It cannot tell a powered-off
+//! node from a partitioned one, and does not see mounts that linger outside every mount table.
+//! [`World::writers`] returns the pods that can really write.
 //!
-//! Left out here: a clock (the five minutes after which a pool gives a member up and the two
-//! seconds for which a claim waits are moves; [`latency`] has the times of the way); removal of
-//! pods from a silent node by taints, which warm pods tolerate; snapshots; quotas of a shared
-//! volume; several namespaces; the daemon's own authentication; services and network policies;
-//! mounts that an agent makes; a daemon that makes the directory of a pod again that the kubelet
-//! has removed. An agent holds its volume by its working directory, which stands for open files
-//! as well. Conditions are not spelled out: what they say is in the fields.
+//! Not modeled:
+//! - Time. The five minutes after which a pool replaces an unready member, and the two seconds that
+//!   a claim waits for one, are commands. The `late-binding` lesson has the latency of each step.
+//! - Taint-based eviction from an unreachable node, because warm pods tolerate those taints.
+//! - Snapshots, quotas on a shared volume, multiple namespaces, Services and network policies.
+//! - The daemon's own authentication, and a daemon that recreates a pod directory that the kubelet
+//!   has removed.
+//! - Mounts that an agent creates, and its open files. Its working directory stands in for the
+//!   latter.
+//! - Status conditions, whose information is in the objects' fields instead.
 
-mod agent;
-pub mod board;
-mod command;
-mod controllers;
-mod decide;
-mod event;
-mod evolve;
-mod faults;
-pub mod guide;
-mod harm;
-mod invariants;
-mod kubelet;
-pub mod latency;
-pub mod matrix;
-mod objects;
-mod offers;
-mod rule;
-mod session;
-mod sight;
-mod terms;
-mod things;
-mod world;
+mod api;
+pub mod presets;
+mod simulation;
+mod state;
 
-pub use command::{Actor, Command};
-pub use event::Event;
-pub use harm::{HARMS, Harm};
-pub use rule::{About, Refusal, Rule, Source};
-pub use sight::Sight;
-pub use terms::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Propagation, Runtime, SandboxId, Shutdown,
-    Strategy, Tamper, Target, Template, VolumeId, VolumeSpec,
+pub use api::command::{Actor, Command};
+pub use api::event::Event;
+pub use api::object::{
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileServer, Mount, MountPoint, Node,
+    NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
 };
-pub use things::{
-    Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Node, Pod, Pool, Removal,
-    Sandbox, Storage, Volume, VolumePhase, Wiped,
+pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
+pub use api::spec::{
+    Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget,
+    PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template,
+    UpdateStrategy, VolumeId, VolumeSpec,
 };
-pub use world::{Setup, World};
+pub use state::harm::{HARM_SLUGS, Harm};
+pub use state::visibility::MountView;
+pub use state::world::{Setup, World};

@@ -1,10 +1,10 @@
-//! Where the rules come from.
+//! References to the upstream sources of rules.
 
-/// Where a rule is written down.
+/// A reference to where a rule is specified or implemented.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Source {
-    /// The specification or the component.
+    /// The specification or component.
     pub document: &'static str,
     /// The section, or the file and function.
-    pub place: &'static str,
+    pub location: &'static str,
 }

@@ -1,68 +1,74 @@
-//! Time as data: whole milliseconds, and the ranges that real systems keep to.
+//! Simulated time in whole milliseconds, and ranges of durations.
 //!
-//! No model reads a clock. A world has a moment, a command moves it on, and what a real system
-//! leaves open (how old a lease was when the power went) is a [`Timing`], of which a world
-//! takes one value by its [`Pace`]. Asked at all three paces, it answers with a range.
+//! No model reads a real clock. The current time is part of the state, and commands advance it. A
+//! duration that varies in real systems, such as the age of a lease when power is lost, is a
+//! [`Timing`]. The simulation's [`Pace`] selects one value from it, and simulating all three paces
+//! gives a range.
 
+use crate::variants::variants;
 use core::ops::{Add, AddAssign, Sub};
+use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
-/// A moment since the world began, or a length of time, in milliseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// A time since the start of the simulation, or a duration, in milliseconds.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
 pub struct Millis(pub u64);
 
-/// How long something takes in a real system.
+/// The range of durations of an operation in a real system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Timing {
-    /// When all is in its favour.
+    /// The best case.
     pub earliest: Millis,
-    /// In the middle.
-    pub usual: Millis,
-    /// When nothing is.
+    /// The typical case.
+    pub typical: Millis,
+    /// The worst case.
     pub latest: Millis,
 }
 
-/// Which value of its timings a world takes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// Which value of each [`Timing`] a simulation uses.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Pace {
-    /// The earliest.
+    /// The best case.
     Earliest,
-    /// The usual.
+    /// The typical case.
     #[default]
-    Usual,
-    /// The latest.
+    Typical,
+    /// The worst case.
     Latest,
 }
 
 impl Millis {
-    /// In whole seconds, rounded up.
+    /// Returns the number of seconds, rounded up.
     #[must_use]
-    pub const fn as_secs(self) -> u64 {
+    pub const fn as_secs_ceil(self) -> u64 {
         self.0.div_ceil(1000)
     }
 
-    /// No time.
+    /// A duration of zero, or the start of the simulation.
     pub const ZERO: Millis = Millis(0);
 
-    /// So many seconds.
+    /// Creates a duration from seconds.
     #[must_use]
     pub const fn secs(seconds: u64) -> Millis {
         Millis(seconds * 1000)
     }
 
-    /// So many minutes.
+    /// Creates a duration from minutes.
     #[must_use]
     pub const fn minutes(minutes: u64) -> Millis {
         Millis::secs(minutes * 60)
     }
 
-    /// So many hours.
+    /// Creates a duration from hours.
     #[must_use]
     pub const fn hours(hours: u64) -> Millis {
         Millis::minutes(hours * 60)
     }
 }
 
-/// Stops at the end of time, half a thousand million years away.
+/// Saturates at the maximum, which is over 500 million years.
 impl Add for Millis {
     type Output = Millis;
 
@@ -77,7 +83,7 @@ impl AddAssign for Millis {
     }
 }
 
-/// Stops at no time.
+/// Saturates at zero.
 impl Sub for Millis {
     type Output = Millis;
 
@@ -87,40 +93,48 @@ impl Sub for Millis {
 }
 
 impl Timing {
-    /// A time that nothing leaves open.
+    /// Creates a timing that does not vary.
     #[must_use]
     pub const fn exact(time: Millis) -> Timing {
-        Timing { earliest: time, usual: time, latest: time }
+        Timing {
+            earliest: time,
+            typical: time,
+            latest: time,
+        }
     }
 
-    /// Seconds, in ascending order.
+    /// Creates a timing from seconds, in ascending order.
     #[must_use]
-    pub const fn secs(earliest: u64, usual: u64, latest: u64) -> Timing {
-        Timing { earliest: Millis::secs(earliest), usual: Millis::secs(usual), latest: Millis::secs(latest) }
+    pub const fn secs(earliest: u64, typical: u64, latest: u64) -> Timing {
+        Timing {
+            earliest: Millis::secs(earliest),
+            typical: Millis::secs(typical),
+            latest: Millis::secs(latest),
+        }
     }
 
-    /// The value at a pace.
+    /// Returns the duration for the given pace.
     ///
     /// ```
     /// use tsunagu_model::time::{Millis, Pace, Timing};
     ///
     /// let report = Timing::secs(0, 5, 10);
-    /// assert_eq!(report.at(Pace::Usual), Millis::secs(5));
+    /// assert_eq!(report.at(Pace::Typical), Millis::secs(5));
     /// assert_eq!(Pace::ALL.map(|pace| report.at(pace).0), [0, 5_000, 10_000]);
     /// ```
     #[must_use]
     pub const fn at(self, pace: Pace) -> Millis {
         match pace {
             Pace::Earliest => self.earliest,
-            Pace::Usual => self.usual,
+            Pace::Typical => self.typical,
             Pace::Latest => self.latest,
         }
     }
 }
 
 impl Pace {
-    /// All three, from early to late.
-    pub const ALL: [Pace; 3] = [Pace::Earliest, Pace::Usual, Pace::Latest];
+    /// All paces, from earliest to latest.
+    pub const ALL: [Pace; 3] = variants();
 }
 
 #[cfg(test)]
@@ -128,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn time_has_two_ends() {
+    fn arithmetic_saturates() {
         assert_eq!(Millis::secs(1) - Millis::secs(2), Millis::ZERO);
         assert_eq!(Millis(u64::MAX) + Millis::hours(1), Millis(u64::MAX));
     }

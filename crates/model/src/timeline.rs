@@ -1,52 +1,51 @@
-//! Steps, undo, seek, branch and replay: one mechanism for the page, stories and permalinks.
+//! A command history with undo, seek and replay, shared by lesson pages, stories and permalinks.
 
-use crate::Model;
+use crate::model::Model;
 use alloc::vec::Vec;
 
-/// One command and what came of it. A refusal is a step too: that is where one learns.
+/// A command and its outcome. Rejected commands are also recorded, because lessons explain them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step<M: Model> {
-    /// What was asked.
+    /// The command.
     pub command: M::Command,
-    /// What happened, or why nothing did.
-    pub outcome: Result<Vec<M::Event>, M::Refusal>,
+    /// The events, or the reason why the command was rejected.
+    pub outcome: Result<Vec<M::Event>, M::Rejection>,
 }
 
 impl<M: Model> Step<M> {
-    /// `ok`, or the slug of the rule that refused.
+    /// Returns `ok`, or the slug of the rule that rejected the command.
     #[must_use]
     pub fn slug(&self) -> &'static str {
         match &self.outcome {
             Ok(_) => "ok",
-            Err(refusal) => M::slug(refusal),
+            Err(rejection) => M::slug(rejection),
         }
     }
 
-    /// The refusal, if it was one.
+    /// Returns the rejection, if the command was rejected.
     #[must_use]
-    pub fn refusal(&self) -> Option<&M::Refusal> {
+    pub fn rejection(&self) -> Option<&M::Rejection> {
         self.outcome.as_ref().err()
     }
 }
 
-/// What a timeline begins from: a world, or anything that can make it again. (A page that begins
-/// from its settings need not know how to copy a world: 0.7 kB.)
+/// A source of a timeline's initial state: the state itself, or anything that can rebuild it. A
+/// page that starts from its settings does not need the code to clone a state, which saves 0.7 kB.
 pub trait Start<M> {
-    /// The world in which nothing of the timeline has happened yet.
-    fn afresh(&self) -> M;
+    /// Returns the state before the first step.
+    fn initial_state(&self) -> M;
 }
 
 impl<M: Model> Start<M> for M {
-    fn afresh(&self) -> M {
+    fn initial_state(&self) -> M {
         self.clone()
     }
 }
 
-/// A world and everything that was asked of it.
+/// A model and the history of its commands.
 ///
-/// Only commands are kept, not copies of the world: going back replays from the start, which
-/// is quick because a model does little per command, and exact because a model has no clock
-/// and no chance.
+/// The timeline stores commands rather than copies of the state, and goes back by replaying from
+/// the start. This is fast because commands are cheap, and exact because models are deterministic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline<M: Model, S = M> {
     start: S,
@@ -56,13 +55,13 @@ pub struct Timeline<M: Model, S = M> {
 }
 
 impl<M: Model> Timeline<M> {
-    /// A timeline in which nothing has happened yet.
+    /// Creates an empty timeline.
     #[must_use]
     pub fn new(start: M) -> Timeline<M> {
-        Timeline::of(start)
+        Timeline::from_start(start)
     }
 
-    /// Asks every command in order; refusals become steps.
+    /// Creates a timeline by applying the commands in order. Rejected commands become steps too.
     #[must_use]
     pub fn replay(start: M, commands: impl IntoIterator<Item = M::Command>) -> Timeline<M> {
         let mut timeline = Timeline::new(start);
@@ -74,94 +73,93 @@ impl<M: Model> Timeline<M> {
 }
 
 impl<M: Model, S: Start<M>> Timeline<M, S> {
-    /// A timeline in which nothing has happened yet, from whatever can make its world.
+    /// Creates an empty timeline from anything that can build its initial state.
     #[must_use]
-    pub fn of(start: S) -> Timeline<M, S> {
-        Timeline { now: start.afresh(), start, steps: Vec::new(), cursor: 0 }
+    pub fn from_start(start: S) -> Timeline<M, S> {
+        Timeline {
+            now: start.initial_state(),
+            start,
+            steps: Vec::new(),
+            cursor: 0,
+        }
     }
 
-    /// What it begins from.
+    /// Returns the source of the initial state.
     #[must_use]
     pub fn start(&self) -> &S {
         &self.start
     }
 
-    /// Asks one command of the present world and keeps the answer as a step.
+    /// Applies a command to the current state, and records the outcome as a step.
     ///
-    /// After an undo or a seek this cuts off the future that was left.
+    /// After an undo or a seek, this discards the later steps.
     pub fn apply(&mut self, command: M::Command) -> &Step<M> {
         let outcome = self.now.apply(&command);
         debug_assert!(
             outcome.as_ref().map_or(true, |events| !events.is_empty()),
-            "an accepted command says what happened"
+            "an accepted command must emit at least one event"
         );
-        self.end_here();
+        self.discard_future();
         self.steps.push(Step { command, outcome });
         self.cursor += 1;
         &self.steps[self.cursor - 1]
     }
 
-    /// Forgets the future that was left by an undo or a seek: something else comes next.
-    pub fn end_here(&mut self) {
+    /// Discards the steps after the current position.
+    pub fn discard_future(&mut self) {
         self.steps.truncate(self.cursor);
     }
 
-    /// Goes one step back; `false` at the start.
+    /// Goes back one step. Returns `false` at the start.
     pub fn undo(&mut self) -> bool {
-        let can = self.cursor > 0;
+        let moved = self.cursor > 0;
         self.seek(self.cursor.saturating_sub(1));
-        can
+        moved
     }
 
-    /// Goes one step forward again; `false` at the end.
+    /// Goes forward one step. Returns `false` at the end.
     pub fn redo(&mut self) -> bool {
-        let can = self.cursor < self.steps.len();
+        let moved = self.cursor < self.steps.len();
         self.seek(self.cursor + 1);
-        can
+        moved
     }
 
-    /// Goes to the moment after this many steps; beyond the end, to the end.
+    /// Moves to the state after this many steps, or to the end if there are fewer.
     pub fn seek(&mut self, step: usize) {
         let step = step.min(self.steps.len());
         if step < self.cursor {
-            self.now = self.start.afresh();
+            self.now = self.start.initial_state();
             self.cursor = 0;
         }
-        for known in &self.steps[self.cursor..step] {
-            let again = self.now.apply(&known.command);
-            debug_assert!(again == known.outcome, "a replay answers as the first time");
+        for recorded in &self.steps[self.cursor..step] {
+            let replayed = self.now.apply(&recorded.command);
+            debug_assert!(
+                replayed == recorded.outcome,
+                "a replayed command must have the same outcome"
+            );
         }
         self.cursor = step;
     }
 
-    /// The past of this moment as a timeline of its own, with no future.
-    #[must_use]
-    pub fn branch(&self) -> Timeline<M, S>
-    where
-        S: Clone,
-    {
-        Timeline { steps: self.past().to_vec(), ..self.clone() }
-    }
-
-    /// The world at this moment.
+    /// Returns the current state.
     #[must_use]
     pub fn now(&self) -> &M {
         &self.now
     }
 
-    /// The steps that led here.
+    /// Returns the steps up to the current position.
     #[must_use]
     pub fn past(&self) -> &[Step<M>] {
         &self.steps[..self.cursor]
     }
 
-    /// The steps that [`redo`](Timeline::redo) would take.
+    /// Returns the steps that [`redo`](Timeline::redo) would apply.
     #[must_use]
     pub fn future(&self) -> &[Step<M>] {
         &self.steps[self.cursor..]
     }
 
-    /// The step that led here; `None` at the start.
+    /// Returns the most recent step, or `None` at the start.
     #[must_use]
     pub fn last(&self) -> Option<&Step<M>> {
         self.past().last()

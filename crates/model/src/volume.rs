@@ -1,55 +1,67 @@
-//! Claim, provision, attach, mount: the book's chapter, by hand.
+//! The volume lifecycle, driven step by step: claim, provision, attach and mount. It follows the
+//! chapter "CSI and volumes" of the book *sharin* ("the chapter" below; see the README).
 //!
-//! A claim says what is wanted; a volume is what there is. Between them and the program stand
-//! three moves, each with its own unit: provision once, attach per *node*, mount per *pod*.
-//! Nearly every surprise with storage in a cluster comes from taking one unit for another.
+//! A PVC requests storage, and a PV provides it. Three operations connect them to a process, each
+//! with its own scope: a volume is provisioned once, attached per *node* and mounted per *pod*.
+//! Most surprises with cluster storage come from confusing these scopes.
 //!
 //! ```
 //! use tsunagu_model::Model;
 //! use tsunagu_model::place::{Name, Zone};
-//! use tsunagu_model::volume::{AccessMode, Binding, ClaimSpec, Class, Command, Node, Reclaim, World};
+//! use tsunagu_model::volume::{
+//!     AccessMode, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, VolumeBindingMode, World,
+//! };
 //!
-//! let name = |text| Name::new(text).expect("a good name");
-//! let class = Class { name: name("late"), binding: Binding::WaitForFirstConsumer, reclaim: Reclaim::Delete };
+//! let name = |text| Name::new(text).expect("the name is valid");
+//! let class = StorageClass {
+//!     name: name("late"),
+//!     binding_mode: VolumeBindingMode::WaitForFirstConsumer,
+//!     reclaim_policy: ReclaimPolicy::Delete,
+//! };
 //! let node = Node { name: name("node-a"), zone: Zone::new("zone-a").ok() };
-//! let mut world = World::new([class], [node]).expect("no name twice");
+//! let mut world = World::new([class], [node]).expect("the names are unique");
 //!
 //! let spec = ClaimSpec::new(name("data"), name("late"), 20, AccessMode::ReadWriteOnce);
-//! world.apply(&Command::Request(spec)).expect("the class is known");
-//! let claim = world.claim_named(&name("data")).expect("just made");
+//! world.apply(&Command::CreateClaim(spec)).expect("the StorageClass exists");
+//! let claim = world.claim_named(&name("data")).expect("the PVC exists");
 //! assert!(world.volume_of(claim).is_err(), "nothing is provisioned before a node is known");
 //!
-//! let node = world.node_named(&name("node-a")).expect("given");
+//! let node = world.node_named(&name("node-a")).expect("the node exists");
 //! world.apply(&Command::Attach { claim, node }).expect("provisions in zone-a, then attaches");
 //! assert_eq!(world.volume_of(claim).map(|volume| volume.name.as_str()), Ok("pv-1"));
 //! ```
 //!
-//! Left out here: the stage on a node (`NodeStageVolume`) between attaching and mounting; drivers
-//! that need no attaching, for which nobody counts nodes at all; an attachment that is uncertain
-//! because a call timed out; a node without a zone label beside a volume with a zone, which the
-//! chapter lets pass and a real nodeAffinity does not; time, a node's health and the controllers'
-//! own initiative (who would move by itself, and when); contents and sizes beyond the request;
-//! snapshots, clones, expansion; volumes that an administrator made beforehand.
+//! Not modeled:
+//! - Staging (`NodeStageVolume`) between attaching and mounting.
+//! - Drivers that do not attach, for which nothing limits the number of nodes.
+//! - Attachments that are uncertain because a call timed out.
+//! - The nodeAffinity mismatch between a zonal volume and a node without a zone label, which the
+//!   chapter allows.
+//! - Time, node health, and actions that controllers take on their own.
+//! - Volume contents, and sizes other than the requested one.
+//! - Snapshots, clones, expansion and static provisioning.
 
-pub mod chapter;
+#[cfg(feature = "testing")]
+mod candidates;
 mod command;
 mod decide;
 mod event;
 mod evolve;
-mod given;
+mod initial_state;
 mod invariants;
-mod offers;
 mod persistent;
 mod rule;
-pub mod script;
-mod terms;
+mod spec;
 mod world;
 
 pub use crate::Source;
 pub use command::{Actor, Command};
 pub use event::Event;
-pub use given::Given;
-pub use persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
-pub use rule::{Refusal, Rule};
-pub use terms::{AccessMode, Binding, Claim, ClaimId, ClaimPhase, ClaimSpec, Class, ClassId, Node, Reclaim};
-pub use world::{NameTwice, World};
+pub use initial_state::InitialState;
+pub use persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
+pub use rule::{Rejection, Rule};
+pub use spec::{
+    AccessMode, Claim, ClaimId, ClaimPhase, ClaimSpec, ClassId, Node, ReclaimPolicy, StorageClass,
+    VolumeBindingMode,
+};
+pub use world::{DuplicateName, World};

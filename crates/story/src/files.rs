@@ -1,30 +1,26 @@
-//! The stories of a folder.
+//! Finding story files.
 
 use std::io;
 use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
 
-/// The files ending in `.yaml`, `.yml` or `.json` in a folder and below it, sorted. A link is
-/// followed as a file and not as a folder.
+/// Returns the `.yaml`, `.yml` and `.json` files below `directory`, sorted by path.
+///
+/// Symbolic links to directories are not followed.
 ///
 /// # Errors
-/// When a folder cannot be read.
-pub fn files(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    walk(folder, &mut found)?;
-    found.sort();
-    Ok(found)
-}
-
-fn walk(folder: &Path, found: &mut Vec<PathBuf>) -> io::Result<()> {
-    for entry in std::fs::read_dir(folder)? {
+/// Fails if a directory cannot be read.
+pub fn files(directory: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for entry in WalkDir::new(directory).sort_by_file_name() {
         let entry = entry?;
-        let path = entry.path();
-        let ending = path.extension().and_then(|ending| ending.to_str());
-        if entry.file_type()?.is_dir() {
-            walk(&path, found)?;
-        } else if matches!(ending, Some("yaml" | "yml" | "json")) {
-            found.push(path);
+        let extension = entry
+            .path()
+            .extension()
+            .and_then(|extension| extension.to_str());
+        if !entry.file_type().is_dir() && matches!(extension, Some("yaml" | "yml" | "json")) {
+            paths.push(entry.into_path());
         }
     }
-    Ok(())
+    Ok(paths)
 }

@@ -1,11 +1,13 @@
-//! A situation as text: what is given, what is done and what is expected.
+//! Stories: simulator scenarios written in YAML or JSON.
+//!
+//! A story has an initial state, a list of steps, and expectations about the results.
 //!
 //! ```
 //! use tsunagu_story::Story;
-//! use tsunagu_words::Lang;
+//! use tsunagu_i18n::Lang;
 //!
 //! let text = "
-//! title: A second node is refused while the first holds the volume
+//! title: A ReadWriteOnce volume cannot be attached to a second node
 //! model: volume
 //! given:
 //!   classes: [{name: disk}]
@@ -18,52 +20,46 @@
 //! expect:
 //!   volumes: {pv-1: {attached: [node-a]}}
 //! ";
-//! let story = Story::read("second-node.yaml", text.as_bytes()).expect("a story");
-//! let report = story.run(Lang::En).expect("it can be run");
-//! assert!(report.holds());
+//! let report = Story::read("story.yaml", text.as_bytes())?.run(Lang::En)?;
+//! assert!(report.passed());
 //! assert_eq!(report.checks().count(), 2);
 //!
-//! // A file that is no story says where, and what is meant instead.
-//! let slip = text.replace("node: node-b", "node: node-d");
-//! let bad = Story::read("slip.yaml", slip.as_bytes()).expect_err("there is no such node");
-//! assert_eq!(bad.to_string(), "slip.yaml:10:33: this story has no node `node-d`; did you mean `node-a`?");
+//! // Errors have a location and, where possible, a suggestion.
+//! let typo = text.replace("[node-a]", "[node-d]");
+//! let error = Story::read("typo.yaml", typo.as_bytes()).unwrap_err();
+//! assert_eq!(error.to_string(), "typo.yaml:13:31: unknown node `node-d`; did you mean `node-a`?");
+//! # Ok::<(), tsunagu_story::Error>(())
 //! ```
 //!
-//! The format is in `docs/story-format.md`. Both the check of a file and the JSON Schema come from
-//! one table for each model, [`Shapes`]; what else a model brings is in ARCHITECTURE.md.
+//! `docs/story-format.md` describes the file format.
 //!
-//! Left out: expectations about what would happen if a step were not made; steps that repeat;
-//! stories in several files.
+//! # Layout
+//!
+//! Each module depends only on those listed before it.
+//!
+//! - `yaml` parses a file and deserializes it with source locations.
+//! - `format` has the serde types that all models share.
+//! - `expect` compares expectations with the observed state.
+//! - `runner` validates and runs a story through the `ModelAdapter` trait.
+//! - `models` implements that trait for each simulator. `models::volume` is the simplest example.
 
-mod blackout;
-mod check;
 pub mod cluster;
-mod explain;
-mod fact;
+mod error;
+mod expect;
 mod files;
-mod item;
-mod model;
-mod nearest;
-mod place;
-mod quorum;
-mod report;
-mod run;
-mod sandbox;
-mod schema;
-mod shape;
+mod format;
+pub mod limits;
+mod models;
+mod runner;
 mod story;
-mod tree;
 mod unit;
 pub mod volume;
+mod yaml;
 
-pub use explain::{Line, Look};
-pub use fact::Check;
+pub use error::{Error, Location};
+pub use expect::Check;
 pub use files::files;
-pub use model::{Entry, MODELS, Rule};
-pub use place::{Bad, Place};
-pub use report::{Refused, Report, Step};
-pub use schema::schema;
-pub use shape::{Field, Move, Naming, Shape, Shapes};
-pub use story::{Because, Story, Title};
-pub use tree::bounds;
-pub use unit::Unit;
+pub use format::{Because, Title};
+pub use models::{MODELS, ModelInfo, schema};
+pub use runner::{Line, LineKind, Rejection, Report, RuleInfo, StepReport};
+pub use story::Story;

@@ -1,52 +1,54 @@
-//! Numbers with their unit, and how they are written.
+//! Parsing and formatting of counts, sizes and durations.
 
-/// What a number counts.
+/// The unit of a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
-    /// Things.
+pub(crate) enum Unit {
     Count,
-    /// GiB.
-    Gib,
-    /// Milliseconds.
-    Time,
+    Gibibytes,
+    Milliseconds,
 }
 
-/// The suffixes of whole GiB.
-const SIZES: [(&str, u64); 4] = [("Gi", 1), ("Ti", 1 << 10), ("Pi", 1 << 20), ("Ei", 1 << 30)];
-/// The units of time, in the order in which they are written.
-const TIMES: [(&str, u64); 4] = [("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
+/// Size suffixes and their values in GiB, from the largest to the smallest.
+const SIZE_SUFFIXES: [(&str, u64); 4] =
+    [("Ei", 1 << 30), ("Pi", 1 << 20), ("Ti", 1 << 10), ("Gi", 1)];
+/// Duration suffixes and their values in milliseconds, from the largest to the smallest.
+const DURATION_SUFFIXES: [(&str, u64); 4] =
+    [("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 
 impl Unit {
-    /// Reads a number as this unit is written; `None` for any other text.
-    pub(crate) fn read(self, text: &str) -> Option<u64> {
+    /// Parses `3`, `20Gi` or `1m30s`, depending on the unit. Returns `None` on overflow.
+    pub(crate) fn parse(self, text: &str) -> Option<u64> {
         match self {
-            Unit::Count => whole(text),
-            Unit::Gib if text == "0" => Some(0),
-            Unit::Gib => {
-                SIZES.iter().find_map(|(suffix, size)| whole(text.strip_suffix(suffix)?)?.checked_mul(*size))
-            }
-            Unit::Time => time(text),
+            Unit::Count => parse_digits(text),
+            Unit::Gibibytes if text == "0" => Some(0),
+            Unit::Gibibytes => SIZE_SUFFIXES.iter().find_map(|(suffix, factor)| {
+                parse_digits(text.strip_suffix(suffix)?)?.checked_mul(*factor)
+            }),
+            Unit::Milliseconds => parse_duration(text),
         }
     }
 
-    /// Writes a number of this unit.
-    #[must_use]
-    pub fn write(self, number: u64) -> String {
+    /// The inverse of [`Unit::parse`].
+    pub(crate) fn format(self, value: u64) -> String {
         match self {
-            Unit::Count => number.to_string(),
-            Unit::Gib => {
-                match SIZES.iter().rev().find(|(_, size)| number > 0 && number.is_multiple_of(*size)) {
-                    Some((suffix, size)) => format!("{}{suffix}", number / size),
+            Unit::Count => value.to_string(),
+            Unit::Gibibytes => {
+                match SIZE_SUFFIXES
+                    .iter()
+                    .find(|(_, factor)| value > 0 && value.is_multiple_of(*factor))
+                {
+                    Some((suffix, factor)) => format!("{}{suffix}", value / factor),
                     None => "0".to_owned(),
                 }
             }
-            Unit::Time if number == 0 => "0s".to_owned(),
-            Unit::Time => {
-                let (mut text, mut rest) = (String::new(), number);
-                for (suffix, size) in TIMES {
-                    if rest >= size {
-                        text += &format!("{}{suffix}", rest / size);
-                        rest %= size;
+            Unit::Milliseconds if value == 0 => "0s".to_owned(),
+            Unit::Milliseconds => {
+                let mut text = String::new();
+                let mut rest = value;
+                for (suffix, factor) in DURATION_SUFFIXES {
+                    if rest >= factor {
+                        text += &format!("{}{suffix}", rest / factor);
+                        rest %= factor;
                     }
                 }
                 text
@@ -55,23 +57,27 @@ impl Unit {
     }
 }
 
-fn whole(digits: &str) -> Option<u64> {
-    let good = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    digits.parse().ok().filter(|_| good)
+/// Unlike `str::parse`, this rejects a leading `+`.
+fn parse_digits(text: &str) -> Option<u64> {
+    text.parse()
+        .ok()
+        .filter(|_| text.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
-/// Each unit once, the largest first.
-fn time(text: &str) -> Option<u64> {
-    let (mut rest, mut sum) = (text, 0_u64);
-    for (suffix, size) in TIMES {
-        let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
-        let (number, tail) = rest.split_at(digits);
-        if let Some(tail) = tail.strip_prefix(suffix).filter(|tail| !tail.starts_with('s') || suffix != "m") {
-            sum = sum.checked_add(whole(number)?.checked_mul(size)?)?;
+/// Accepts each suffix at most once, in descending order.
+fn parse_duration(text: &str) -> Option<u64> {
+    let mut rest = text;
+    let mut total = 0_u64;
+    for (suffix, factor) in DURATION_SUFFIXES {
+        let (digits, tail) = rest.split_at(rest.bytes().take_while(u8::is_ascii_digit).count());
+        let (letters, tail) =
+            tail.split_at(tail.bytes().take_while(u8::is_ascii_lowercase).count());
+        if letters == suffix {
+            total = total.checked_add(parse_digits(digits)?.checked_mul(factor)?)?;
             rest = tail;
         }
     }
-    (rest.is_empty() && !text.is_empty()).then_some(sum)
+    (rest.is_empty() && !text.is_empty()).then_some(total)
 }
 
 #[cfg(test)]
@@ -79,34 +85,57 @@ mod tests {
     use super::Unit;
 
     #[test]
-    fn sizes_are_whole_gib() {
-        for (text, size) in [("0", 0), ("0Gi", 0), ("20Gi", 20), ("1Ti", 1024), ("1024Ti", 1 << 20)] {
-            assert_eq!(Unit::Gib.read(text), Some(size), "{text}");
+    fn sizes_are_whole_gibibytes() {
+        for (text, size) in [
+            ("0", 0),
+            ("0Gi", 0),
+            ("20Gi", 20),
+            ("1Ti", 1024),
+            ("1024Ti", 1 << 20),
+        ] {
+            assert_eq!(Unit::Gibibytes.parse(text), Some(size), "{text}");
         }
-        for text in
-            ["20", "500Mi", "1.5Gi", "-1Gi", "+1Gi", "Gi", "", "20G", "20 Gi", "99999999999999999999Ei"]
-        {
-            assert_eq!(Unit::Gib.read(text), None, "{text}");
+        for text in [
+            "20",
+            "500Mi",
+            "1.5Gi",
+            "-1Gi",
+            "+1Gi",
+            "Gi",
+            "",
+            "20G",
+            "20 Gi",
+            "99999999999999999999Ei",
+        ] {
+            assert_eq!(Unit::Gibibytes.parse(text), None, "{text}");
         }
     }
 
     #[test]
-    fn times_are_read_from_the_largest_unit() {
-        for (text, time) in
-            [("6m", 360_000), ("1m30s", 90_000), ("500ms", 500), ("0s", 0), ("1h1ms", 3_600_001)]
-        {
-            assert_eq!(Unit::Time.read(text), Some(time), "{text}");
+    fn duration_suffixes_are_in_descending_order() {
+        for (text, millis) in [
+            ("6m", 360_000),
+            ("1m30s", 90_000),
+            ("500ms", 500),
+            ("0s", 0),
+            ("1h1ms", 3_600_001),
+        ] {
+            assert_eq!(Unit::Milliseconds.parse(text), Some(millis), "{text}");
         }
         for text in ["", "6", "m", "30s1m", "1m1m", "1.5s", "-1s", "6 m", "1h2"] {
-            assert_eq!(Unit::Time.read(text), None, "{text}");
+            assert_eq!(Unit::Milliseconds.parse(text), None, "{text}");
         }
     }
 
     #[test]
-    fn what_is_written_reads_the_same() {
-        for unit in [Unit::Count, Unit::Gib, Unit::Time] {
-            for number in [0, 1, 20, 999, 1000, 1024, 1 << 20, 90_061_001] {
-                assert_eq!(unit.read(&unit.write(number)), Some(number), "{unit:?} {number}");
+    fn formatting_round_trips() {
+        for unit in [Unit::Count, Unit::Gibibytes, Unit::Milliseconds] {
+            for value in [0, 1, 20, 999, 1000, 1024, 1 << 20, 90_061_001] {
+                assert_eq!(
+                    unit.parse(&unit.format(value)),
+                    Some(value),
+                    "{unit:?} {value}"
+                );
             }
         }
     }

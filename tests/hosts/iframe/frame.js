@@ -1,8 +1,8 @@
-// The embed is served from the origin in ?from=…, as a book would frame another site's page.
+// Loads the embed from the origin in `?from=…`, as a book would embed a page from another site.
 const frame = document.querySelector('#tsunagu');
-const asked = new URLSearchParams(location.search);
+const params = new URLSearchParams(location.search);
 
 addEventListener('message', ({ source, data }) => {
   if (source === frame.contentWindow && data?.source === 'tsunagu') frame.style.height = `${data.height}px`;
 });
-frame.src = `${asked.get('from')}/tsunagu/index.html?lesson=volumes&lang=${asked.get('lang')}&theme=${asked.get('theme')}`;
+frame.src = `${params.get('from')}/tsunagu/index.html?lesson=volumes&lang=${params.get('lang')}&theme=${params.get('theme')}`;

@@ -1,7 +1,7 @@
-# Place: 対照と実例, notes 5 and 6: what a class means that says neither.
+# Chapter: 対照と実例, notes 5 and 6 (the defaults of a StorageClass).
 title:
-  ja: 何も書かない class は Immediate で Delete
-  en: A class that says nothing is Immediate and Delete
+  ja: StorageClass のデフォルトは Immediate と Delete
+  en: A StorageClass defaults to Immediate and Delete
 model: volume
 given:
   classes:

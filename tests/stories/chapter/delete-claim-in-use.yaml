@@ -1,9 +1,9 @@
-# Place: ① 要求と実体, code of Reclaim.
-# The chapter's code takes the volume from under its pods. In a cluster the claim stays, Terminating, until the last of
-# them is gone (facts 5.6; DESIGN.md, row "deleting a claim"). The fact wins.
+# Chapter: ① 要求と実体, code for Reclaim. The chapter's code deletes the volume while pods use it.
+# The model follows Kubernetes, where the PVC stays Terminating until the last pod is gone (see
+# DESIGN.md).
 title:
-  ja: 使われている要求は、最後の Pod が離れるまで消えない
-  en: A claim in use goes with its last pod
+  ja: 使用中の PVC は、最後の Pod がなくなるまで削除されない
+  en: A PVC in use is deleted only after its last pod
 model: volume
 given:
   classes:

@@ -1,9 +1,8 @@
-# Place: ① 要求と実体, code of Reclaim, Delete.
-# The chapter's code deletes a volume that is attached. The provisioner does not while a node has it (facts 5.3;
-# DESIGN.md, row "deleting a claim"). The fact wins.
+# Chapter: ① 要求と実体, code for Reclaim, Delete. The chapter's code deletes an attached volume.
+# The model follows the external provisioner, which waits for the detach (see DESIGN.md).
 title:
-  ja: Delete の実体も、最後のノードから外れるまで消えない
-  en: A Delete volume goes when its last node has let go
+  ja: Delete でも、すべてのノードからデタッチされるまで PV は削除されない
+  en: With Delete, the PV is deleted only after it is detached from every node
 model: volume
 given:
   classes:

@@ -1,9 +1,9 @@
-# Place: 動かす, the volume cannot be detached while pods see it; the last resort does not ask. The demo's buttons name no
-# node, and nor do these moves.
-# The chapter's demo forgets the pods then; here they stay unconfirmed (DESIGN.md, row "a detach without an answer").
+# Chapter: 動かす. A mounted volume cannot be detached, and a force detach skips that check. Like
+# the demo's buttons, these steps name no node. The chapter's demo then forgets the pods; the model
+# keeps them as unconfirmed writers (see DESIGN.md).
 title:
-  ja: 見えているあいだは外せず、残るのは最後の手段だけ
-  en: While pods see the volume only the last resort detaches it
+  ja: マウント中のボリュームは強制デタッチしかできない
+  en: A mounted volume can only be force detached
 model: volume
 given:
   classes:

@@ -1,7 +1,8 @@
-# Place: 動かす, "Pod に見せる" pressed where the volume is not: before it is attached, and beside the node that has it.
+# Chapter: 動かす, clicking "Pod に見せる" before the volume is attached, and then on the wrong
+# node.
 title:
-  ja: 繋がっていないノードの Pod には見せられない
-  en: A pod sees only what its own node has
+  ja: アタッチされていないノードではマウントできない
+  en: A volume can only be mounted on a node that it is attached to
 model: volume
 given:
   classes:

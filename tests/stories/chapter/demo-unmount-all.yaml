@@ -1,7 +1,7 @@
-# Place: 動かす, "すべて見えなくする", then "ノードから外す", then the other node.
+# Chapter: 動かす, "すべて見えなくする", then "ノードから外す", then the other node.
 title:
-  ja: すべて見えなくしてから外せば、別のノードに繋がる
-  en: Hidden from all, then detached, the volume goes to the other node
+  ja: すべてアンマウントしてデタッチすれば、別のノードにアタッチできる
+  en: After it is unmounted and detached, the volume attaches to the other node
 model: volume
 given:
   classes:

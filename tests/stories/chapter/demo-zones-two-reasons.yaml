@@ -1,8 +1,8 @@
-# Place: 動かす, zones with WaitForFirstConsumer, and then the other node: both the zone and the holder forbid it.
-# ② 3段は単位が違う, code of Attach: the zone is asked first.
+# Chapter: 動かす, zones with WaitForFirstConsumer and then the other node, which both the zone and
+# the existing attachment rule out. ② 3段は単位が違う, code for Attach, which checks the zone first.
 title:
-  ja: 区画も違い、先客もいる。先に言われるのは区画
-  en: Another zone and another holder, and the zone is told first
+  ja: ゾーンの不一致は、既存のアタッチより先に報告される
+  en: A zone mismatch is reported before an existing attachment
 model: volume
 given:
   classes:

@@ -1,7 +1,8 @@
-# Place: ② 3段は単位が違う, paragraph 5 and its test; code of Unmount and Detach. 動かす, the detach that does not work.
+# Chapter: ② 3段は単位が違う, paragraph 5 and its test; code for Unmount and Detach. 動かす, the
+# rejected detach.
 title:
-  ja: 見えている Pod が一つでもあれば、ノードから外せない
-  en: A node lets go of a volume after its last pod has
+  ja: マウントしている Pod が 1 つでもあればデタッチできない
+  en: A volume is detached only after the last pod unmounts it
 model: volume
 given:
   classes:

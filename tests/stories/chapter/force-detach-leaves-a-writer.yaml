@@ -1,9 +1,9 @@
-# Place: ② 3段は単位が違う, paragraph 6 and code of ForceDetach. 動かす, the last resort.
-# The chapter's code forgets the pods of the node that did not answer. They may still be writing, which is why the
-# chapter calls it the last resort, so here they stay as unconfirmed (DESIGN.md, row "a detach without an answer").
+# Chapter: ② 3段は単位が違う, paragraph 6 and code for ForceDetach. 動かす, the last resort. The
+# chapter's code forgets the pods on the unreachable node. They may still be writing, which is why
+# this is a last resort, so the model keeps them as unconfirmed writers (see DESIGN.md).
 title:
-  ja: 応答を待たずに外すと、二か所から書かれるかもしれない
-  en: After a detach without an answer two pods may be writing
+  ja: 強制デタッチの後は、2 つの Pod が書き込む可能性がある
+  en: After a force detach, two pods may be writing
 model: volume
 given:
   classes:
@@ -29,7 +29,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {pods: {node-b: [web-1]}, unconfirmed: {node-a: [web-1, web-2]}, twoMayWrite: true}}
-  # node-a answers for its pods, one after the other.
+  # node-a confirms that its pods have stopped, one at a time.
   - unmount: {claim: data, node: node-a, pod: web-1}
     expect:
       outcome: ok

@@ -1,9 +1,10 @@
-# Place: ① 要求と実体, code of AccessMode, ReadOnlyMany. 対照と実例, table of modes, column ReadOnlyMany, rows 1 and 2.
-# A mode says how many nodes may attach. That nothing is written, as the chapter's table has it, the driver or the pod must see to
-# (facts 1.8): the model, which knows no contents, does not say it.
+# Chapter: ① 要求と実体, code for AccessMode, ReadOnlyMany. 対照と実例, table of modes, column
+# ReadOnlyMany, rows 1 and 2. An access mode limits how many nodes can attach a volume. The
+# chapter's table says that nothing is written, but the driver or the pod has to enforce that. This
+# model has no volume contents, so it does not check it.
 title:
-  ja: ReadOnlyMany は複数のノードに繋げる。書けないとまでは言わない
-  en: "ReadOnlyMany: many nodes; it does not say that nobody writes"
+  ja: ReadOnlyMany は複数のノードにアタッチできるが、書き込みは禁止しない
+  en: ReadOnlyMany allows many nodes but does not prevent writes
 model: volume
 given:
   classes:
@@ -24,7 +25,7 @@ steps:
       volumes: {pv-1: {attached: [node-a, node-b], pods: {node-a: [web-1, web-2], node-b: []}}}
   - mount: {claim: data, node: node-b, pod: web-3}
     expect: {outcome: ok}
-  # Each node lets go for itself.
+  # Each node detaches independently.
   - detach: {claim: data, node: node-a}
     expect: {outcome: still-mounted}
   - unmount: {claim: data, node: node-b, pod: web-3}

@@ -1,9 +1,10 @@
-# Place: ① 要求と実体, code of AccessMode, ReadWriteMany. 対照と実例, table of modes, column ReadWriteMany, rows 1 and 2.
-# In the chapter's code and demo the second node takes the volume, pods and all; its own table says several nodes, and so
-# do the facts (1.1). The table wins (DESIGN.md, row "a volume is attached to one node").
+# Chapter: ① 要求と実体, code for AccessMode, ReadWriteMany. 対照と実例, table of modes, column
+# ReadWriteMany, rows 1 and 2. In the chapter's code and demo, the second node takes over the volume
+# and its pods. The model follows the chapter's table and Kubernetes, which allow several nodes (see
+# DESIGN.md).
 title:
-  ja: ReadWriteMany は複数のノードに繋げて、それぞれの Pod から見える
-  en: "ReadWriteMany: many nodes, each with its own pods"
+  ja: ReadWriteMany は複数のノードにアタッチでき、各ノードの Pod がマウントできる
+  en: ReadWriteMany allows many nodes, each with its own pods
 model: volume
 given:
   classes:
@@ -24,7 +25,7 @@ steps:
       volumes: {pv-1: {attached: [node-a, node-b], pods: {node-a: [web-1, web-2], node-b: []}}}
   - mount: {claim: data, node: node-b, pod: web-3}
     expect: {outcome: ok}
-  # Each node lets go for itself.
+  # Each node detaches independently.
   - detach: {claim: data, node: node-a}
     expect: {outcome: still-mounted}
   - unmount: {claim: data, node: node-b, pod: web-3}

@@ -1,8 +1,8 @@
-# Place: 対照と実例, note 2.
-# The chapter's demo does not offer this mode; Tsunagu has all four (DESIGN.md, row "two access modes").
+# Chapter: 対照と実例, note 2. The chapter's demo does not offer this mode; Tsunagu has all four
+# (see DESIGN.md).
 title:
-  ja: 本当に Pod 一つだけにするのは ReadWriteOncePod
-  en: One pod only, that is ReadWriteOncePod
+  ja: Pod を 1 つに制限するのは ReadWriteOncePod
+  en: ReadWriteOncePod limits a volume to one pod
 model: volume
 given:
   classes:

@@ -1,8 +1,8 @@
-# Place: ② 3段は単位が違う, paragraph 4.
-# That the update then hangs for good, because the old pod stays until the new one is ready, is reports/R01.
+# Chapter: ② 3段は単位が違う, paragraph 4. reports/R01 shows that the update then deadlocks, because
+# the old pod stays until the new one is ready.
 title:
-  ja: 設定は同じなのに、配置が変わると止まる
-  en: Nothing was changed but the node, and the pod waits
+  ja: 設定が同じでも、別のノードにスケジュールされると Pod は起動しない
+  en: The same pod spec gets stuck when it is scheduled to another node
 model: volume
 given:
   classes:
@@ -13,7 +13,7 @@ given:
   claims:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
 steps:
-  # Two pods that happen to be on one node: all is well.
+  # Both pods happen to be on one node, so both run.
   - attach: {claim: data, node: node-a}
   - mount: {claim: data, node: node-a, pod: web-1}
     expect: {outcome: ok}
@@ -21,13 +21,13 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {pods: {node-a: [web-1, web-2]}}}
-  # The update replaces web-2; its successor is put on node-b.
+  # The update replaces web-2, and the new pod is scheduled to node-b.
   - unmount: {claim: data, node: node-a, pod: web-2}
   - attach: {claim: data, node: node-b}
     expect:
       outcome: attached-elsewhere
       volumes: {pv-1: {attached: [node-a], pods: {node-a: [web-1]}}}
-  # Back on node-a it would have worked.
+  # On node-a it would have started.
   - mount: {claim: data, node: node-a, pod: web-3}
     expect: {outcome: ok}
 expect:

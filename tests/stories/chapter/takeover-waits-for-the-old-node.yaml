@@ -1,9 +1,10 @@
-# Place: この章で作るもの, misunderstanding 2. ② 3段は単位が違う, paragraph 6. 設計の観点, item 3.
-# The chapter speaks of minutes. By itself this wait has no end: as long as the pod counts as running on the silent
-# node, no controller detaches (facts 3a, 3b). How long each way out takes is a story of the model with time (issue 6).
+# Chapter: この章で作るもの, misconception 2. ② 3段は単位が違う, paragraph 6. 設計の観点, item 3.
+# The chapter says that this takes minutes. In fact it does not resolve without action: no
+# controller detaches the volume while the pod counts as running on the unreachable node. The
+# `cluster` stories show how long each fix takes.
 title:
-  ja: 見えているかもしれないうちは、別のノードに渡らない
-  en: Another node gets the volume only when the old one has let go
+  ja: 使用中の可能性があるうちは、別のノードにアタッチできない
+  en: Another node can attach the volume only after the old node releases it
 model: volume
 given:
   classes:
@@ -16,7 +17,7 @@ given:
 steps:
   - attach: {claim: data, node: node-a}
   - mount: {claim: data, node: node-a, pod: web-1}
-  # node-a is silent from here on; nobody can say whether web-1 has stopped.
+  # node-a is unreachable from here on, so it is unknown whether web-1 has stopped.
   - attach: {claim: data, node: node-b}
     expect: {outcome: attached-elsewhere}
   - detach: {claim: data, node: node-a}
@@ -25,7 +26,7 @@ steps:
     expect:
       outcome: attached-elsewhere
       volumes: {pv-1: {attached: [node-a], pods: {node-a: [web-1]}}}
-  # node-a answers: web-1 has stopped.
+  # node-a confirms that web-1 has stopped.
   - unmount: {claim: data, node: node-a, pod: web-1}
     expect: {outcome: ok}
   - attach: {claim: data, node: node-b}

@@ -1,7 +1,8 @@
-# Place: この章で作るもの, figure, steps ① to ③; list, item 2. ② 3段は単位が違う, code of Attach, Mount, Unmount and Detach.
+# Chapter: この章で作るもの, figure, steps ① to ③; list, item 2. ② 3段は単位が違う, code for Attach,
+# Mount, Unmount and Detach.
 title:
-  ja: 作る、繋ぐ、見せる。戻るときは逆の順
-  en: Provision, attach, mount; and back in the opposite order
+  ja: プロビジョニング、アタッチ、マウントの順に進み、逆の順に戻す
+  en: Provision, attach and mount, then tear down in reverse order
 model: volume
 given:
   classes:

@@ -1,9 +1,9 @@
-# Place: ② 3段は単位が違う, code of Attach, Mount, Unmount, Detach and ForceDetach.
-# Only the chapter's Attach says that there is no such claim; its Mount and Detach say that there is no volume yet, and
-# Unmount and ForceDetach say nothing. Here each names the cause (DESIGN.md, row "a claim that does not exist").
+# Chapter: ② 3段は単位が違う, code for Attach, Mount, Unmount, Detach and ForceDetach. In the
+# chapter, only Attach reports a missing claim. Mount and Detach report a missing volume, and
+# Unmount and ForceDetach report nothing. The model always reports the cause (see DESIGN.md).
 title:
-  ja: ない要求には、どの操作も「要求がない」と答える
-  en: Every move on a claim that is gone names the cause
+  ja: 削除済みの PVC への操作は、どれも PVC が存在しないと報告する
+  en: Every operation on a deleted PVC reports that it does not exist
 model: volume
 given:
   classes:

@@ -1,8 +1,8 @@
-# Place: ③ 配置が先か、確保が先か, code of Request.
-# A real cluster takes such a claim and leaves it Pending; here it is refused, as in the chapter (DESIGN.md).
+# Chapter: ③ 配置が先か、確保が先か, code for Request. A real cluster accepts such a PVC and leaves
+# it Pending. This model rejects it, as the chapter does (see DESIGN.md).
 title:
-  ja: 用意されていない class では、要求が通らない
-  en: Nobody serves a claim of a class that is not there
+  ja: 存在しない StorageClass を指定した PVC は拒否される
+  en: A PVC with an unknown StorageClass is rejected
 model: volume
 given:
   classes:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 一つの実体を取り合う更新は進まない, en: 'A rollout over one volume never ends'}
+title:
+  ja: 1 つのボリュームを取り合うローリングアップデートはデッドロックする
+  en: A rolling update deadlocks on a shared volume
 model: cluster
 because: rollout-waits
 given:
@@ -18,7 +20,7 @@ steps:
   - advance: {by: 24h}
     expect:
       pods:
-        # The new pod is told once, and no event comes after it.
+        # The new pod gets one event and no more.
         app-2: {status: ContainerCreating, node: node-b, multiAttach: 1, waitEnds: never}
         app-1: {status: Running, ready: true}
     because: attached-elsewhere

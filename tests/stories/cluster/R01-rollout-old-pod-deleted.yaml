@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 古い Pod を消しても、古い版がディスクを取り返す, en: 'The old pod is deleted, and its version takes the disk back'}
+title:
+  ja: 古い Pod を削除しても、旧バージョンの Pod がボリュームを取り戻す
+  en: When the old pod is deleted, its replacement takes the volume back
 model: cluster
 because: rollout-waits
 given:
@@ -13,7 +15,7 @@ steps:
   - rollout: {workload: app}
   - advance: {by: 1m}
     expect: {pods: {app-1: {node: node-a}, app-2: {node: node-b, status: ContainerCreating}}}
-  # Its ReplicaSet makes it again at once, and here on the node that has the disk.
+  # Its ReplicaSet recreates it immediately, in this case on the node that has the volume.
   - delete-pod: {pod: app-1}
   - advance: {by: 10m}
     expect:

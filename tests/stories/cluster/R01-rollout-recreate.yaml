@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Recreate なら同じ更新が終わる, en: 'With Recreate the same rollout ends'}
+title:
+  ja: Recreate なら同じロールアウトが完了する
+  en: The same rollout completes with Recreate
 model: cluster
 because: the fix that the report names
 given:

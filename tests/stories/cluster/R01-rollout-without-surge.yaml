@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: maxSurge 0 と maxUnavailable 1 でも終わる, en: 'It also ends with maxSurge 0 and maxUnavailable 1'}
+title:
+  ja: maxSurge 0、maxUnavailable 1 でもロールアウトは完了する
+  en: The rollout also completes with maxSurge 0 and maxUnavailable 1
 model: cluster
 because: the fix that the report names
 given:

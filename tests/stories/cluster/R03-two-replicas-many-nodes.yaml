@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ReadWriteMany なら二台で動く, en: 'With ReadWriteMany both run'}
+title:
+  ja: ReadWriteMany なら両方のレプリカが動く
+  en: With ReadWriteMany, both replicas run
 model: cluster
 because: the fix that the report names
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 二つの複製、ReadWriteOnce の要求が一つ, en: 'Two replicas and one ReadWriteOnce claim'}
+title:
+  ja: 2 つのレプリカが 1 つの ReadWriteOnce の PVC を使う
+  en: Two replicas share one ReadWriteOnce PVC
 model: cluster
 because: attached-elsewhere
 given:
@@ -14,7 +16,7 @@ given:
 steps:
   - advance: {by: 1h}
     expect:
-      # The scheduler does not look at attachments: the pod has its node and waits there.
+      # The scheduler ignores attachments, so the pod is scheduled and then gets stuck.
       pods:
         app-1: {status: Running, node: node-a}
         app-2:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 同じノードなら二つの複製が一つの実体を分け合う, en: 'On one node two replicas share the volume'}
+title:
+  ja: 同じノードの 2 つのレプリカはボリュームを共有できる
+  en: Two replicas on one node share the volume
 model: cluster
 because: the mode counts nodes
 given:
@@ -15,5 +17,5 @@ steps:
   - advance: {by: 5m}
 expect:
   workloads: {app: {pods: 2, ready: 2}}
-  # ReadWriteOnce counts nodes: two write, and the mode allows it.
+  # ReadWriteOnce limits nodes, not pods, so it allows two writers.
   volumes: {pv-1: {attached: [node-a], writers: 2, damage: none}}

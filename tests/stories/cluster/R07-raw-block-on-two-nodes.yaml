@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 生のブロックを二台で, en: 'Raw block devices on two nodes'}
+title:
+  ja: Raw ブロックデバイスを 2 つのノードで使う
+  en: Raw block devices on two nodes
 model: cluster
 because: many-nodes-unsupported
 given:

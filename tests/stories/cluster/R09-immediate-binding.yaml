@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Immediate の実体に Pod がついて行けない, en: 'Immediate binding, and the pod cannot follow'}
+title:
+  ja: Immediate では、Pod がボリュームのゾーンで動けないことがある
+  en: With Immediate, the pod cannot run in the volume's zone
 model: cluster
 because: volume-affinity
 given:
@@ -7,7 +9,7 @@ given:
   classes: [{name: disk, provisioner: block}]
   nodes: [{name: node-a, zone: zone-1, room: 1}, {name: node-b, zone: zone-2}]
   volumes:
-    # Where the hash of a name leads is not the point: this one lies in zone-1.
+    # The zone is given explicitly as zone-1, so the story does not depend on the hash of a name.
     - name: pv-old
       driver: block
       storageClassName: disk

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Immediate の区画は名前と番号で決まる, en: 'Immediate picks zones by name and number'}
+title:
+  ja: Immediate のゾーンは PVC の名前と序数で決まる
+  en: Immediate chooses zones from the PVC's name and ordinal
 model: cluster
 because: external-provisioner pkg/controller/topology.go
 given:
@@ -13,7 +15,7 @@ given:
 steps:
   - advance: {by: 1m}
     expect: {claims: {data-db-0: {volume: pv-1}, data-db-1: {volume: pv-2}, data-db-2: {volume: pv-3}}}
-  # Two pods that need two neighbours' disks need two zones.
+  # Volumes with consecutive ordinals are in different zones, so no node can attach both.
   - create-pod: {name: both, claims: [data-db-0, data-db-1]}
   - create-pod: {name: same, claims: [data-db-0, data-db-2]}
   - advance: {by: 5m}

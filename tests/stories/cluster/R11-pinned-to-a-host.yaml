@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 実体のホストと Pod の求めるホストが違う, en: 'The volume is on one host and the pod wants another'}
+title:
+  ja: ボリュームのホストと Pod が要求するホストが異なる
+  en: The volume is on one host and the pod requires another
 model: cluster
 because: volume-affinity
 given:

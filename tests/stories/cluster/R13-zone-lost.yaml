@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 区画がなくなっても実体は動かない, en: 'The zone goes, the disk stays'}
+title:
+  ja: ゾーンを失ってもボリュームは移動しない
+  en: A volume cannot leave a lost zone
 model: cluster
 because: volume-affinity
 given:

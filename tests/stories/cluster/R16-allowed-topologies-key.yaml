@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: allowedTopologies のキーが違う, en: 'allowedTopologies with the wrong key'}
+title:
+  ja: allowedTopologies のキーが違う
+  en: allowedTopologies with the wrong key
 model: cluster
 because: topology-not-allowed
 given:
@@ -31,7 +33,7 @@ given:
 steps:
   - advance: {by: 30m}
 expect:
-  # The node passes the scheduler, because it has the old label too; the provisioner refuses.
+  # The scheduler accepts the node, which also has the old label, but the provisioner rejects it.
   claims: {data: {phase: Pending, selectedNode: node-a, waitsFor: topology-not-allowed}}
   pods:
     web-1: {status: Pending, why: [volumes-pending, topology-not-allowed], waitEnds: never}

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R17.
-title: {ja: 別の zone に複製は作れない, en: 'A clone cannot be made in another zone'}
+title:
+  ja: 別のゾーンにはクローンを作成できない
+  en: A clone cannot be provisioned in another zone
 model: cluster
 because: source-elsewhere
 given:
@@ -25,13 +27,13 @@ steps:
         claim-2: {phase: Pending, waitsFor: source-elsewhere, code: RESOURCE_EXHAUSTED, waitEnds: never}
         smaller: {phase: Pending, waitsFor: source-larger, code: absent, waitEnds: never}
         late: {phase: Pending, why: [source-not-ready, source-elsewhere]}
-        # Nothing chose a node, so the driver could choose the zone of what it copies.
+        # No node was selected, so the driver could choose the zone of the source.
         near: {phase: Bound, volume: pv-2}
         foreign: {phase: Pending, waitsFor: source-missing, waitEnds: never}
       volumes: {pv-2: {places: [zone-1]}}
       pods: {pod-2: {status: Pending}}
   - delete-pod: {pod: pod-2}
-  # The node was taken back, so the scheduler may choose another.
+  # The selected node was cleared, so the scheduler can choose another.
   - create-pod: {name: pod-2, claims: [claim-2], nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-1}]}
   - advance: {by: 1h}
 expect:

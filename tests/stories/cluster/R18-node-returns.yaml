@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ノードが戻れば、ひとりでに片づく, en: 'When the node comes back it all ends by itself'}
+title:
+  ja: ノードが復帰すれば自動的に回復する
+  en: Everything recovers when the node returns
 model: cluster
 because: the kubelet confirms the end
 given:

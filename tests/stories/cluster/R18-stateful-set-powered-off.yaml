@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 電源の切れたノードの StatefulSet, en: 'A StatefulSet on a node without power'}
+title:
+  ja: 電源が切れたノード上の StatefulSet
+  en: A StatefulSet on a powered-off node
 model: cluster
 because: old-pod-remains
 given:
@@ -18,7 +20,7 @@ steps:
   - advance: {by: 39s}
     expect:
       nodes: {node-a: {ready: true}}
-      # Seen from the API all is well; in truth nothing runs.
+      # The API still reports Running, although no process runs.
       pods: {web-0: {status: Running, processRuns: false, waitsFor: grace-period, waitEnds: {from: 1s, to: 21s}}}
   - advance: {by: 22s}
     expect:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 死んだノードの Deployment は、待つだけでは戻らない, en: 'A Deployment on a dead node never comes back by waiting'}
+title:
+  ja: 停止したノード上の Deployment は、待つだけでは回復しない
+  en: A Deployment on a shut-down node does not recover without action
 model: cluster
 because: still-wanted
 given:
@@ -19,7 +21,7 @@ steps:
       pods:
         app-1: {status: Terminating, node: node-a}
         app-2: {status: ContainerCreating, node: node-b, multiAttach: 1}
-  # Eleven minutes, says the common belief; and a day.
+  # Recovery is commonly believed to take 11 minutes. Wait a full day.
   - advance: {by: 24h}
     expect:
       pods:

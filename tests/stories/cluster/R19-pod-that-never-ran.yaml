@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 動いたことのない Pod なら、6 分で外れる, en: 'Of a pod that never ran the volume is let go after six minutes'}
+title:
+  ja: 一度も起動していない Pod のボリュームは 6 分でデタッチされる
+  en: The volume of a pod that never started is detached after six minutes
 model: cluster
 because: still-wanted
 given:
@@ -14,14 +16,14 @@ given:
     - {name: holder, claims: [other], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
 steps:
   - advance: {by: 3m}
-  # It gets the one volume and waits for the other.
+  # The pod gets one volume and waits for the other.
   - create-deployment: {name: app, claims: [data, other]}
   - advance: {by: 2m}
     expect:
       pods: {app-1: {status: ContainerCreating, node: node-a, waitsFor: still-wanted}}
       volumes: {pv-2: {attached: [node-a]}}
   - power-off: {node: node-a}
-  # No container was ever reported as running, so with its deletion the pod wants nothing any more.
+  # No container was ever reported as running, so the deleted pod no longer needs its volumes.
   - advance: {by: 6m15s}
     expect:
       pods:
@@ -30,5 +32,5 @@ steps:
     because: still-in-use
   - advance: {by: 6m45s}
 expect:
-  # Five minutes and six: here the common belief is right.
+  # Five minutes plus six: in this case the common belief is correct.
   pods: {app-1: {status: Terminating}, app-2: {status: Running, runningSince: {from: 16m43s, to: 17m45s}}}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 本当に止まったノードに out-of-service を付ける, en: 'Out-of-service on a node that is really off'}
+title:
+  ja: 停止済みのノードに out-of-service taint を付ける
+  en: The out-of-service taint on a node that is shut down
 model: cluster
 because: node-unavailable
 given:
@@ -17,7 +19,8 @@ steps:
   - advance: {by: 2m}
     expect: {nodes: {node-a: {ready: false}}, pods: {web-0: {status: Running, ready: false}}}
   - taint-out-of-service: {node: node-a}
-  # Collected after 20 s at most, detached at once; then detach, attach and start.
+  # The pod is garbage collected within 20 s. The volume is then detached without delay and
+  # attached, and the new pod starts.
   - advance: {by: 1m}
     expect:
       pods: {web-0: {status: Running, node: node-b, runningSince: {from: 7m, to: 8m}}}
@@ -25,7 +28,7 @@ steps:
   - power-on: {node: node-a}
   - advance: {by: 10m}
     expect: {nodes: {node-a: {ready: true, outOfService: true}}}
-  # Nobody takes the taint away but a person.
+  # The taint has to be removed manually.
   - create-pod: {name: other, nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
   - advance: {by: 1h}
     expect: {pods: {other: {status: Pending, unschedulable: {node-unavailable: 1, selector-mismatch: 1}}}}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Node を消す, en: 'Delete the Node'}
+title:
+  ja: Node オブジェクトを削除する
+  en: Deleting the Node object
 model: cluster
 because: still-in-use
 given:
@@ -29,6 +31,6 @@ steps:
     because: still-in-use
   - advance: {by: 6m45s}
 expect:
-  # Slower than the taint: 40 to 80 s, and six minutes.
+  # This is slower than the taint: 40 to 80 s, plus six minutes.
   pods: {web-0: {status: Running, runningSince: {from: 21m40s, to: 23m6s}}}
   volumes: {pv-1: {attached: [node-b], damage: none}}

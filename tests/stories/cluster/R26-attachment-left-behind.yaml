@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 機械もノードも消え、接続だけが残る, en: 'An attachment is left behind'}
+title:
+  ja: マシンと Node が消えても VolumeAttachment が残る
+  en: A VolumeAttachment outlives its machine and Node
 model: cluster
 because: machine-gone
 given:
@@ -20,7 +22,7 @@ steps:
       pods: {app-2: {status: ContainerCreating, why: [not-attached, held-elsewhere, machine-gone], waitEnds: never}}
       volumes: {pv-1: {attachments: [node-a, node-b], attached: [], uncertain: [node-a, node-b]}}
     because: machine-gone
-  # Somebody makes sure that the disk is free, and removes the finalizer by hand.
+  # An administrator verifies that the disk is detached and removes the finalizer.
   - remove-attachment: {volume: pv-1, node: node-a}
   # The attacher's next retry can be up to 5 minutes away.
   - advance: {by: 10m}

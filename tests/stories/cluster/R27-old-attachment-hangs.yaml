@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 前の機械から外せないと、新しい接続はできない, en: 'What cannot be detached from the old machine blocks the new one'}
+title:
+  ja: 古いマシンからデタッチできないと、新しいマシンにアタッチできない
+  en: A failing detach from the old machine blocks the new one
 model: cluster
 because: attachment-deleting
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Immediate なら nodeName でも動く, en: 'With Immediate nodeName works'}
+title:
+  ja: Immediate なら nodeName でも動く
+  en: nodeName works with Immediate
 model: cluster
 because: the report names this variant
 given:

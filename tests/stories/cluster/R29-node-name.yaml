@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: nodeName はスケジューラーを飛ばす, en: 'nodeName bypasses the scheduler'}
+title:
+  ja: nodeName はスケジューラーを経由しない
+  en: nodeName bypasses the scheduler
 model: cluster
 because: waits-for-first-consumer
 given:
@@ -17,7 +19,7 @@ steps:
       pods: {web: {status: ContainerCreating, node: node-a, why: [claim-unbound, waits-for-first-consumer], waitEnds: never}}
       claims: {data: {phase: Pending, selectedNode: absent}}
     because: waits-for-first-consumer
-  # What nodeName should have said is said by a label.
+  # A node selector achieves what nodeName was meant to.
   - create-pod: {name: web-2, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
   - advance: {by: 5m}
 expect:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 既定の class が書き込まれ、名指した実体と合わない, en: The default class is written in and the named volume no longer fits}
+title:
+  ja: デフォルトの StorageClass が設定され、指定した PV と一致しなくなる
+  en: The default StorageClass is applied, so the named PV no longer matches
 model: cluster
 because: class-mismatch
 given:

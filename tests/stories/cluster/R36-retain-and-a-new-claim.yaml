@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Retain で残った実体と、同じ名前の新しい要求, en: A retained volume and a new claim of the same name}
+title:
+  ja: Retain で残った PV と、同じ名前の新しい PVC
+  en: A retained PV and a new PVC with the same name
 model: cluster
 because: volume-taken
 given:
@@ -29,10 +31,10 @@ steps:
     expect: {outcome: ok, actor: person, volumes: {pv-1: {phase: Available, claim: data}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
     because: it was so already
-  # The volume binder goes through all claims every 15 s, and one that names its volume may need two rounds.
+  # The PV controller resyncs all PVCs every 15 s. A PVC that names its PV may need two passes.
   - advance: {by: 30s}
     expect: {claims: {data: {phase: Bound, volume: pv-1}}}
-  # The other is given to whoever asks.
+  # The other PV becomes available to any PVC.
   - clear-claim-ref: {volume: pv-2}
   - create-claim: {name: other, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}
   - advance: {by: 1s}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 終わった Pod も要求を残す, en: A finished pod still keeps its claim}
+title:
+  ja: 完了した Pod も PVC の削除を妨げる
+  en: A completed pod still blocks deletion of its PVC
 model: cluster
 because: claim-in-use
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 縮めても要求は残る, en: Scaling down keeps the claims}
+title:
+  ja: スケールダウンしても PVC は残る
+  en: Scaling down keeps the PVCs
 model: cluster
 because: R42
 given:

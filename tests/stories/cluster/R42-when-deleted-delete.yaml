@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 'whenDeleted: Delete は、消したときだけ', en: 'whenDeleted: Delete acts on deletion only'}
+title:
+  ja: 'whenDeleted: Delete は StatefulSet の削除時にだけ適用される'
+  en: 'whenDeleted: Delete applies only when the StatefulSet is deleted'
 model: cluster
 because: R42
 given:
@@ -21,7 +23,7 @@ steps:
       claims: {data-web-0: {phase: Terminating, waitsFor: unconfirmed-end}, data-web-2: {phase: Terminating}}
   - advance: {by: 1ms}
     expect: {claims: {data-web-0: {phase: Terminating}, data-web-2: absent}}
-  # A new one of its name waits for the old pods, one by one.
+  # A new StatefulSet with the same name waits for each old pod in turn.
   - create-stateful-set: {name: web, replicas: 1, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}]}
   - advance: {by: 1ms}
     expect: {workloads: {web: {pods: 0, why: [old-pod-remains, unconfirmed-end]}}}

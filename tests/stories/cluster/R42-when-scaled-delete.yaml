@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 'whenScaled: Delete ではスケールアップが古い PVC を待つ', en: 'With whenScaled: Delete, scaling up waits for the old PVC'}
+title:
+  ja: 'whenScaled: Delete ではスケールアップが古い PVC を待つ'
+  en: 'With whenScaled: Delete, scaling up waits for the old PVC'
 model: cluster
 because: old-claim-remains
 given:
@@ -14,7 +16,7 @@ given:
 steps:
   - advance: {by: 10m}
     expect: {workloads: {web: {ready: 3}}, claims: {data-web-1: {volume: pv-2}}}
-  # Somebody else looks into the claim of web-1.
+  # Another pod uses the PVC of web-1.
   - create-pod: {name: reader, claims: [data-web-1]}
   - advance: {by: 5m}
     expect: {pods: {reader: {status: Running}}}

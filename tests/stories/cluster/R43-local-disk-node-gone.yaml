@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ノードの中のディスクと、消えたノード, en: 'A disk inside a node that is gone'}
+title:
+  ja: 削除されたノード上のローカルボリューム
+  en: A local volume on a node that no longer exists
 model: cluster
 because: node-missing
 given:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R44, (i) and (iii); (ii) is in restore-read-only.yaml.
-title: {ja: ReadOnlyMany は書くことを禁じない。空のディスクは断られる, en: 'ReadOnlyMany forbids nobody to write, and an empty disk is refused'}
+title:
+  ja: ReadOnlyMany は書き込みを禁止せず、空の読み取り専用ボリュームは拒否される
+  en: ReadOnlyMany does not prevent writes, and an empty read-only volume is rejected
 model: cluster
 because: empty-read-only
 given:

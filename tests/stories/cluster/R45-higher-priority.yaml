@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 優先度が高ければ場所を譲らせる, en: 'A higher priority makes room'}
+title:
+  ja: 優先度の高い Pod は、PVC を使用中の Pod をプリエンプトする
+  en: A higher-priority pod preempts the pod that uses the PVC
 model: cluster
 because: single-pod-only
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ReadWriteOncePod の二つ目の Pod, en: 'ReadWriteOncePod and a second pod'}
+title:
+  ja: ReadWriteOncePod と 2 つ目の Pod
+  en: ReadWriteOncePod and a second pod
 model: cluster
 because: single-pod-only
 given:
@@ -17,7 +19,7 @@ steps:
   - create-pod: {name: web-2, claims: [data]}
   - advance: {by: 1h}
     expect:
-      # On no node, not on that of the first pod either; and no Multi-Attach event.
+      # The pod fits no node, not even that of the first pod. There is no Multi-Attach event.
       pods: {web-2: {status: Pending, unschedulable: {single-pod-only: 2}, multiAttach: 0, waitEnds: never}}
     because: single-pod-only
   - delete-pod: {pod: web-1}

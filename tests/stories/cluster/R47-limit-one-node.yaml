@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 五つ目のディスクは入らない, en: 'The fifth disk does not fit'}
+title:
+  ja: 5 つ目のボリュームはアタッチ上限を超える
+  en: The fifth volume exceeds the attach limit
 model: cluster
 because: too-many-volumes
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 一つの Pod に五つのディスク, en: 'One pod with five disks'}
+title:
+  ja: 5 つのボリュームを使う Pod
+  en: One pod with five volumes
 model: cluster
 because: too-many-volumes
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 分け合うディスクは一つに数える, en: 'A shared disk counts once'}
+title:
+  ja: 共有ボリュームは 1 つとして数えられる
+  en: A shared volume counts once toward the limit
 model: cluster
 because: too-many-volumes
 given:

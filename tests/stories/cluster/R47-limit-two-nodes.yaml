@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: もう一台あれば、そちらへ, en: 'With a second node it goes there'}
+title:
+  ja: 上限を超える Pod は 2 台目のノードにスケジュールされる
+  en: A pod over the limit is scheduled to a second node
 model: cluster
 because: too-many-volumes
 given:

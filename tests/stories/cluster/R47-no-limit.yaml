@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 数を告げないドライバーには限りがない, en: 'A driver that names no limit has none'}
+title:
+  ja: 上限を報告しないドライバーは無制限として扱われる
+  en: A driver that reports no limit is treated as unlimited
 model: cluster
 because: too-many-volumes
 given:

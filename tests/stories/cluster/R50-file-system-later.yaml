@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R50.
-title: {ja: ディスクは大きくなり、ファイルシステムはあとから, en: 'The disk has grown, and the file system follows'}
+title:
+  ja: ファイルシステムはディスクの後に拡張される
+  en: The file system is expanded after the disk
 model: cluster
 because: node-resize-pending
 given:
@@ -16,14 +18,14 @@ steps:
     expect:
       claims: {claim-1: {capacity: 5Gi, condition: FileSystemResizePending, waitsFor: node-resize-pending, waitEnds: never}}
       volumes: {pv-1: {capacity: 7Gi}}
-  # A pod that only reads does not help.
+  # A read-only mount does not trigger the expansion.
   - create-pod: {name: reader, claims: [claim-1], readOnly: [claim-1]}
   - advance: {by: 5m}
     expect: {pods: {reader: {status: Running}}, claims: {claim-1: {capacity: 5Gi}}}
   - create-pod: {name: pod-1, claims: [claim-1]}
   - advance: {by: 1m}
     expect: {pods: {pod-1: {status: Running}}, claims: {claim-1: {capacity: 7Gi, waitsFor: absent}}}
-  # A pod runs all along.
+  # This time a pod is running throughout.
   - resize-claim: {claim: claim-1, storage: 9Gi}
   - advance: {by: 2m}
 expect:

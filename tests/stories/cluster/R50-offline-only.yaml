@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# Report R50, the driver that lets grow only what is at no node, and one whose part is the node's alone.
-title: {ja: 使われているあいだは大きくならない, en: 'Nothing grows while it is in use'}
+# Report R50: one driver expands only detached volumes, and another expands only on the node.
+title:
+  ja: オフライン拡張は、ボリュームの使用中は進まない
+  en: Offline expansion waits while the volume is in use
 model: cluster
 because: offline-only
 given:

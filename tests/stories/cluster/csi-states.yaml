@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: CSI から見た一つの実体, en: 'One volume as CSI sees it'}
+title:
+  ja: CSI から見たボリュームの状態
+  en: The CSI states of a volume
 model: cluster
 because: each move is a call of CSI
 given:
@@ -28,7 +30,8 @@ steps:
   - disconnect: {node: node-a}
   - advance: {by: 10s}
   - taint-out-of-service: {node: node-a}
-  # The diagram has no such place: taken away by the controller and shown by the node.
+  # The CSI state diagram has no such state: unpublished by the controller, but still published on
+  # the node.
   - advance: {by: 30m}
     expect:
       volumes: {pv-2: {csi: {node-a: none}, damage: cut}}

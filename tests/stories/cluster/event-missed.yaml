@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 置けるはずの Pod が 5 分待つ, en: A pod that could be placed waits for five minutes more}
+title:
+  ja: イベントの取りこぼしで、スケジュール可能な Pod が 5 分待つ
+  en: A schedulable pod waits five more minutes after a missed event
 model: cluster
 because: event-missed
 given:
@@ -15,7 +17,7 @@ steps:
   - advance: {by: 1m}
     expect: {pods: {second: {status: Pending, waitsFor: still-wanted}}}
   - delete-pod: {pod: first}
-  # A try that is under way when the event comes does not see it, and forgets it.
+  # A scheduling attempt that is in progress when the event arrives misses it.
   - miss-event: {pod: second}
   - advance: {by: 4m}
     expect: {pods: {first: absent, second: {status: Pending, waitsFor: event-missed}}}

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md section 7 and kubernetes.md section 3: without quorum no taint, no eviction, no detach;
-# when it returns, a controller that begins anew gives each node its whole grace period again.
-title: {ja: 書き込めない間は、何も追い出されない, en: 'While nothing is written, nobody is evicted'}
+# Without quorum there are no taints, evictions or detaches. When quorum returns, the restarted
+# controller gives each node a full grace period.
+title:
+  ja: 書き込みができない間、Pod は退避されない
+  en: No pods are evicted while etcd rejects writes
 model: cluster
 given:
   drivers: [{name: block}]
@@ -22,7 +24,7 @@ steps:
   - scale: {workload: web, replicas: 2}
     expect: {outcome: no-writes}
     because: no-writes
-  # An hour later the API server still says what it last heard, and node-b serves on.
+  # An hour later the API server still reports the last known state, and node-b keeps serving.
   - advance: {by: 1h}
     expect:
       nodes: {node-a: {ready: true, unreachable: false, processes: []}, node-b: {ready: true, processes: [web-1]}}

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R44, (ii), with the snapshot that it needs.
-title: {ja: スナップショットから作った ReadOnlyMany を二台で, en: 'A ReadOnlyMany volume from a snapshot, on two nodes'}
+title:
+  ja: スナップショットから復元した ReadOnlyMany のボリュームを 2 つのノードで使う
+  en: A ReadOnlyMany volume from a snapshot, on two nodes
 model: cluster
 because: what is there already can be read by many
 given:

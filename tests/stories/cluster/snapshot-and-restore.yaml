@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: スナップショットを取り、別の zone に戻す, en: 'A snapshot, restored in another zone'}
+title:
+  ja: スナップショットを別のゾーンに復元する
+  en: A snapshot, restored in another zone
 model: cluster
 because: a snapshot is not tied to the zone of its volume
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 要求のために取ってある実体, en: A volume that is reserved for a claim}
+title:
+  ja: PVC 用に予約された PV
+  en: A PV that is reserved for a PVC
 model: cluster
 because: claimRef
 given:
@@ -15,7 +17,7 @@ given:
     - {name: data, storageClassName: later, storage: 1Gi, accessModes: [ReadWriteOnce]}
     - {name: other, storageClassName: later, storage: 1Gi, accessModes: [ReadWriteOnce]}
 steps:
-  # Nothing is to be chosen, so no pod is waited for.
+  # There is nothing to choose, so binding does not wait for a pod.
   - advance: {by: 1s}
 expect:
   claims:

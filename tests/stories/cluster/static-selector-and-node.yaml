@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: selector とノードで選ばれる実体, en: Volumes chosen by selector and by node}
+title:
+  ja: セレクターとノードアフィニティで選ばれる PV
+  en: PVs that are matched by selector and node affinity
 model: cluster
 because: selector-unsupported
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ReadWriteOnce と ReadOnlyMany の要求は結びついても繋がらない, en: 'A claim of ReadWriteOnce and ReadOnlyMany is bound and never attached'}
+title:
+  ja: ReadWriteOnce と ReadOnlyMany を併記した PVC は、バインドされてもアタッチされない
+  en: A PVC with both ReadWriteOnce and ReadOnlyMany binds but never attaches
 model: cluster
 because: modes-conflict
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 切れただけの Node を消す, en: 'A Node that is only cut off is deleted'}
+title:
+  ja: ネットワークが分断されただけの Node を削除する
+  en: Deleting a Node that is only partitioned
 model: cluster
 because: deleting a Node does not stop its machine
 given:

@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# A property that does not hold: one writer at any time. The shortest histories are found by
-# tests/explore_cluster.rs; this is the one by force.
-title: {ja: 切れただけのノードの Pod を強制削除する, en: 'A pod on a node that is only cut off is force-deleted'}
+# A counterexample to "at most one writer at a time". State-space exploration finds the shortest
+# ones; this one uses force deletion.
+title:
+  ja: ネットワークが分断されただけのノードの Pod を強制削除する
+  en: Force deleting a pod on a node that is only partitioned
 model: cluster
 because: Terminating does not mean stopped
 given:
@@ -21,7 +23,7 @@ steps:
   - force-delete-pod: {pod: web-0}
   - advance: {by: 5m59s}
     expect:
-      # Two pods of one identity; for six minutes only the attachment keeps them apart.
+      # Two pods have the same identity. For six minutes, only the attachment keeps them apart.
       nodes: {node-a: {processes: [web-0]}}
       pods: {web-0: {status: ContainerCreating, node: node-b}}
       volumes: {pv-1: {writers: 1, damage: none}}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 要求より先に消された実体, en: A volume that is deleted before its claim}
+title:
+  ja: PVC より先に PV を削除する
+  en: A PV is deleted before its PVC
 model: cluster
 because: volume-bound
 given:
@@ -30,7 +32,7 @@ steps:
         pv-free: absent
         pv-2: {phase: Bound, terminating: true, keptBy: volume-bound}
         pv-3: {phase: Bound, terminating: true, keptBy: volume-bound}
-  # The pod goes on; on another node the volume is no longer attached.
+  # The pod keeps running, but the volume can no longer be attached to another node.
   - delete-pod: {pod: web}
   - advance: {by: 5m}
   - create-pod: {name: next, claims: [one], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 繋がったままの実体は消えない, en: A volume stays while it is attached}
+title:
+  ja: アタッチされたままの PV は削除されない
+  en: A deleted PV remains while it is attached
 model: cluster
 because: volume-deleting
 given:

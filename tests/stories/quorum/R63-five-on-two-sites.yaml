@@ -1,7 +1,7 @@
 # Report R63: five members, three in site-1, two in site-2.
 title:
   ja: 5 台でも二拠点なら、3 台の拠点を失えば止まる
-  en: "Five members on two sites: without the site of three writes stop"
+  en: 'Five members at two sites: writes stop when the site with three fails'
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# Report R65: after a reboot two of three members run on one host; the next reboot takes both. That m1 moved is given here as where it stands.
+# Report R65: after a reboot, two of three members run on one host, and the next reboot stops both.
+# The story starts after m1 has moved.
 title:
-  ja: 再起動のあと二台が同じホストに集まり、次の再起動で止まる
-  en: After a reboot two members share a host, and the next reboot stops all
+  ja: 再起動で 2 台が同じホストに集まり、次の再起動でクォーラムを失う
+  en: After a reboot two members share a host, and the next reboot loses quorum
 model: quorum
 given:
   domains:
@@ -19,6 +20,6 @@ steps:
       domains: {h1: {weight: 0}, h2: {weight: 2}}
   - fail: {domains: [h2]}
     expect: {leader: absent}
-  # Nothing is lost: the reboot ends.
+  # The reboot completes without data loss.
   - repair: {domains: [h2]}
     expect: {leader: m1, confirmedWrites: 1, members: {m1: {hasWrites: 1}}}

@@ -1,7 +1,7 @@
-# Report R66, four voters: one may stop, as with three; the second stops all.
+# Report R66, four voting members: one can fail, as with three. A second failure loses quorum.
 title:
   ja: 4 台で耐えられるのは 1 台まで
-  en: Four voters tolerate one, as three do
+  en: Four voting members tolerate one failure, the same as three
 model: quorum
 given:
   domains:

@@ -1,7 +1,7 @@
-# Report R66, six voters: half are left, and the store is down.
+# Report R66, six voting members: half are left, and etcd is unavailable.
 title:
   ja: 6 台のうち 3 台が残っても書けない
-  en: Three of six are left, and nobody can write
+  en: Three of six members cannot accept writes
 model: quorum
 given:
   domains:

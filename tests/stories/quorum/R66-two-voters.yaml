@@ -1,7 +1,7 @@
-# Report R66, two voters: one more to lose, and no more tolerance.
+# Report R66, two voting members: one more member can fail, but no failure is tolerated.
 title:
-  ja: 2 台は 1 台より弱い
-  en: Two voters tolerate no more than one
+  ja: 2 台構成の耐障害性は 1 台と変わらない
+  en: Two voting members tolerate no more failures than one
 model: quorum
 given:
   domains:

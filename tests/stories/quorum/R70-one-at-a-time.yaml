@@ -1,7 +1,7 @@
 # Report R70, the second run: each member is removed before its machine.
 title:
   ja: メンバーを外してから機械を止めれば、3 台から 1 台へ縮められる
-  en: Removed from the membership first, three go down to one
+  en: Removing members first shrinks a cluster from three to one
 model: quorum
 given:
   domains:

@@ -1,7 +1,9 @@
-# Report R71, the second: two sites with a round trip of 100 ms. Steady, it holds; a gap longer than the timeout costs an election only where the leader is cut off. When a gap is short is not told: the model has no clock.
+# Report R71, second case: two sites with a 100 ms round trip. A steady link is stable. An
+# interruption longer than the timeout causes an election only if it isolates the leader. Short
+# interruptions are not covered because the model has no clock.
 title:
-  ja: 遅い回線は持ちこたえる。長く途切れると、切り離されたリーダーだけが代わる
-  en: A slow tunnel holds; a long gap changes only a leader that is cut off
+  ja: 遅い回線には耐えられ、長い切断では孤立したリーダーだけが交代する
+  en: A slow tunnel is tolerated, and a long interruption replaces only an isolated leader
 model: quorum
 given:
   domains:

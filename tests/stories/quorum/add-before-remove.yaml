@@ -1,7 +1,7 @@
-# The trap of adding first, and the guard before it (facts section 2).
+# Adding first is a common mistake, which the strict reconfiguration check prevents.
 title:
-  ja: 死んだメンバーを外してから加える。順を逆にすると守りが止める
-  en: Remove the dead one, then add; the guard stops the other order
+  ja: 故障したメンバーを削除してから追加する。逆の順序は etcd が拒否する
+  en: Remove the failed member before adding one; etcd rejects the opposite order
 model: quorum
 given:
   domains:

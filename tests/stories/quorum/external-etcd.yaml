@@ -1,7 +1,7 @@
-# Stacked API servers ask only the member beside them; with an external etcd each asks all.
+# A stacked API server uses only its local member. With external etcd, each uses all members.
 title:
-  ja: 外部 etcd なら、API サーバーは届くメンバーを選べる
-  en: With an external etcd an API server can turn to another member
+  ja: 外部 etcd なら、API サーバーは別のメンバーに切り替えられる
+  en: With external etcd, an API server can fail over to another member
 model: quorum
 given:
   domains:

@@ -1,7 +1,7 @@
-# Three sites, and a VPN whose every tunnel ends in site A (facts section 0).
+# Three sites are connected by a VPN whose tunnels all end at site A.
 title:
-  ja: 三拠点でも、線がすべて拠点 A を通れば一つの障害ドメイン
-  en: Three sites are one failure domain when every line passes site A
+  ja: 3 拠点でも、すべての回線が拠点 A を通れば 1 つの障害ドメインになる
+  en: Three sites form one failure domain when every link goes through site A
 model: quorum
 given:
   domains:

@@ -1,7 +1,7 @@
-# The same with the leader in B: each write crossed the tunnel, and nothing is lost.
+# A forced recovery with the leader at site B. Every write crossed the tunnel, so none is lost.
 title:
-  ja: リーダーが B にいれば、失うものはない
-  en: With the leader in B nothing is lost
+  ja: リーダーが拠点 B にいれば、書き込みは失われない
+  en: With the leader at site B, no writes are lost
 model: quorum
 given:
   domains:

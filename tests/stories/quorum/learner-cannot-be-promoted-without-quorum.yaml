@@ -1,6 +1,6 @@
-# Two voters and one, and a learner in a third site; the site of two is lost. T15.
+# Case T15: a 2+1 layout with a learner at a third site. The site with two voting members is lost.
 title:
-  ja: 過半数を失うと、学習者を投票者に変えることもできない
+  ja: クォーラムを失うと、learner も昇格できない
   en: Without a quorum a learner cannot be promoted
 model: quorum
 given:

@@ -1,7 +1,7 @@
-# kubeadm joins a member as a learner, and promotes it when it has the log.
+# This is how kubeadm adds a member.
 title:
-  ja: 学習者として加え、追いついてから票を与える
-  en: A learner first, a vote when it has the log
+  ja: learner として追加し、追いついてから昇格させる
+  en: A member joins as a learner and is promoted once it has caught up
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# Three sites, the line between two of them lost. T14: no flapping, no relay.
+# Case T14: the link between two of three sites fails. Leadership does not flap, and messages are
+# not relayed.
 title:
-  ja: 三本のうち一本が切れると、リーダーに届かない拠点だけが書けない
-  en: "One line of three: only the site that does not reach the leader is without"
+  ja: 3 本の回線のうち 1 本が切れると、リーダーに到達できない拠点だけが書き込めない
+  en: When one of three links fails, only the site that cannot reach the leader loses writes
 model: quorum
 given:
   domains:

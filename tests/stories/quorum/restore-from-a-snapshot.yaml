@@ -1,7 +1,7 @@
-# Disaster recovery from a snapshot loses all that came after it.
+# Disaster recovery from a snapshot.
 title:
-  ja: スナップショットから戻すと、そのあとの書き込みは失われる
-  en: What came after the snapshot is lost
+  ja: スナップショットから復元すると、それ以降の書き込みは失われる
+  en: Restoring a snapshot loses all later writes
 model: quorum
 given:
   domains:

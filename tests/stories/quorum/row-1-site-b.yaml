@@ -1,7 +1,7 @@
-# The first row of the text: the site with one voter is lost. T1.
+# Row 1 of the article's table (case T1): the site with one voting member is lost.
 title:
   ja: 拠点 B を失っても書ける。ただし余裕はなくなる
-  en: Without site B writes go on, with no margin left
+  en: Without site B, writes continue but no further failure is tolerated
 model: quorum
 given:
   domains:

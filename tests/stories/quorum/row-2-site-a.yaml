@@ -1,7 +1,7 @@
-# The second row of the text: the site with two voters is lost. T2.
+# Row 2 of the article's table (case T2): the site with two voting members is lost.
 title:
   ja: 拠点 A を失うと、残った 1 台は書けない
-  en: Without site A the one voter that is left cannot write
+  en: Without site A, the remaining member cannot accept writes
 model: quorum
 given:
   domains:
@@ -32,7 +32,7 @@ steps:
   - write: {via: m3}
     expect: {outcome: no-leader}
     because: no-leader
-  # The power comes back: nothing was lost, and nothing has to be done.
+  # Power returns. No data was lost and no action is needed.
   - repair: {domains: [site-a]}
     expect: {leader: m1, pause: returned}
 expect:

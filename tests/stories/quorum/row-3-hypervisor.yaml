@@ -1,7 +1,7 @@
-# The third row of the text: two voters on one hypervisor. T3.
+# Row 3 of the article's table (case T3): two voting members share a hypervisor.
 title:
-  ja: 二台を載せたハイパーバイザーは、拠点と同じ重さを持つ
-  en: A hypervisor with two voters weighs as much as the site
+  ja: 2 台を載せたハイパーバイザーの障害は、拠点の障害と同じ影響がある
+  en: Losing a hypervisor with two voting members is as bad as losing the site
 model: quorum
 given:
   domains:

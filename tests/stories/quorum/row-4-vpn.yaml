@@ -1,7 +1,8 @@
-# The fourth row of the text: only the VPN is lost, with the old leader on the side of one. T4; the times are those of facts section 11.
+# Row 4 of the article's table (case T4): the VPN fails while the leader is at the site with one
+# member.
 title:
   ja: VPN だけが切れると、三台とも動いているのに片側しか書けない
-  en: When only the VPN fails all three live, and one side can write
+  en: When only the VPN fails, all three members are up but only one side can write
 model: quorum
 given:
   domains:
@@ -33,7 +34,7 @@ steps:
   - write: {via: m3}
     expect: {outcome: leader-not-reached}
     because: leader-not-reached
-  # With pre-vote the heal changes no leader.
+  # With pre-vote, the leader does not change when the partition heals.
   - repair: {domains: [vpn]}
     expect: {leader: m1, pause: kept}
 expect:

@@ -1,8 +1,8 @@
-# Report R01, the half that needs neither a Deployment nor time: the new pod's node is refused while the old pod runs.
-# That the rollout never lets the old pod go is told with controllers (issue 6).
+# Report R01, without the Deployment or timing: the attach to the new pod's node is rejected while
+# the old pod runs. The `cluster` stories show that the rollout never stops the old pod.
 title:
-  ja: 更新の新しい Pod は、古い Pod がいるあいだディスクを待つ
-  en: The rollout's new pod waits for a disk that the old pod keeps
+  ja: ロールアウトの新しい Pod は、古い Pod が使用中のボリュームを待つ
+  en: The new pod of a rollout waits for a volume that the old pod still uses
 model: volume
 given:
   classes:
@@ -21,7 +21,7 @@ steps:
     expect:
       outcome: not-attached-here
       volumes: {pv-1: {attached: [node-a], pods: {node-a: [app-old]}}}
-  # The report's way out, Recreate: the old pod ends first.
+  # The report's fix is Recreate, which stops the old pod first.
   - unmount: {claim: claim-1, node: node-a, pod: app-old}
   - detach: {claim: claim-1, node: node-a}
   - attach: {claim: claim-1, node: node-b}

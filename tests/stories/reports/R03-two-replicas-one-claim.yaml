@@ -1,8 +1,8 @@
-# Report R03: two replicas on two nodes share one claim. Where they are put is the scheduler's part (issue 6); what is
-# told here is where it stops, at attaching, and both of the ways out that change the claim.
+# Report R03: two replicas on two nodes share one PVC. This story shows the failed attach and the
+# two fixes that change the PVC. The `cluster` stories cover scheduling.
 title:
-  ja: 二つの複製が一つの RWO を使うと、二つ目は繋ぐところで止まる
-  en: The second replica on a ReadWriteOnce claim stops at attaching
+  ja: ReadWriteOnce の PVC を使う 2 つ目のレプリカはアタッチできない
+  en: The second replica on a ReadWriteOnce PVC cannot attach it
 model: volume
 given:
   classes:
@@ -21,13 +21,13 @@ steps:
     expect:
       outcome: attached-elsewhere
       volumes: {pv-1: {attached: [node-a], pods: {node-a: [pod-1]}}}
-  # One way out: a claim for each replica.
+  # First fix: one PVC per replica.
   - request: {name: claim-2, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
   - attach: {claim: claim-2, node: node-b}
     expect: {outcome: ok}
   - mount: {claim: claim-2, node: node-b, pod: pod-2}
     expect: {outcome: ok}
-  # Another: a claim that both nodes may have.
+  # Second fix: a PVC that both nodes can attach.
   - request: {name: claim-3, storageClassName: file, storage: 10Gi, accessModes: [ReadWriteMany]}
   - attach: {claim: claim-3, node: node-a}
   - attach: {claim: claim-3, node: node-b}

@@ -1,8 +1,9 @@
-# Report R09: the volume was made in zone-1, and only node-b in zone-2 has room. In a cluster the scheduler already says
-# no; by hand it is attaching that does. Which zone Immediate takes is given here, not chosen by a hash of the name.
+# Report R09: the volume was provisioned in zone-1, but only node-b in zone-2 has capacity. A
+# cluster rejects this during scheduling; this model rejects the attach. The zone is given
+# explicitly instead of being derived from a hash of the name.
 title:
-  ja: 先に作ったディスクのある区画に空きがなく、Pod がどこにも載らない
-  en: The disk is in one zone and the room for its pod in another
+  ja: ボリュームのあるゾーンに空きがなく、Pod をスケジュールできない
+  en: The volume is in one zone and the capacity for its pod is in another
 model: volume
 given:
   classes:
@@ -19,7 +20,7 @@ steps:
       outcome: zone-mismatch
       claims: {claim-1: {phase: Bound}}
       volumes: {pv-1: {zone: zone-1, attached: []}}
-  # The way out: a class that waits, and the claim written again.
+  # The fix: recreate the PVC with a WaitForFirstConsumer StorageClass.
   - delete-claim: {claim: claim-1}
   - request: {name: claim-1, storageClassName: late, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:

@@ -1,8 +1,9 @@
-# Report R28: the claim is deleted while a dead node still has the volume. pod-1 was force-deleted, so nobody uses the
-# claim any more; the six minutes until the forced detach are told with time (issue 6).
+# Report R28: the PVC is deleted while the volume is attached to a shut-down node. pod-1 was force
+# deleted, so the PVC is unused. The `cluster` stories cover the six minutes before the force
+# detach.
 title:
-  ja: 繋がっているあいだ、要求の消えた実体は消せない
-  en: A volume without a claim is not deleted while a node has it
+  ja: PVC を削除しても、アタッチされている間は PV は削除されない
+  en: A released PV is not deleted while it is attached
 model: volume
 given:
   classes:

@@ -1,8 +1,9 @@
-# Report R36: a Retain claim is deleted and written again. (i) leaves the old data unreachable; (ii) in the report names
-# the volume and clears the uid alone, here the claimRef is cleared as a whole and the claim is written after that.
+# Report R36: a PVC with a Retain PV is deleted and recreated. Case (i) leaves the old data
+# unreachable. In case (ii), the report names the PV and clears only the UID; this story clears the
+# whole claimRef and then creates the PVC.
 title:
-  ja: 同じ名前で書き直しても、前のディスクには戻らない
-  en: The same name again is another claim and another disk
+  ja: 同じ名前で PVC を再作成しても、以前のボリュームにはバインドされない
+  en: A recreated PVC with the same name gets a new volume
 model: volume
 given:
   classes:

@@ -1,8 +1,8 @@
-# Report R40, its two variants without a finished pod: a running pod holds the claim, one that was never placed does not.
-# A finished pod holds it as well; here a pod is only a name that sees a volume, so that is told with pods (issue 6).
+# Report R40, the two variants without a completed pod. A completed pod also blocks deletion, but
+# this model has no pod phases, so the `cluster` stories cover that.
 title:
-  ja: 動いている Pod は要求を引き止め、載っていない Pod は引き止めない
-  en: A running pod holds a claim that is to go, an unplaced one does not
+  ja: 実行中の Pod は PVC の削除を妨げるが、未スケジュールの Pod は妨げない
+  en: A running pod blocks deletion of its PVC, but an unscheduled pod does not
 model: volume
 given:
   classes:
@@ -22,7 +22,7 @@ steps:
       volumes: {pv-1: {phase: Bound, pods: {node-a: [pod-1]}}}
   - mount: {claim: claim-1, node: node-a, pod: pod-3}
     expect: {outcome: claim-terminating}
-  # pod-2 asks for claim-2 and is on no node.
+  # pod-2 refers to claim-2 but is not scheduled.
   - delete-claim: {claim: claim-2}
     expect:
       outcome: ok

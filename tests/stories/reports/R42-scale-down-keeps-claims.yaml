@@ -1,8 +1,9 @@
-# Report R42, the claims' side: scaled down, the claim stays and finds its disk again; with whenScaled Delete a person's
-# delete-claim stands for the controller's. The set itself is the controllers' part (issue 6).
+# Report R42, the PVCs only: a PVC survives a scale-down and keeps its volume. For whenScaled
+# Delete, a manual delete-claim stands in for the controller. The `cluster` stories cover the
+# StatefulSet itself.
 title:
-  ja: 台数を減らしても要求は残り、戻すと同じディスクになる
-  en: Scaled down and up again, the replica finds its old disk
+  ja: スケールダウンしても PVC は残り、スケールアップすると同じボリュームを使う
+  en: After scaling down and up, the replica gets its old volume
 model: volume
 given:
   classes:
@@ -19,21 +20,22 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-2: {attached: [node-a], pods: {node-a: [web-1]}}}
-  # Down.
+  # Scale down.
   - unmount: {claim: data-web-1, node: node-a, pod: web-1}
   - detach: {claim: data-web-1, node: node-a}
     expect:
       outcome: ok
       claims: {data-web-1: {phase: Bound, volume: pv-2}}
       volumes: {pv-2: {phase: Bound, attached: []}}
-  # Up, on another node.
+  # Scale up, on another node.
   - attach: {claim: data-web-1, node: node-b}
   - mount: {claim: data-web-1, node: node-b, pod: web-1}
     expect:
       outcome: ok
       claims: {data-web-1: {volume: pv-2}}
       volumes: {pv-2: {pods: {node-b: [web-1]}}}
-  # Down with whenScaled Delete, and up: the claim goes after its pod, and the next disk is a new one.
+  # Scale down with whenScaled Delete, then up. The PVC is deleted after its pod, and the next
+  # volume is new.
   - unmount: {claim: data-web-1, node: node-b, pod: web-1}
   - detach: {claim: data-web-1, node: node-b}
   - delete-claim: {claim: data-web-1}

@@ -1,7 +1,7 @@
-# Report R44, (ii): a ReadOnlyMany volume on two nodes. (i), a disk that the driver will not make empty, and (iii), that
-# the mode keeps nobody from writing, need sources and contents (issue 7).
+# Report R44, case (ii). Cases (i), where the driver rejects an empty volume, and (iii), where the
+# mode does not prevent writes, need data sources and contents and are `cluster` stories.
 title:
-  ja: ReadOnlyMany の実体は二つのノードに繋がる
+  ja: ReadOnlyMany のボリュームは 2 つのノードにアタッチできる
   en: A ReadOnlyMany volume is attached to two nodes
 model: volume
 given:

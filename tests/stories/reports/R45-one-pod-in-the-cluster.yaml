@@ -1,8 +1,9 @@
-# Report R45: a second pod on a ReadWriteOncePod claim. In a cluster the scheduler holds it back on every node; by hand it
-# is the kubelet's check on the first pod's node, and attaching on any other. Two modes in one claim: issue 7.
+# Report R45: a second pod uses a ReadWriteOncePod PVC. In a cluster, the scheduler rejects every
+# node. In this model, the kubelet rejects the mount on the first pod's node and the attach fails on
+# any other. A PVC with two modes is not covered here.
 title:
-  ja: ReadWriteOncePod では、二つ目の Pod はどのノードでも待つ
-  en: With ReadWriteOncePod the second pod waits on every node
+  ja: ReadWriteOncePod では、2 つ目の Pod はどのノードでも起動できない
+  en: With ReadWriteOncePod, the second pod cannot start on any node
 model: volume
 given:
   classes:

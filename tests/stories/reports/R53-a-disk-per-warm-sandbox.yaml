@@ -1,7 +1,7 @@
 # Report R53: a template with volumeClaimTemplates gives every warm sandbox a disk, claimed or not.
 title:
-  ja: ウォームプールの一つ一つがディスクを持ち、使われないディスクも残る
-  en: Every warm sandbox owns a disk, and those nobody claimed do as well
+  ja: ウォームプールのサンドボックスは、未使用でもそれぞれボリュームを持つ
+  en: Every warm sandbox owns a volume, even if it is unclaimed
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,8 +1,9 @@
-# Report R55: the pod is removed from outside. The controller makes another one of the same name, and the sandbox keeps
-# its disk. What a zonal disk does to the choice of the node is the volume model's; this one has no zones.
+# Report R55: the pod is deleted externally. The controller recreates it with the same name, and the
+# sandbox keeps its volume. This model has no zones; the `volume` model covers how a zonal volume
+# restricts the node.
 title:
-  ja: Pod が外から消されると、同じ名前の Pod が作り直され、ディスクはそのまま
-  en: A pod removed from outside is made again under its name, and the disk stays
+  ja: 外部から削除された Pod は、同じ名前とボリュームで再作成される
+  en: An externally deleted pod is recreated with the same name and volume
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

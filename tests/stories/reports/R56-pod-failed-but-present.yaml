@@ -1,8 +1,9 @@
-# Report R56: a pod that was evicted under pressure stays, Failed, and nothing replaces it. Suspended and Running again
-# do; deleting the sandbox does as well, and takes the disk along.
+# Report R56: a pod that was evicted under node pressure stays Failed and is not replaced.
+# Suspending and resuming the sandbox replaces it. So does deleting the sandbox, but that also
+# deletes the volume.
 title:
-  ja: 失敗したまま残る Pod は置き換えられない。休ませて戻すと作り直される
-  en: A failed pod that stays is not replaced, until the sandbox was suspended and resumed
+  ja: Failed の Pod は、サンドボックスを一時停止して再開するまで置き換えられない
+  en: A failed pod is not replaced until the sandbox is suspended and resumed
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

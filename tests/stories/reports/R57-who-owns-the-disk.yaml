@@ -1,7 +1,7 @@
 # Report R57: delete-and-recreate as a repair lost the workspace, because the sandbox owned it.
 title:
-  ja: サンドボックスを消すとそのディスクも消え、人の作ったボリュームは残る
-  en: A sandbox takes its own disk along, and not a volume that somebody else made
+  ja: サンドボックスを削除すると、所有するボリュームだけが削除される
+  en: Deleting a sandbox deletes the volume that it owns, but no other
 model: sandbox
 given:
   nodes: [{name: node-a}]

@@ -1,7 +1,8 @@
-# Report R59: the sandbox was looked up under the claim's name and leaked, because it had been adopted from a pool.
+# Report R59: the sandbox was looked up under the claim's name and leaked, because it had been
+# adopted from a pool.
 title:
-  ja: 期限の切れたクレームは残り、引き取ったサンドボックスとディスクは消える
-  en: An expired claim stays, and what it adopted goes with its disk
+  ja: 期限切れのクレームは残り、割り当て済みのサンドボックスとボリュームは削除される
+  en: An expired claim remains, but its adopted sandbox and volume are deleted
 model: sandbox
 given:
   nodes: [{name: node-a}]

@@ -1,7 +1,8 @@
-# Report R59: the sandbox was looked up under the claim's name and leaked, because it had been adopted from a pool.
+# Report R59: the sandbox was looked up under the claim's name and leaked, because it had been
+# adopted from a pool.
 title:
-  ja: Delete なら、期限の切れたクレームも消える
-  en: With Delete the expired claim goes as well
+  ja: Delete なら、期限切れのクレームも削除される
+  en: With Delete, the expired claim is deleted too
 model: sandbox
 given:
   nodes: [{name: node-a}]

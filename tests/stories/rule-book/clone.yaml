@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: クローンは、元と同じ区画にしか作れない, en: A clone is made in the zone of its source}
+title:
+  ja: クローンはソースと同じゾーンにしか作成できない
+  en: A clone is provisioned in the zone of its source
 model: cluster
 because: source-elsewhere
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 届いた中身は残り、届かない中身は消える, en: 'What reached the disk is seen again, and the rest is lost'}
+title:
+  ja: ディスクに届いたデータは残り、それ以外は失われる
+  en: Data that reached the disk survives, and the rest is lost
 model: cluster
 because: bytes outlive pods
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 消しても消えない要求と実体, en: A claim and a volume that will not go}
+title:
+  ja: ファイナライザーが PVC と PV の削除を遅らせる
+  en: Finalizers delay the deletion of a PVC and a PV
 model: cluster
 because: claim-in-use
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 作られて結びつき、永久に繋がらないモード, en: 'Modes that are made and bound, and never attached'}
+title:
+  ja: プロビジョニングとバインドはできるが、アタッチできないアクセスモード
+  en: Access modes that provision and bind but never attach
 model: cluster
 because: modes-conflict
 given:

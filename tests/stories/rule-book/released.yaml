@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Retain で残った実体を、もう一度使う, en: A retained volume is given back}
+title:
+  ja: Retain で残った PV を再利用する
+  en: Reusing a retained PV
 model: cluster
 because: volume-taken
 given:

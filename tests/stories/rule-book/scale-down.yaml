@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: StatefulSet を縮めても、要求は残る, en: 'A StatefulSet shrinks, and its claims stay'}
+title:
+  ja: StatefulSet をスケールダウンしても PVC は残る
+  en: A StatefulSet keeps its PVCs when it scales down
 model: cluster
 because: whenScaled is Retain where nothing is written
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: スナップショットから、別の区画に戻す, en: 'A snapshot, restored in another zone'}
+title:
+  ja: スナップショットを別のゾーンに復元する
+  en: A snapshot, restored in another zone
 model: cluster
 because: what is written after the snapshot is not in it
 given:

@@ -1,6 +1,6 @@
 title:
-  ja: セッションを休ませ、別のノードの別の Pod でファイルを見つけて続ける
-  en: A session pauses and goes on in another pod, on another node, with its files
+  ja: セッションを一時停止し、別のノードの Pod で同じファイルを使って再開する
+  en: A session pauses and resumes with its files in another pod on another node
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 外す前にファイナライザを二つとも外すと、ファイルが消える
-  en: "Both finalizers are cleared before the volume is unmounted: the files are gone"
+  ja: アンマウントの前に両方のファイナライザーを外すと、ファイルが削除される
+  en: Removing both finalizers before the unmount deletes the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: Pod を消す。ファイナライザはオブジェクトを残すだけで、ファイルは守らない
-  en: "A pod is deleted under its volume: the finalizer keeps the object and not the files"
+  ja: マウントしたまま Pod を削除すると、ファイナライザーはオブジェクトを残すがファイルは守らない
+  en: When a pod is deleted with its volume mounted, the finalizer protects the object but not the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 先に外してから Pod を消す。ファイルは残り、新しい Pod につなぎ直す
-  en: "A pod is deleted after the volume was unmounted: the files stay, and the new pod is bound anew"
+  ja: アンマウントしてから Pod を削除すれば、ファイルは残り、新しい Pod に再バインドできる
+  en: When a pod is deleted after the unmount, the files survive and are bound to the new pod
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 伝播なしで自分のディレクトリに書いた仕事は、Pod とともに消える
-  en: Without propagation an agent that owns its directory works there, and its work is lost
+  ja: マウント伝播がないと、エージェントが自分のディレクトリに書いたデータは Pod とともに失われる
+  en: Without mount propagation, an agent writes to its own directory and its work is lost
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 伝播なしでは、マウントはノードにあり、サンドボックスの中にはない
-  en: Without propagation the mount is on the node and not in the sandbox
+  ja: マウント伝播がないと、マウントはノードにだけ見え、サンドボックスには見えない
+  en: Without mount propagation, the mount is visible on the node but not in the sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

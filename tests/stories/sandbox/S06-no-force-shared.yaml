@@ -1,6 +1,6 @@
 title:
-  ja: force-shared がないと、エージェントはボリュームが来たことを知らないまま待つ
-  en: Without force-shared the agent never hears that its volume is there
+  ja: force-shared がないと、エージェントにボリュームの準備完了が伝わらない
+  en: Without force-shared, the agent is never notified that its volume is ready
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

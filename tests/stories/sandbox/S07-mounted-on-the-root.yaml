@@ -1,6 +1,6 @@
 title:
-  ja: emptyDir そのものに重ねると見えない。サブディレクトリなら見える
-  en: A mount over the emptyDir itself is not seen; one on a subdirectory is
+  ja: emptyDir 自体へのマウントは見えないが、サブディレクトリへのマウントは見える
+  en: A mount over the emptyDir itself is not visible, but one on a subdirectory is
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

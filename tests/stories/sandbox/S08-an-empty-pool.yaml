@@ -1,6 +1,6 @@
 title:
-  ja: プールが空なら一から作る。そのあとは同じ
-  en: With an empty pool the claim starts cold, and then all is the same
+  ja: プールが空ならコールドスタートし、その後の流れは同じ
+  en: With an empty pool, the claim gets a cold start and then proceeds normally
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

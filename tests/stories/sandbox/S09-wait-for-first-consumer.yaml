@@ -1,6 +1,6 @@
 title:
-  ja: WaitForFirstConsumer の class はいつまでも待つ。Immediate なら待たない
-  en: A class that waits for its first consumer waits for ever; Immediate does not
+  ja: WaitForFirstConsumer は永久に待ち続けるが、Immediate は待たない
+  en: WaitForFirstConsumer waits forever, but Immediate does not
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

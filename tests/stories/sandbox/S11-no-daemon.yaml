@@ -1,6 +1,6 @@
 title:
-  ja: デーモンがいないとセッションは終われない。待つだけで、何も失わない
-  en: "Without its daemon a session cannot end: everything waits, and nothing is lost"
+  ja: デーモンがないとセッションは終了できないが、データは失われない
+  en: Without its daemon, a session cannot end but loses no data
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 最後の一つを二つのクレームが取り合う。一方が取り、他方は一から作る
-  en: "Two claims race for the last warm sandbox: one adopts it, the other starts cold"
+  ja: 最後のサンドボックスを 2 つのクレームが取り合い、一方はコールドスタートになる
+  en: 'Two claims race for the last warm sandbox: one adopts it and the other gets a cold start'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: 届かないだけのノードは書き続ける。止めずに移すと二つの Pod が書く
-  en: "A node that is only out of reach writes on: without fencing two pods write"
+  ja: 分断されたノードは書き込みを続けるため、フェンシングしないと 2 つの Pod が書き込む
+  en: A partitioned node keeps writing, so without fencing there are two writers
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

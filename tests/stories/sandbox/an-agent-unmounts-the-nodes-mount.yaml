@@ -1,6 +1,6 @@
 title:
-  ja: Bidirectional では、中で外すとノードのマウントも外れる
-  en: Under Bidirectional propagation an agent that unmounts takes the node's mount
+  ja: Bidirectional では、コンテナ内でアンマウントするとノードのマウントも外れる
+  en: With Bidirectional propagation, an agent's unmount also removes the node's mount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

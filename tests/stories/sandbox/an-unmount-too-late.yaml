@@ -1,6 +1,6 @@
 title:
-  ja: kubelet がマウントの中に入ったら、もう追い越せない
-  en: Once the kubelet is inside the mount, no unmount overtakes it
+  ja: kubelet のクリーンアップがマウント内に入った後では、アンマウントしても間に合わない
+  en: Once the kubelet's cleanup has entered the mount, it is too late to unmount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: root を認めないサーバーでは、kubelet もファイルを消せない
-  en: A server that knows no root keeps the kubelet out of the files
+  ja: root_squash では、kubelet もファイルを削除できない
+  en: With root_squash, the kubelet cannot delete the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

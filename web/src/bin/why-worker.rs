@@ -1,12 +1,12 @@
-//! The module of the worker in which pastes are read; `why/worker.js` calls it.
+//! The web worker module that analyzes pasted input. It is called from `why/worker.js`.
 
 use wasm_bindgen::prelude::*;
 
 /// See [`tsunagu_web::why::respond`].
 #[wasm_bindgen]
 #[must_use]
-pub fn respond(question: &str, text: &str) -> Option<String> {
-    tsunagu_web::why::respond(question, text)
+pub fn respond(request: &str, text: &str) -> Option<String> {
+    tsunagu_web::why::respond(request, text)
 }
 
 fn main() {}

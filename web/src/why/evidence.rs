@@ -1,27 +1,35 @@
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use yew::prelude::*;
 
-/// What [`Evidence`] is given.
+/// Properties for [`Evidence`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct EvidenceProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// For each cause, the lines that it rests on.
+    /// The input lines that support each cause.
     pub(super) quotes: Vec<Vec<String>>,
-    /// The cause that is pointed at.
-    pub(super) pointed: Option<usize>,
-    /// Hears which cause is pointed at.
-    pub(super) onpoint: Callback<Option<usize>>,
+    /// The index of the highlighted cause.
+    pub(super) highlighted: Option<usize>,
+    /// Called when the highlighted cause changes.
+    pub(super) onhighlight: Callback<Option<usize>>,
 }
 
-/// The lines that count, together and whole: in the field they are far apart, and end beyond its edge.
+/// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
+/// overflow its width.
 #[component]
-pub(super) fn Evidence(EvidenceProps { lang, quotes, pointed, onpoint }: &EvidenceProps) -> Html {
-    let cause = |(at, lines): (usize, &Vec<String>)| {
+pub(super) fn Evidence(
+    EvidenceProps {
+        lang,
+        quotes,
+        highlighted,
+        onhighlight,
+    }: &EvidenceProps,
+) -> Html {
+    let cause = |(index, lines): (usize, &Vec<String>)| {
         html! {
-            <li class={classes!((*pointed == Some(at)).then_some("pointed"))} onpointerenter={onpoint.reform(move |_| Some(at))}>
-                <span class="number">{ at + 1 }</span>
+            <li class={classes!((*highlighted == Some(index)).then_some("pointed"))} onpointerenter={onhighlight.reform(move |_| Some(index))}>
+                <span class="number">{ index + 1 }</span>
                 <samp>{ lines.join("\n") }</samp>
             </li>
         }

@@ -1,30 +1,40 @@
-//! What a real cluster printed, for readers who have nothing to paste.
+//! Sample output from real clusters, for readers who have nothing to paste.
 
-use tsunagu_model::{blackout, permalink};
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_lessons::blackout::Example;
+use tsunagu_lessons::blackout::state::{LessonState, UserAction};
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(Label, &str); 7] = [
-    (Label::MultiAttach, include_str!("examples/multi-attach.txt")),
-    (Label::DeadNode, include_str!("examples/dead-node.txt")),
-    (Label::FirstConsumer, include_str!("examples/first-consumer.txt")),
+    (
+        Label::MultiAttach,
+        include_str!("examples/multi-attach.txt"),
+    ),
+    (Label::NodeNotReady, include_str!("examples/dead-node.txt")),
+    (
+        Label::FirstConsumer,
+        include_str!("examples/first-consumer.txt"),
+    ),
     (Label::Pending, include_str!("examples/claim-pending.txt")),
     (Label::Zone, include_str!("examples/zone-conflict.txt")),
-    (Label::Terminating, include_str!("examples/claim-terminating.txt")),
+    (
+        Label::Terminating,
+        include_str!("examples/claim-terminating.txt"),
+    ),
     (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
 ];
 
-/// What [`Examples`] are given.
+/// Properties for [`Examples`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ExamplesProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Hears the text of the one that is pressed.
+    /// Called with the text of the clicked example.
     pub(super) onchoose: Callback<AttrValue>,
 }
 
-/// Each is one press.
+/// A button for each example.
 #[component]
 pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html {
     html! {
@@ -33,13 +43,20 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
             { for EXAMPLES.map(|(label, text)| html! {
                 <button type="button" onclick={onchoose.reform(move |_| text.into())}>{ label.text(*lang) }</button>
             }) }
-            <button type="button" onclick={onchoose.reform(|_| tonight().into())}>{ Label::Tonight.text(*lang) }</button>
+            <button type="button" onclick={onchoose.reform(|_| site_outage().into())}>{ Label::SiteDown.text(*lang) }</button>
         </div>
     }
 }
 
-/// No real cluster lost a site for us: this is the one of the lesson `blackout`.
-fn tonight() -> String {
-    let code = permalink::encode(blackout::saved::LESSON, "three-sites.site-a");
-    crate::terminal::shown(&code).ok().flatten().unwrap_or_default()
+/// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
+fn site_outage() -> String {
+    let code = LessonState {
+        example: Example::ThreeSites,
+        actions: vec![UserAction::ToggleFailure("site-a")],
+    }
+    .permalink(1);
+    crate::lessons::terminal::output(&code)
+        .ok()
+        .flatten()
+        .unwrap_or_default()
 }

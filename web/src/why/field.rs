@@ -1,61 +1,85 @@
+use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Editor, Input, Transfer, after_paint, lines};
-use super::long::LongText;
-use super::marks::{LINE, Marks, PADDING, use_scroll};
+use super::virtualized_text::LongText;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use std::rc::Rc;
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What a [`Field`] is given.
+/// Properties for [`Field`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FieldProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Whether it takes the focus when it appears.
+    /// Whether to take the focus on mount.
     pub(super) focus: bool,
-    /// A text that takes the place of what stands in it; empty: none does.
+    /// Text that replaces the current contents, unless it is empty.
     pub(super) text: AttrValue,
-    /// The example that was just chosen; empty: none was.
+    /// The example that was just selected, or an empty string.
     pub(super) example: AttrValue,
-    /// What it last told.
+    /// The input that this component last reported.
     pub(super) input: Option<Rc<Input>>,
-    /// The lines on which an answer rests.
+    /// The lines that support the diagnosis.
     pub(super) marks: Marks,
-    /// The cause that is pointed at.
-    pub(super) pointed: Option<usize>,
-    /// Hears at whose lines the cursor or the pointer is.
-    pub(super) onpoint: Callback<Option<usize>>,
-    /// Hears the input after each change; `None`: it is empty.
+    /// The index of the highlighted cause.
+    pub(super) highlighted: Option<usize>,
+    /// Called with the cause whose lines are under the cursor or pointer.
+    pub(super) onhighlight: Callback<Option<usize>>,
+    /// Called with the input after each change, or `None` if it is empty.
     pub(super) oninput: Callback<Option<Rc<Input>>>,
 }
 
-/// Where a text is pasted, typed or dropped. The lines that matter are marked behind it.
+/// A text area for pasting, typing or dropping output. The supporting lines are highlighted behind
+/// the text.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
-    let FieldProps { lang, focus, text, example, input, marks, pointed, onpoint, oninput } = props.clone();
-    let editor = Editor { area: use_node_ref(), chunks: use_mut_ref(Vec::new), oninput };
-    let before: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
-    let (above, own) = marks.split(before);
-    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), pointed);
+    let FieldProps {
+        lang,
+        focus,
+        text,
+        example,
+        input,
+        marks,
+        highlighted,
+        onhighlight,
+        oninput,
+    } = props.clone();
+    let editor = Editor {
+        area: use_node_ref(),
+        chunks: use_mut_ref(Vec::new),
+        oninput,
+    };
+    let chunk_lines: i32 = input
+        .iter()
+        .flat_map(|input| &input.chunks)
+        .map(|chunk| chunk.lines)
+        .sum();
+    let (above, own) = marks.split(chunk_lines);
+    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), highlighted);
     use_effect_with(editor.clone(), move |editor| {
         editor.restore();
         if let Some(area) = editor.area().filter(|_| focus) {
             let _ = area.focus();
         }
-        // Anywhere on the page: after copying a command the focus is on its button.
-        let listen = |name, act: fn(&Editor, &Event)| {
-            let (editor, options) = (editor.clone(), EventListenerOptions::enable_prevent_default());
-            EventListener::new_with_options(&document(), name, options, move |event| act(&editor, event))
+        // Listen on the whole document: after copying a command, the focus is on its button.
+        let listen = |name, handler: fn(&Editor, &Event)| {
+            let (editor, options) = (
+                editor.clone(),
+                EventListenerOptions::enable_prevent_default(),
+            );
+            EventListener::new_with_options(&document(), name, options, move |event| {
+                handler(&editor, event)
+            })
         };
         let listeners = [
-            listen("paste", pasted),
-            listen("drop", dropped),
+            listen("paste", on_paste),
+            listen("drop", on_drop),
             listen("dragover", |_, event| event.prevent_default()),
         ];
         move || drop(listeners)
@@ -70,20 +94,21 @@ pub(super) fn Field(props: &FieldProps) -> Html {
             editor.show_example(example);
         }
     });
-    let online = onpoint.reform(move |line| marks.cause_at(line));
+    let online = onhighlight.reform(move |line| marks.cause_at(line));
     let onkeyup = online.reform({
         let editor = editor.clone();
-        move |_: KeyboardEvent| before + lines(&editor.typed().slice(0, editor.cursor()))
+        move |_: KeyboardEvent| chunk_lines + lines(&editor.typed().slice(0, editor.cursor()))
     });
-    let onmousemove =
-        online.reform(move |event: MouseEvent| before + (event.offset_y() + top - PADDING) / LINE + 1);
+    let onmousemove = online.reform(move |event: MouseEvent| {
+        chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1
+    });
     let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
         editor.replace(Vec::new(), &"".into());
         editor.changed();
         let _ = editor.area().map(|area| area.focus());
     });
-    let onedit = use_callback(editor.clone(), |(at, new): (usize, Chunk), editor| {
-        if let Some(chunk) = editor.chunks.borrow_mut().get_mut(at) {
+    let onedit = use_callback(editor.clone(), |(index, new): (usize, Chunk), editor| {
+        if let Some(chunk) = editor.chunks.borrow_mut().get_mut(index) {
             *chunk = new;
         }
         editor.changed();
@@ -97,11 +122,11 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     <button type="button" data-action="clear" onclick={clear}>{ Label::Clear.text(lang) }</button>
                 }
             </div>
-            if let Some(input) = input.filter(|_| before > 0) {
-                <LongText {lang} {input} marks={above} {pointed} {online} {onedit} />
+            if let Some(input) = input.filter(|_| chunk_lines > 0) {
+                <LongText {lang} {input} marks={above} {highlighted} {online} {onedit} />
             }
             <div class="sheet">
-                { own.draw(pointed, top) }
+                { own.render(highlighted, top) }
                 <textarea
                     ref={area}
                     id="why-field"
@@ -109,27 +134,30 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     spellcheck="false"
                     autocomplete="off"
                     autocapitalize="off"
-                    placeholder={if before > 0 { Label::More } else { Label::Hint }.text(lang)}
+                    placeholder={if chunk_lines > 0 { Label::More } else { Label::Hint }.text(lang)}
                     oninput={move |_| editor.changed()}
                     {onscroll}
                     {onkeyup}
                     {onmousemove}
                 />
             </div>
-            <p class="private">{ Label::Private.text(lang) }</p>
+            <p class="private">{ Label::PrivacyNote.text(lang) }</p>
         </>
     }
 }
 
-/// What fits is left to the browser, whose undo then knows of it.
-fn pasted(editor: &Editor, event: &Event) {
-    let Some((area, data)) = editor.area().zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
+/// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
+fn on_paste(editor: &Editor, event: &Event) {
+    let Some((area, data)) = editor
+        .area()
+        .zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
     else {
         return;
     };
     let text = data.unchecked_ref::<Transfer>().get_data("text/plain");
     let inside = event.target().as_ref() == Some(area.as_ref());
-    let in_chunk = event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
+    let in_chunk =
+        event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
     if !(inside || in_chunk) || !editor.fits(&text) {
         event.prevent_default();
         if inside {
@@ -144,7 +172,8 @@ fn pasted(editor: &Editor, event: &Event) {
             editor.append(&text);
         });
     } else if inside && area.selection_end() == Ok(Some(editor.cursor())) {
-        // A word goes where the cursor is; an output never goes into the middle of another.
+        // A single word is inserted at the cursor, but command output is never inserted into the
+        // middle of other output.
         let at_end = editor.cursor() == editor.typed().length();
         if text.includes("\n", 0) || (at_end && text.includes(" ", 0)) {
             if editor.is_example() {
@@ -158,9 +187,12 @@ fn pasted(editor: &Editor, event: &Event) {
     }
 }
 
-fn dropped(editor: &Editor, event: &Event) {
-    let list = event.unchecked_ref::<DragEvent>().data_transfer().and_then(|data| data.files());
-    let files: Vec<_> = (0..).map_while(|at| list.as_ref()?.get(at)).collect();
+fn on_drop(editor: &Editor, event: &Event) {
+    let list = event
+        .unchecked_ref::<DragEvent>()
+        .data_transfer()
+        .and_then(|data| data.files());
+    let files: Vec<_> = (0..).map_while(|index| list.as_ref()?.get(index)).collect();
     if !files.is_empty() {
         event.prevent_default();
     }
@@ -169,7 +201,8 @@ fn dropped(editor: &Editor, event: &Event) {
         for file in files {
             match JsFuture::from(file.text()).await {
                 Ok(text) => editor.append(text.unchecked_ref()),
-                // A folder, say. The browser's own words stand where the text would.
+                // This happens for a folder, for example. Show the browser's error in place of the
+                // contents.
                 Err(error) => {
                     let reason = error.unchecked_into::<js_sys::Error>().message();
                     editor.append(&format!("# {}: {reason}\n", file.name()).into());

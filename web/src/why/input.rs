@@ -1,4 +1,5 @@
-//! What the reader gave. It stays on JavaScript's side: to copy a long text into Rust at each key would be felt.
+//! The reader's input. It stays in JavaScript strings, because copying a long text into Rust on
+//! every keystroke would cause noticeable lag.
 
 use js_sys::{JsString, Reflect};
 use std::cell::RefCell;
@@ -7,23 +8,23 @@ use wasm_bindgen::prelude::*;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, NodeRef};
 
-/// With more letters, or more lines, typing in one text field lags.
-const MOST: (u32, i32) = (200_000, 2_000);
-/// A chunk ends with the first line that ends after so many letters.
-const CHUNK: u32 = 6_000;
+/// The number of characters and lines above which typing in a single text area lags.
+const MAX_TEXTAREA_SIZE: (u32, i32) = (200_000, 2_000);
+/// A chunk ends at the first line break after this many characters.
+const MIN_CHUNK_CHARS: u32 = 6_000;
 
-/// One text: first the chunks, then what stands in the field.
+/// The whole input: the chunks, followed by the contents of the text area.
 #[derive(Debug, PartialEq)]
 pub(super) struct Input {
-    /// What was too long for the field.
+    /// The text that was too long for the text area.
     pub(super) chunks: Vec<Chunk>,
     pub(super) typed: JsString,
 }
 
-// With it an `Rc` that is the same need not be looked into.
+// `Eq` lets `Rc` compare by pointer before comparing the contents.
 impl Eq for Input {}
 
-/// Whole lines of a long text, without the end of the last.
+/// A run of whole lines from a long text, without the final line break.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chunk {
     pub(super) text: JsString,
@@ -32,26 +33,29 @@ pub(super) struct Chunk {
 
 impl Chunk {
     pub(super) fn new(text: JsString) -> Chunk {
-        Chunk { lines: lines(&text), text }
+        Chunk {
+            lines: lines(&text),
+            text,
+        }
     }
 }
 
 thread_local! {
-    /// Whoever looks at a lesson and comes back finds the paste again. It is never stored.
+    /// The current input, restored when the reader returns from a lesson. It is never persisted.
     static DRAFT: RefCell<Option<Rc<Input>>> = RefCell::default();
-    /// The example that was chosen last.
+    /// The example that was selected last.
     static EXAMPLE: RefCell<Option<Rc<Input>>> = RefCell::default();
 }
 
 #[wasm_bindgen]
 extern "C" {
-    /// As in `web_sys`, but with JavaScript's own string.
+    /// Like `web_sys::DataTransfer`, but returns a JavaScript string.
     pub(super) type Transfer;
     #[wasm_bindgen(method, js_name = getData)]
     pub(super) fn get_data(this: &Transfer, format: &str) -> JsString;
 }
 
-/// Changes the input, and tells of it.
+/// Edits the input and reports each change.
 #[derive(Clone, PartialEq)]
 pub(super) struct Editor {
     pub(super) area: NodeRef,
@@ -65,13 +69,17 @@ impl Editor {
     }
 
     pub(super) fn typed(&self) -> JsString {
-        let value = self.area().and_then(|area| Reflect::get(&area, &"value".into()).ok());
+        let value = self
+            .area()
+            .and_then(|area| Reflect::get(&area, &"value".into()).ok());
         value.map_or_else(|| "".into(), JsCast::unchecked_into)
     }
 
-    /// Where the cursor is, in UTF-16 units.
+    /// Returns the cursor position in UTF-16 code units.
     pub(super) fn cursor(&self) -> u32 {
-        self.area().and_then(|area| area.selection_start().ok()?).unwrap_or(0)
+        self.area()
+            .and_then(|area| area.selection_start().ok()?)
+            .unwrap_or(0)
     }
 
     fn input(&self) -> Option<Rc<Input>> {
@@ -79,14 +87,14 @@ impl Editor {
         (!chunks.is_empty() || typed.trim().length() > 0).then(|| Rc::new(Input { chunks, typed }))
     }
 
-    /// The reader has changed it.
+    /// Saves and reports an edit made by the reader.
     pub(super) fn changed(&self) {
         let input = self.input();
         DRAFT.set(input.clone());
         self.oninput.emit(input);
     }
 
-    /// Something else takes the place of all that was there.
+    /// Replaces the whole input.
     pub(super) fn replace(&self, chunks: Vec<Chunk>, typed: &JsString) {
         self.chunks.replace(chunks);
         self.write(typed);
@@ -99,7 +107,7 @@ impl Editor {
         self.changed();
     }
 
-    /// Whether all that is there is an example, as it was chosen.
+    /// Returns whether the input is an unmodified example.
     pub(super) fn is_example(&self) -> bool {
         EXAMPLE.with_borrow(|example| example.is_some() && *example == self.input())
     }
@@ -116,13 +124,13 @@ impl Editor {
         }
     }
 
-    /// Whether the field has room for this too.
+    /// Returns whether `text` also fits in the text area.
     pub(super) fn fits(&self, text: &JsString) -> bool {
         let all = self.typed().concat(text);
-        all.length() <= MOST.0 && lines(&all) <= MOST.1
+        all.length() <= MAX_TEXTAREA_SIZE.0 && lines(&all) <= MAX_TEXTAREA_SIZE.1
     }
 
-    /// What comes next is another output, and must not go on in the last line of this one.
+    /// Ends the last line, so that the next output starts on a new one.
     pub(super) fn end_line(&self) {
         let typed = self.typed();
         if typed.length() > 0 && !typed.ends_with("\n", typed.length() as i32) {
@@ -130,7 +138,8 @@ impl Editor {
         }
     }
 
-    /// Adds an output. An example makes way: it is of another cluster.
+    /// Appends command output. An example is replaced instead, because it comes from a different
+    /// cluster.
     pub(super) fn append(&self, text: &JsString) {
         if self.is_example() {
             self.write(&"".into());
@@ -149,21 +158,24 @@ impl Editor {
     fn add_chunks(&self, text: &JsString) {
         let mut from = 0;
         while from < text.length() {
-            let least = (from + CHUNK).min(text.length() - 1);
-            let end = u32::try_from(text.index_of("\n", least as i32)).unwrap_or(text.length());
-            let windows = u32::from(text.ends_with("\r", end as i32));
-            self.chunks.borrow_mut().push(Chunk::new(text.slice(from, end - windows)));
+            let min_end = (from + MIN_CHUNK_CHARS).min(text.length() - 1);
+            let end = u32::try_from(text.index_of("\n", min_end as i32)).unwrap_or(text.length());
+            let cr_len = u32::from(text.ends_with("\r", end as i32));
+            self.chunks
+                .borrow_mut()
+                .push(Chunk::new(text.slice(from, end - cr_len)));
             from = end + 1;
         }
     }
 }
 
-/// How many lines a text has.
+/// Returns the number of lines in `text`.
 pub(super) fn lines(text: &JsString) -> i32 {
     text.split("\n").length() as i32
 }
 
-/// To take a long text from the clipboard, to cut it up and to hand it on are a frame's work each.
+/// Waits for the next paint. Reading a long text from the clipboard, chunking it and sending it to
+/// the worker each take about a frame.
 pub(super) async fn after_paint() {
     yew::platform::time::sleep(std::time::Duration::from_millis(20)).await;
 }

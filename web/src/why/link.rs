@@ -1,79 +1,90 @@
-//! A link to an answer: it holds a reduced situation, from which that answer comes again.
+//! Shareable links to a diagnosis. A link contains a reduced state that reproduces the same
+//! diagnosis.
 
-use super::answer::CopyButton;
+use super::diagnosis::CopyButton;
 use super::input::Input;
-use super::judge::Question;
+use super::query::WorkerRequest;
 use super::worker;
-use crate::clipboard;
-use crate::parts::{Icon, Shape};
 use std::cell::Cell;
 use std::rc::Rc;
-use tsunagu_model::permalink;
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_lessons::permalink;
+use tsunagu_ui::clipboard;
+use tsunagu_ui::components::{Icon, Shape};
 use web_sys::UrlSearchParams;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The name in the address behind `#`.
-const NAME: &str = "why";
-/// The name of the check. Without one, half a link would be read as another situation.
-const CHECK: &str = "check";
+/// The parameter of the URL fragment that holds the text.
+const TEXT_PARAM: &str = "why";
+/// The parameter that holds the checksum. Without it, a truncated link would be read as a different
+/// state.
+const CHECKSUM_PARAM: &str = "check";
 
-/// What a permalink with this text would end in.
-fn check(text: &str) -> String {
-    permalink::encode(NAME, text).rsplit('.').next().unwrap_or_default().to_owned()
-}
-
-/// The address of a page where this text stands in the field.
-fn to(text: &str) -> Option<String> {
+/// Returns the URL of the page with `text` in the input.
+fn url_for(text: &str) -> Option<String> {
     let pairs = UrlSearchParams::new().ok()?;
-    pairs.append(NAME, text);
-    pairs.append(CHECK, &check(text));
+    pairs.append(TEXT_PARAM, text);
+    pairs.append(CHECKSUM_PARAM, &permalink::checksum(text));
     Some(clipboard::link_to(&String::from(pairs.to_string())))
 }
 
-/// The text in what stands behind `#`; `None`: the link was cut off or changed.
-pub(crate) fn linked(fragment: &str) -> Option<String> {
+/// Extracts the text from a URL fragment. Returns `None` if the link is truncated or corrupted.
+pub(crate) fn text_from_fragment(fragment: &str) -> Option<String> {
     let pairs = UrlSearchParams::new_with_str(fragment).ok()?;
-    pairs.get(NAME).filter(|text| pairs.get(CHECK) == Some(check(text)))
+    pairs
+        .get(TEXT_PARAM)
+        .filter(|text| pairs.get(CHECKSUM_PARAM) == Some(permalink::checksum(text)))
 }
 
-/// What [`Share`] is given.
+/// Properties for [`Share`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// The paste.
+    /// The reader's input.
     pub(super) input: Rc<Input>,
-    /// Which of its answers.
+    /// The index of the diagnosis to share.
     pub(super) shown: usize,
 }
 
-/// Makes the link, and shows all that it holds before it is copied.
+/// Builds the link, and shows its full contents before it is copied.
 #[component]
 pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
     let lang = *lang;
     let (open, replace) = (use_state(|| false), use_state(|| false));
-    let held = use_state_eq(|| None::<Option<String>>);
-    use_effect_with(open.then(|| (input.clone(), Question::Link { shown: *shown, replace: *replace })), {
-        let held = held.setter();
-        move |wanted| {
-            // A link with the real names must not be there to copy after the box was ticked.
-            held.set(None);
-            let stale = Rc::new(Cell::new(false));
-            if let Some((input, question)) = wanted.clone() {
-                let stale = stale.clone();
-                spawn_local(async move {
-                    let text = worker::ask(&input, &question).await;
-                    if !stale.get() {
-                        held.set(Some(text));
-                    }
-                });
+    let link_text = use_state_eq(|| None::<Option<String>>);
+    use_effect_with(
+        open.then(|| {
+            (
+                input.clone(),
+                WorkerRequest::Link {
+                    shown: *shown,
+                    replace: *replace,
+                },
+            )
+        }),
+        {
+            let link_text = link_text.setter();
+            move |request| {
+                // Clear the old link, so that one with real names cannot be copied after the box is
+                // checked.
+                link_text.set(None);
+                let stale = Rc::new(Cell::new(false));
+                if let Some((input, request)) = request.clone() {
+                    let stale = stale.clone();
+                    spawn_local(async move {
+                        let text = worker::send(&input, &request).await;
+                        if !stale.get() {
+                            link_text.set(Some(text));
+                        }
+                    });
+                }
+                move || stale.set(true)
             }
-            move || stale.set(true)
-        }
-    });
+        },
+    );
     let toggle = |state: &UseStateHandle<bool>| {
         let state = state.clone();
         move |_: MouseEvent| state.set(!*state)
@@ -86,12 +97,12 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
             if *open {
                 <div class="link">
                     <label><input type="checkbox" checked={*replace} onclick={toggle(&replace)} />{ Label::Replace.text(lang) }</label>
-                    if let Some(Some(text)) = &*held {
-                        <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={to(text).unwrap_or_default()} />
-                        <p>{ Label::LinkHolds.text(lang) }</p>
+                    if let Some(Some(text)) = &*link_text {
+                        <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={url_for(text).unwrap_or_default()} />
+                        <p>{ Label::LinkContents.text(lang) }</p>
                         <pre tabindex="0">{ text }</pre>
                     } else {
-                        <p>{ (if held.is_some() { Label::NoLink } else { Label::Reading }).text(lang) }</p>
+                        <p>{ (if link_text.is_some() { Label::NoLink } else { Label::Analyzing }).text(lang) }</p>
                     }
                 </div>
             }

@@ -1,4 +1,5 @@
-// Follows wasm-bindgen's script in the worker. The first message is the module; each later one is a question.
+// Appended to wasm-bindgen's script in the worker. The first message is the wasm module, and each
+// later one is a request.
 onmessage = ({ data: module }) => {
   onmessage = ({ data: [question, texts], ports: [port] }) => {
     let reply;

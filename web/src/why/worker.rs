@@ -1,19 +1,21 @@
-//! The page's side of the worker, and why nothing that is pasted can leave.
+//! The page's side of the worker, which guarantees that pasted text cannot leave the browser.
 //!
-//! All that the worker needs is fetched first. Then the document gets a content policy that allows no request,
-//! not even to its own server. Only then is the worker made, from a blob: one from an address would not inherit
-//! the policy. (Which is why this is not `yew-agent`: its workers fetch their own module.)
+//! Everything that the worker needs is fetched first. The document then gets a Content Security
+//! Policy that blocks all requests, even to its own origin. Only then is the worker created, from a
+//! blob, because a worker loaded from a URL would not inherit the policy. This rules out
+//! `yew-agent`, whose workers fetch their own module.
 
 use super::examples::EXAMPLES;
 use super::input::{Input, after_paint};
-use super::judge::{Judged, Question};
+use super::query::{Analysis, WorkerRequest};
 use gloo::utils::{document, head, window};
 use js_sys::{Array, Promise};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{
-    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url, Worker,
+    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url,
+    Worker,
 };
 use yew::platform::spawn_local;
 
@@ -25,31 +27,53 @@ thread_local! {
     static WORKER: Promise = future_to_promise(spawn());
 }
 
-/// Fetches the worker's files, so that the field works when the network has gone.
+/// Fetches the worker's files, so that the input keeps working offline.
 pub(crate) fn preload() {
-    // A failure is told when somebody pastes.
+    // A failure is reported when the reader pastes something.
     spawn_local(async { drop(JsFuture::from(FILES.with(Promise::clone)).await) });
 }
 
-/// Has an example answered, so that the first paste does not wait for the browser's compiler.
+/// Warms up the worker with an example, so that the first paste does not wait for WebAssembly
+/// compilation.
 pub(super) fn start() {
     spawn_local(async {
-        let input = Input { chunks: Vec::new(), typed: EXAMPLES[0].1.into() };
-        ask::<Judged>(&input, &Question::Answer { lang: String::new(), shown: 0 }).await;
+        let input = Input {
+            chunks: Vec::new(),
+            typed: EXAMPLES[0].1.into(),
+        };
+        send::<Analysis>(
+            &input,
+            &WorkerRequest::Answer {
+                lang: String::new(),
+                shown: 0,
+            },
+        )
+        .await;
     });
 }
 
-/// `None`: the worker could not be loaded, or could not read so much.
-pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question) -> Option<T> {
-    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
+/// Sends a request to the worker. Returns `None` if the worker failed to load or the input was too
+/// large for it.
+pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerRequest) -> Option<T> {
+    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone))
+        .await
+        .ok()?
+        .unchecked_into();
     if !input.chunks.is_empty() {
         after_paint().await;
     }
     let channel = MessageChannel::new().ok()?;
-    let reply = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
-    let texts: Array = input.chunks.iter().map(|chunk| &chunk.text).chain([&input.typed]).collect();
-    let message = Array::of2(&serde_json::to_string(question).ok()?.into(), &texts);
-    worker.post_message_with_transfer(&message, &Array::of1(&channel.port2())).ok()?;
+    let reply = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
+    let texts: Array = input
+        .chunks
+        .iter()
+        .map(|chunk| &chunk.text)
+        .chain([&input.typed])
+        .collect();
+    let message = Array::of2(&serde_json::to_string(request).ok()?.into(), &texts);
+    worker
+        .post_message_with_transfer(&message, &Array::of1(&channel.port2()))
+        .ok()?;
     let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
     channel.port1().close();
     serde_json::from_str(&reply.data().as_string()?).ok()
@@ -57,17 +81,25 @@ pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question)
 
 fn fetch(name: &'static str) -> Promise {
     future_to_promise(async move {
-        // Its name has no hash, and it must be of the same build as the page.
-        let fresh = RequestInit::new();
-        fresh.set_cache(RequestCache::NoCache);
-        let response: Response =
-            JsFuture::from(window().fetch_with_str_and_init(name, &fresh)).await?.unchecked_into();
-        if response.ok() { JsFuture::from(response.array_buffer()?).await } else { Err(name.into()) }
+        // The file name has no hash, so revalidate it: it must come from the same build as the
+        // page.
+        let init = RequestInit::new();
+        init.set_cache(RequestCache::NoCache);
+        let response: Response = JsFuture::from(window().fetch_with_str_and_init(name, &init))
+            .await?
+            .unchecked_into();
+        if response.ok() {
+            JsFuture::from(response.array_buffer()?).await
+        } else {
+            Err(name.into())
+        }
     })
 }
 
 async fn spawn() -> Result<JsValue, JsValue> {
-    let files: Array = JsFuture::from(FILES.with(Promise::clone)).await?.unchecked_into();
+    let files: Array = JsFuture::from(FILES.with(Promise::clone))
+        .await?
+        .unchecked_into();
     let policy = document().create_element("meta")?;
     policy.set_attribute("http-equiv", "Content-Security-Policy")?;
     policy.set_attribute("content", POLICY)?;

@@ -1,18 +1,18 @@
-//! The page of `tsunagu watch`.
+//! The web page of `tsunagu watch`.
 //!
-//! Whoever opens it runs the cluster and knows its names. They look for the top line, press the wait
-//! that is theirs, and can say afterwards who holds the disk, until when, and what to type.
+//! It is meant for cluster operators, who know their object names. They read the headline, click
+//! their stuck object, and learn what holds the disk, for how long, and which command to run.
 //!
-//! It is drawn here, with the lessons' components, and not in the browser: so the program is whole
-//! without a WebAssembly build, and of a large cluster only what is on the screen travels. All that
-//! is chosen stands in the address (`Route`); `watch.js` follows links and changes without reloading.
+//! The page is rendered on the server with the lessons' components. The binary therefore needs no
+//! WebAssembly build, and only the visible part of a large cluster is transferred. All view state
+//! is in the URL (`Route`); `watch.js` follows links and applies updates without reloading.
 
+mod diagnostics;
 mod nodes;
 mod page;
 mod route;
 mod server;
 mod timeline;
-mod waits;
 
 pub use server::Server;
-pub use timeline::clock;
+pub use timeline::format_time;

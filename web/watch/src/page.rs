@@ -1,24 +1,24 @@
-//! The whole page: what waits, then the time line, then the nodes.
+//! The page layout: the waiting objects, the timeline and the nodes.
 
+use crate::diagnostics::Waits;
 use crate::nodes::Nodes;
 use crate::route::Route;
-use crate::timeline::{History, Slider, clock};
-use crate::waits::Waits;
+use crate::timeline::{History, Slider, format_time};
 use std::rc::Rc;
 use std::sync::Arc;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
-use tsunagu_web::parts::Brand;
-use tsunagu_words::Lang;
-use tsunagu_words::watch::{self as words, Label};
+use tsunagu_ui::components::Brand;
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
-/// All that one rendering shows.
+/// The data for one render of the page.
 pub(crate) struct View {
     pub(crate) lang: Lang,
     pub(crate) route: Route,
     pub(crate) status: Status,
-    /// The moment that the route asks for.
+    /// The snapshot at the time that the route selects.
     pub(crate) snapshot: Arc<Snapshot>,
     pub(crate) source: Source,
     pub(crate) span: (Time, Time),
@@ -28,16 +28,30 @@ pub(crate) struct View {
 impl View {
     pub(crate) fn new(session: &Session, route: Route) -> View {
         let status = session.status().borrow().clone();
-        let snapshot = route.at.map_or_else(|| Arc::clone(&status.snapshot), |at| session.at(at));
+        let snapshot = route.at.map_or_else(
+            || Arc::clone(&status.snapshot),
+            |at| session.snapshot_at(at),
+        );
         let recording = session.recording();
-        let (source, span, transitions) =
-            (recording.source().clone(), recording.span(), recording.transitions().into());
-        View { lang: session.lang, route, status, snapshot, source, span, transitions }
+        let (source, span, transitions) = (
+            recording.source().clone(),
+            recording.span(),
+            recording.transitions().into(),
+        );
+        View {
+            lang: session.lang,
+            route,
+            status,
+            snapshot,
+            source,
+            span,
+            transitions,
+        }
     }
 
-    /// Whether it is the present, and time passes in it.
+    /// Returns whether the page shows the present state of a connected cluster.
     pub(crate) fn live(&self) -> bool {
-        self.route.follows() && self.status.connection == Connection::Live
+        self.route.follows_cluster() && self.status.connection == Connection::Live
     }
 }
 
@@ -62,10 +76,19 @@ pub(crate) async fn document(view: View) -> String {
 
 #[component]
 fn Page(ViewProps { view }: &ViewProps) -> Html {
-    let View { lang, source, snapshot, status, .. } = &**view;
+    let View {
+        lang,
+        source,
+        snapshot,
+        status,
+        ..
+    } = &**view;
     let lang = *lang;
     let headline = snapshot.headline(lang);
-    let scope = source.namespace.as_deref().unwrap_or(Label::AllNamespaces.text(lang));
+    let scope = source
+        .namespace
+        .as_deref()
+        .unwrap_or(Label::AllNamespaces.text(lang));
     html! {
         <html lang={lang.tag()}>
             <head>
@@ -78,7 +101,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                 <script type="module" src="watch.js"></script>
             </head>
             <body>
-                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
+                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows_cluster().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_i18n::Label::Copied.text(lang)}>
                     <header class="banner">
                         <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
@@ -88,11 +111,11 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                         <Slider view={view.clone()} />
                         <div role="status">
                             <p class="notice" id="stopped" hidden=true>{ Label::Stopped.text(lang) }</p>
-                            if let Connection::Lost(why) = &status.connection {
-                                <p class="notice" id="lost">{ words::lost(&clock(status.snapshot.at), why, lang) }</p>
+                            if let Connection::Lost(reason) = &status.connection {
+                                <p class="notice" id="lost">{ messages::disconnected(&format_time(status.snapshot.at), reason, lang) }</p>
                             }
                             if !source.forbidden.is_empty() {
-                                <p class="notice" id="forbidden">{ words::forbidden(&source.forbidden, lang) }</p>
+                                <p class="notice" id="forbidden">{ messages::forbidden(&source.forbidden, lang) }</p>
                             }
                             <h1 id="headline">{ headline }</h1>
                         </div>

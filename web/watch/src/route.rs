@@ -1,42 +1,47 @@
-//! What is looked at, as it stands in the address.
+//! The view state, as encoded in the URL.
 
 use serde::{Deserialize, Serialize};
 use tsunagu_live::Time;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Route {
-    /// A moment of the past; `None`: the present.
+    /// A time in the past, or `None` for the present.
     pub(crate) at: Option<Time>,
-    /// The wait that is open, as `namespace/kind/name`; `None`: the first.
+    /// The selected waiting object as `namespace/kind/name`, or `None` for the first.
     pub(crate) wait: Option<String>,
-    /// The way out of it that is tried.
-    pub(crate) way: Option<usize>,
-    /// How many waits are left out at the top of their list.
+    /// The index of the fix being previewed.
+    #[serde(rename = "way")]
+    pub(crate) fix: Option<usize>,
+    /// The number of waiting objects skipped at the top of the list.
     pub(crate) skip: Option<usize>,
-    /// The node that is open.
+    /// The expanded node.
     pub(crate) node: Option<String>,
-    /// What is tried on it.
-    pub(crate) what_if: Option<Trial>,
+    /// The action simulated on that node.
+    pub(crate) what_if: Option<WhatIfAction>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Trial {
+pub(crate) enum WhatIfAction {
     Drain,
     Lose,
     LoseZone,
 }
 
 impl Route {
-    /// Whether the page goes on with the cluster. A trial is about one moment, so it stops there.
-    pub(crate) fn follows(&self) -> bool {
+    /// Returns whether the page follows cluster updates. A what-if result applies to one point in
+    /// time, so it pauses them.
+    pub(crate) fn follows_cluster(&self) -> bool {
         self.at.is_none() && self.what_if.is_none()
     }
 
-    /// The address of the same, but for one change.
+    /// Returns the URL of this route with one change applied.
     pub(crate) fn with(&self, change: impl FnOnce(&mut Route)) -> String {
         let mut route = self.clone();
         change(&mut route);
-        format!("?{}", serde_urlencoded::to_string(route).unwrap_or_default())
+        format!(
+            "?{}",
+            serde_urlencoded::to_string(route).unwrap_or_default()
+        )
     }
 }

@@ -1,4 +1,4 @@
-//! Serves the page to the one who started the program, and to nobody else.
+//! Serves the page only to the user who started the process.
 
 use crate::page::{self, View};
 use crate::route::Route;
@@ -18,9 +18,9 @@ use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 use tokio::task::{LocalSet, spawn_blocking};
 use tsunagu_live::Session;
-use tsunagu_web::style::{PAGE_STYLE, STYLE};
+use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
 
-/// How long a request for the next change is held.
+/// How long a long-poll request waits for the next change.
 const LONG_POLL: Duration = Duration::from_secs(25);
 
 const HEADERS: [(&str, &str); 4] = [
@@ -28,13 +28,13 @@ const HEADERS: [(&str, &str); 4] = [
         "content-security-policy",
         "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; base-uri 'none'; frame-ancestors 'none'",
     ),
-    // The address is the secret.
+    // The URL contains the secret token.
     ("referrer-policy", "no-referrer"),
     ("cache-control", "no-store"),
     ("x-content-type-options", "nosniff"),
 ];
 
-/// A port of the loopback, and the token that opens it.
+/// A server on a loopback port, protected by a random token.
 pub struct Server {
     listener: TcpListener,
     token: String,
@@ -42,10 +42,10 @@ pub struct Server {
 }
 
 impl Server {
-    /// Takes a port; for 0, any that is free.
+    /// Binds to `port`, or to any free port if it is 0.
     ///
     /// # Errors
-    /// When it is in use.
+    /// Returns an error if the port is in use.
     pub async fn bind(port: u16) -> io::Result<Server> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
         let mut random = [0; 16];
@@ -57,49 +57,70 @@ impl Server {
         })
     }
 
-    /// What is opened in a browser.
+    /// Returns the URL to open in a browser.
     #[must_use]
-    pub fn address(&self) -> String {
+    pub fn url(&self) -> String {
         format!("http://127.0.0.1:{}/{}/", self.port, self.token)
     }
 
-    /// Answers for ever.
+    /// Serves requests indefinitely.
     ///
     /// # Errors
-    /// When the port is lost.
+    /// Returns an error if the listener fails.
     pub async fn serve(self, session: Arc<Session>) -> io::Result<()> {
-        let typed = |kind| [(header::CONTENT_TYPE, kind)];
-        let style = [STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
+        let content_type = |kind| [(header::CONTENT_TYPE, kind)];
+        let style = [BASE_STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
         let routes = Router::new()
             .route("/{token}/", get(page))
             .route("/{token}/recording.jsonl", get(recording))
-            .route("/{token}/watch.css", get((typed("text/css"), style)))
-            .route("/{token}/watch.js", get((typed("text/javascript"), include_str!("watch.js"))))
+            .route("/{token}/watch.css", get((content_type("text/css"), style)))
+            .route(
+                "/{token}/watch.js",
+                get((content_type("text/javascript"), include_str!("watch.js"))),
+            )
             .layer(from_fn_with_state((self.token, self.port), guard))
             .with_state(session);
         axum::serve(self.listener, routes).await
     }
 }
 
-/// The token keeps out other users of the machine; Host and Origin keep out other sites in the
-/// user's browser, also those whose name has come to mean 127.0.0.1.
-async fn guard(State((token, port)): State<(String, u16)>, request: Request, next: Next) -> Response {
-    let ours = |scheme: &str, value: &HeaderValue| {
-        ["127.0.0.1", "localhost"].iter().any(|host| *value == format!("{scheme}{host}:{port}"))
+/// Rejects unauthorized requests. The token keeps out other users of the machine. The Host and
+/// Origin checks keep out other sites in the user's browser, including those that use DNS rebinding
+/// to 127.0.0.1.
+async fn guard(
+    State((token, port)): State<(String, u16)>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let is_own_origin = |scheme: &str, value: &HeaderValue| {
+        ["127.0.0.1", "localhost"]
+            .iter()
+            .any(|host| *value == format!("{scheme}{host}:{port}"))
     };
-    let given = request.uri().path().split('/').nth(1).unwrap_or_default();
-    let allowed = request.headers().get(header::HOST).is_some_and(|host| ours("", host))
-        && request.headers().get(header::ORIGIN).is_none_or(|origin| ours("http://", origin))
-        && given.as_bytes().ct_eq(token.as_bytes()).into();
+    let request_token = request.uri().path().split('/').nth(1).unwrap_or_default();
+    let allowed = request
+        .headers()
+        .get(header::HOST)
+        .is_some_and(|host| is_own_origin("", host))
+        && request
+            .headers()
+            .get(header::ORIGIN)
+            .is_none_or(|origin| is_own_origin("http://", origin))
+        && request_token.as_bytes().ct_eq(token.as_bytes()).into();
     if !allowed {
-        return (StatusCode::FORBIDDEN, "Open the address that `tsunagu watch` printed.\n").into_response();
+        return (
+            StatusCode::FORBIDDEN,
+            "Open the URL that `tsunagu watch` printed.\n",
+        )
+            .into_response();
     }
     (HEADERS, next.run(request).await).into_response()
 }
 
 #[derive(Deserialize)]
 struct Poll {
-    /// The version that the browser has: the answer waits for another.
+    /// The version that the browser already has. The response is held until there is a different
+    /// one.
     after: Option<u64>,
 }
 
@@ -109,16 +130,26 @@ async fn page(
     Query(poll): Query<Poll>,
 ) -> Result<Html<String>, StatusCode> {
     let mut status = session.status();
-    let _ =
-        tokio::time::timeout(LONG_POLL, status.wait_for(|status| Some(status.version) != poll.after)).await;
-    // Playing the model takes a while, and Yew's components stay on one thread.
+    let _ = tokio::time::timeout(
+        LONG_POLL,
+        status.wait_for(|status| Some(status.version) != poll.after),
+    )
+    .await;
+    // Simulation is slow and Yew components are not `Send`, so render on a blocking thread.
     let render = move || {
-        Handle::current().block_on(LocalSet::new().run_until(page::document(View::new(&session, route))))
+        Handle::current()
+            .block_on(LocalSet::new().run_until(page::document(View::new(&session, route))))
     };
-    spawn_blocking(render).await.map(Html).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
+    spawn_blocking(render)
+        .await
+        .map(Html)
+        .map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)
 }
 
 async fn recording(State(session): State<Arc<Session>>) -> impl IntoResponse {
-    let saved = spawn_blocking(move || session.recording().save()).await;
-    ([(header::CONTENT_TYPE, "application/jsonl")], saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR))
+    let saved = spawn_blocking(move || session.recording().to_jsonl()).await;
+    (
+        [(header::CONTENT_TYPE, "application/jsonl")],
+        saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR),
+    )
 }

@@ -1,32 +1,40 @@
-//! Going back in time.
+//! The time slider and history, for viewing past states.
 
 use crate::page::ViewProps;
 use crate::route::Route;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
-use tsunagu_live::{Connection, Step, Time, Transition};
-use tsunagu_web::parts::{Icon, Shape};
-use tsunagu_words::watch::Label;
+use tsunagu_i18n::watch::Label;
+use tsunagu_live::{Connection, Time, Transition, TransitionKind};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
-/// How many transitions are listed.
-const LISTED: usize = 10;
+/// The maximum number of transitions listed.
+const MAX_LISTED_TRANSITIONS: usize = 10;
 
-/// The time of day on this machine.
+/// Formats a timestamp as the local time of day.
 #[must_use]
-pub fn clock(at: Time) -> String {
-    ZonedDateTime::new(Timestamp::from_millisecond(at).unwrap_or_default(), TimeZone::system())
-        .strftime("%T")
-        .to_string()
+pub fn format_time(at: Time) -> String {
+    ZonedDateTime::new(
+        Timestamp::from_millisecond(at).unwrap_or_default(),
+        TimeZone::system(),
+    )
+    .strftime("%T")
+    .to_string()
 }
 
-/// From the first moment to the last, with a mark where something began to wait.
+/// A slider over the whole recording, with a marker wherever an object started waiting.
 #[component]
 pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let (lang, (from, to), at) = (view.lang, view.span, view.snapshot.at);
     let seconds = |at: Time| (at - from + 999) / 1000;
-    let began = view.transitions.iter().filter(|one| one.step == Step::Began);
-    let marks: BTreeSet<Time> = began.map(|one| (one.at - from) * 200 / (to - from).max(1)).collect();
+    let started = view
+        .transitions
+        .iter()
+        .filter(|transition| transition.kind == TransitionKind::Began);
+    let marks: BTreeSet<Time> = started
+        .map(|transition| (transition.at - from) * 200 / (to - from).max(1))
+        .collect();
     let (state, back) = match view.status.connection {
         Connection::Live => (Label::Live, Label::ToLive),
         Connection::Lost(_) => (Label::Offline, Label::ToEnd),
@@ -34,7 +42,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     };
     html! {
         <div class="slider">
-            <time>{ clock(from) }</time>
+            <time>{ format_time(from) }</time>
             <div>
                 <svg aria-hidden="true">
                     { for marks.iter().map(|mark| html! { <circle cx={format!("{}%", *mark as f32 / 2.0)} cy="4" r="3" /> }) }
@@ -45,39 +53,48 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
                     max={seconds(to).to_string()}
                     value={seconds(view.route.at.map_or(to, |_| at)).to_string()}
                     data-from={from.to_string()}
-                    aria-label={Label::Moment.text(lang)}
-                    aria-valuetext={clock(at)}
+                    aria-label={Label::Time.text(lang)}
+                    aria-valuetext={format_time(at)}
                 />
             </div>
-            <time class="shown-at">{ clock(at) }</time>
-            <a class="pill" data-action="live" aria-current={view.route.follows().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.way) = (None, None, None))}>
-                { if view.route.follows() { state } else { back }.text(lang) }
+            <time class="shown-at">{ format_time(at) }</time>
+            <a class="pill" data-action="live" aria-current={view.route.follows_cluster().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.fix) = (None, None, None))}>
+                { if view.route.follows_cluster() { state } else { back }.text(lang) }
             </a>
         </div>
     }
 }
 
-/// What began and ceased to wait, the latest first. From the past one sees what is near it.
+/// Lists when objects started and stopped waiting, newest first. When viewing the past, it shows
+/// the transitions around that time.
 #[component]
 pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
     let lang = view.lang;
-    let past = view.transitions.partition_point(|one| one.at <= view.snapshot.at);
-    let end = (past + LISTED / 2).max(LISTED).min(view.transitions.len());
-    let row = |one: &Transition| {
+    let past = view
+        .transitions
+        .partition_point(|transition| transition.at <= view.snapshot.at);
+    let end = (past + MAX_LISTED_TRANSITIONS / 2)
+        .max(MAX_LISTED_TRANSITIONS)
+        .min(view.transitions.len());
+    let row = |transition: &Transition| {
         let to = |at| {
-            Route::default()
-                .with(|to| (to.at, to.wait) = (Some(at), Some(format!("{}/{}", one.namespace, one.object))))
+            Route::default().with(|to| {
+                (to.at, to.wait) = (
+                    Some(at),
+                    Some(format!("{}/{}", transition.namespace, transition.object)),
+                )
+            })
         };
-        let (shape, label, at) = match one.step {
-            Step::Began => (Shape::Clock, Label::Began, one.told),
-            Step::Changed => (Shape::Redo, Label::Changed, one.told),
-            Step::Ceased => (Shape::Check, Label::Ceased, one.at),
+        let (shape, label, at) = match transition.kind {
+            TransitionKind::Began => (Shape::Clock, Label::StartedWaiting, transition.reported_at),
+            TransitionKind::Changed => (Shape::Redo, Label::Changed, transition.reported_at),
+            TransitionKind::Ceased => (Shape::Check, Label::StoppedWaiting, transition.at),
         };
         html! {
             <li>
-                <a href={to(at)} data-top=""><time>{ clock(one.at) }</time><Icon {shape} /><span><b>{ &one.object }</b>{ " " }{ label.text(lang) }</span></a>
-                if one.step == Step::Began && one.at > view.span.0 {
-                    <a class="pill" data-action="before" data-top="" href={to(one.at - 2000)}>{ Label::Before.text(lang) }</a>
+                <a href={to(at)} data-top=""><time>{ format_time(transition.at) }</time><Icon {shape} /><span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span></a>
+                if transition.kind == TransitionKind::Began && transition.at > view.span.0 {
+                    <a class="pill" data-action="before" data-top="" href={to(transition.at - 2000)}>{ Label::Before.text(lang) }</a>
                 }
             </li>
         }
@@ -86,7 +103,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
         if end > 0 {
             <section id="history">
                 <h2>{ Label::History.text(lang) }</h2>
-                <ol>{ for view.transitions[..end].iter().rev().take(LISTED).map(row) }</ol>
+                <ol>{ for view.transitions[..end].iter().rev().take(MAX_LISTED_TRANSITIONS).map(row) }</ol>
             </section>
         }
     }

@@ -1,5 +1,5 @@
-// The server draws the page. This keeps it as the server would draw it now, and leaves alone what has not changed:
-// the focus, a selection, a disk that is on its way.
+// The server renders the page. This script patches the DOM to match the latest rendering and leaves
+// unchanged nodes alone, which preserves the focus, the selection and running animations.
 
 const page = document.querySelector(".watch");
 const slider = page.querySelector("input[type=range]");
@@ -8,7 +8,7 @@ let received = performance.now();
 let dragging = false;
 let scrubbing = null;
 
-/** Makes a node equal to another, in place. Children are matched by their id, else by their order. */
+/** Updates `old` in place to equal `fresh`. Children are matched by id, or else by order. */
 function patch(old, fresh) {
   if (old.isEqualNode(fresh) || (old === slider && (dragging || scrubbing))) return;
   if (old.nodeType === Node.TEXT_NODE) return void (old.data = fresh.data);
@@ -17,17 +17,17 @@ function patch(old, fresh) {
   if (old === slider) slider.value = slider.defaultValue;
   const unused = [...old.childNodes];
   const children = [...fresh.childNodes].map((child) => {
-    const at = unused.findIndex((one) => one.nodeName === child.nodeName && one.id === child.id);
-    if (at < 0) return child;
-    patch(unused[at], child);
-    return unused.splice(at, 1)[0];
+    const index = unused.findIndex((node) => node.nodeName === child.nodeName && node.id === child.id);
+    if (index < 0) return child;
+    patch(unused[index], child);
+    return unused.splice(index, 1)[0];
   });
   unused.forEach((child) => child.remove());
-  children.forEach((child, at) => old.childNodes[at] === child || old.insertBefore(child, old.childNodes[at] ?? null));
+  children.forEach((child, index) => old.childNodes[index] === child || old.insertBefore(child, old.childNodes[index] ?? null));
 }
 
-/** Shows what the address asks for; if that is the present, also each change of it. */
-async function follow(shown = () => {}) {
+/** Renders the view that the URL selects. If that is the live view, keeps it up to date. */
+async function follow(onRendered = () => {}) {
   following.abort();
   const { signal } = (following = new AbortController());
   const query = new URLSearchParams(location.search);
@@ -39,7 +39,7 @@ async function follow(shown = () => {}) {
       patch(page, fresh.querySelector(".watch"));
       document.title = fresh.title;
       received = performance.now();
-      if (!query.has("after")) shown();
+      if (!query.has("after")) onRendered();
       query.set("after", page.dataset.version);
     } while (page.dataset.follows === "true");
   } catch {
@@ -55,10 +55,10 @@ page.addEventListener("click", async (event) => {
   if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
     history.pushState(null, "", link.href);
-    const look = "top" in link.dataset ? ".banner" : link.closest("#nodes") ? ".node.open" : null;
+    const scrollTarget = "top" in link.dataset ? ".banner" : link.closest("#nodes") ? ".node.open" : null;
     follow(() => {
       if (link.isConnected) link.focus({ preventScroll: true });
-      if (look) page.querySelector(look)?.scrollIntoView({ block: "nearest" });
+      if (scrollTarget) page.querySelector(scrollTarget)?.scrollIntoView({ block: "nearest" });
     });
   }
   const copy = event.target.closest('[data-action="copy-command"]');
@@ -69,7 +69,7 @@ page.addEventListener("click", async (event) => {
 });
 
 slider.addEventListener("input", () => {
-  // A drag passes hundreds of moments.
+  // Throttle requests, because one drag fires hundreds of events.
   scrubbing ??= setTimeout(() => {
     scrubbing = null;
     const query = new URLSearchParams(location.search);
@@ -87,8 +87,8 @@ addEventListener("popstate", () => follow());
 setInterval(() => {
   if (page.dataset.live !== "true") return;
   for (const clock of page.querySelectorAll("[data-seconds]")) {
-    const left = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - received) / 1000));
-    clock.textContent = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
+    const remaining = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - received) / 1000));
+    clock.textContent = `${Math.floor(remaining / 60)}:${String(remaining % 60).padStart(2, "0")}`;
   }
 }, 250);
 

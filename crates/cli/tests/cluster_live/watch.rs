@@ -1,6 +1,6 @@
-//! `watch` through a connection that breaks.
+//! Tests `watch` over a connection that gets interrupted.
 
-use crate::{LAB, Site, eventually, support};
+use crate::{LAB, TestEnv, eventually, support};
 use serde_json::Value::Null;
 use std::fs::{self, File};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -8,33 +8,38 @@ use std::process::{Child, Command};
 use std::sync::{Arc, Mutex};
 use std::{io, thread};
 
-/// The connections of a relay; `None` while it lets none through.
-type Wires = Arc<Mutex<Option<Vec<TcpStream>>>>;
+/// The open connections of the proxy, or `None` while it drops all connections.
+type Connections = Arc<Mutex<Option<Vec<TcpStream>>>>;
 
-fn relay(to: String) -> (String, Wires) {
-    let (listener, wires) =
-        (TcpListener::bind("127.0.0.1:0").unwrap(), Arc::new(Mutex::new(Some(Vec::new()))));
-    let made = (listener.local_addr().unwrap().to_string(), Arc::clone(&wires));
+fn start_proxy(to: String) -> (String, Connections) {
+    let (listener, connections) = (
+        TcpListener::bind("127.0.0.1:0").unwrap(),
+        Arc::new(Mutex::new(Some(Vec::new()))),
+    );
+    let proxy = (
+        listener.local_addr().unwrap().to_string(),
+        Arc::clone(&connections),
+    );
     thread::spawn(move || {
-        for near in listener.incoming().flatten() {
-            if let Some(wires) = &mut *wires.lock().unwrap() {
-                let far = TcpStream::connect(&to).unwrap();
-                for [mut from, mut to] in
-                    [[&near, &far], [&far, &near]].map(|ends| ends.map(|end| end.try_clone().unwrap()))
+        for client in listener.incoming().flatten() {
+            if let Some(connections) = &mut *connections.lock().unwrap() {
+                let upstream = TcpStream::connect(&to).unwrap();
+                for [mut from, mut to] in [[&client, &upstream], [&upstream, &client]]
+                    .map(|streams| streams.map(|stream| stream.try_clone().unwrap()))
                 {
                     thread::spawn(move || io::copy(&mut from, &mut to));
                 }
-                wires.push(near);
+                connections.push(client);
             }
         }
     });
-    made
+    proxy
 }
 
-/// Does not outlive a test that fails.
-struct Running(Child);
+/// Kills the child process on drop, so that it does not outlive a failed test.
+struct KillOnDrop(Child);
 
-impl Drop for Running {
+impl Drop for KillOnDrop {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -43,40 +48,83 @@ impl Drop for Running {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn what_ended_while_the_connection_was_lost_is_told_and_saved() {
-    let site = Site::new("watched");
-    site.workload("Deployment", "web", Null, Null);
+fn recovery_during_a_disconnect_is_reported_and_saved() {
+    let env = TestEnv::new("watched");
+    env.workload("Deployment", "web", Null, Null);
     let [kubeconfig, log, saved] =
         ["relayed", "watch.log", "saved.jsonl"].map(|name| LAB.kubeconfig().with_file_name(name));
-    let server =
-        site.kubectl("config view -o jsonpath={.clusters[0].cluster.server}").replace("https://", "");
-    let (address, wires) = relay(server.clone());
-    fs::write(&kubeconfig, fs::read_to_string(LAB.kubeconfig()).unwrap().replace(&server, &address)).unwrap();
+    let server = env
+        .kubectl("config view -o jsonpath={.clusters[0].cluster.server}")
+        .replace("https://", "");
+    let (address, connections) = start_proxy(server.clone());
+    fs::write(
+        &kubeconfig,
+        fs::read_to_string(LAB.kubeconfig())
+            .unwrap()
+            .replace(&server, &address),
+    )
+    .unwrap();
     let file = File::create(&log).unwrap();
-    let mut program =
-        support::program(&["watch", "--plain", "-n", &site.name, "--save", saved.to_str().unwrap()]);
-    let mut watch = Running(
-        program.env("KUBECONFIG", kubeconfig).stdout(file.try_clone().unwrap()).stderr(file).spawn().unwrap(),
+    let mut command = support::cli(&[
+        "watch",
+        "--plain",
+        "-n",
+        &env.name,
+        "--save",
+        saved.to_str().unwrap(),
+    ]);
+    let mut watch = KillOnDrop(
+        command
+            .env("KUBECONFIG", kubeconfig)
+            .stdout(file.try_clone().unwrap())
+            .stderr(file)
+            .spawn()
+            .unwrap(),
     );
-    let prints = |text: &str| {
+    let wait_for_output = |text: &str| {
         eventually(|| {
-            fs::read_to_string(&log).map(|all| if all.contains(text) { Ok(all) } else { Err(all) }).unwrap()
+            fs::read_to_string(&log)
+                .map(|output| {
+                    if output.contains(text) {
+                        Ok(output)
+                    } else {
+                        Err(output)
+                    }
+                })
+                .unwrap()
         })
     };
 
-    prints("Nothing waits");
-    site.kubectl("set image deployment/web app=app:2");
-    prints("This does not end by itself");
-    wires.lock().unwrap().take().unwrap().iter().for_each(|wire| _ = wire.shutdown(Shutdown::Both));
-    prints("No connection");
-    site.kubectl("delete deployment web --cascade=foreground");
-    *wires.lock().unwrap() = Some(Vec::new());
-    prints("Connected");
-    let printed = prints("waits no longer");
+    wait_for_output("Nothing is waiting");
+    env.kubectl("set image deployment/web app=app:2");
+    wait_for_output("This will not recover without action");
+    connections
+        .lock()
+        .unwrap()
+        .take()
+        .unwrap()
+        .iter()
+        .for_each(|connection| _ = connection.shutdown(Shutdown::Both));
+    wait_for_output("No connection");
+    env.kubectl("delete deployment web --cascade=foreground");
+    *connections.lock().unwrap() = Some(Vec::new());
+    wait_for_output("Connected");
+    let printed = wait_for_output("stopped waiting");
 
-    Command::new("sh").args(["-c", &format!("kill {}", watch.0.id())]).status().unwrap();
+    Command::new("sh")
+        .args(["-c", &format!("kill {}", watch.0.id())])
+        .status()
+        .unwrap();
     assert!(watch.0.wait().unwrap().success());
-    let again = support::program(&["watch", "--plain", saved.to_str().unwrap()]).output().unwrap();
-    let told: Vec<&str> = printed.lines().filter(|line| line.contains(" watched pod/")).collect();
-    assert_eq!(support::out(&again).lines().collect::<Vec<_>>(), told);
+    let replayed = support::cli(&["watch", "--plain", saved.to_str().unwrap()])
+        .output()
+        .unwrap();
+    let transitions: Vec<&str> = printed
+        .lines()
+        .filter(|line| line.contains(" watched pod/"))
+        .collect();
+    assert_eq!(
+        support::out(&replayed).lines().collect::<Vec<_>>(),
+        transitions
+    );
 }

@@ -1,56 +1,75 @@
-//! Each verb is asked, and then done. With `--nocapture` the rows of the table in `docs/watch.md` are printed.
+//! Predicts each action with `what-if` and then performs it. With `--nocapture`, prints the rows of
+//! the table in `docs/watch.md`.
 
-use crate::{LAB, Site, eventually, on, shared, support};
+use crate::{LAB, TestEnv, eventually, on_node, shared, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use tsunagu_lab::Power;
 
-/// How long what is said never to run is watched, after all else has settled.
-const WATCHED: Duration = Duration::from_secs(25);
+/// How long a pod that is predicted never to run is observed after everything else has settled.
+const OBSERVATION_PERIOD: Duration = Duration::from_secs(25);
 
-/// `web` of `web-0` and of `web-5d7f-x2x`.
+/// Returns the app of a pod name: `web` for both `web-0` and `web-5d7f-x2x`.
 fn app(pod: &Value) -> String {
     pod.as_str().unwrap().split('-').next().unwrap().into()
 }
 
-impl Site {
-    /// The apps of the pods that are Ready, by uid.
+impl TestEnv {
+    /// Returns the app of each Ready pod, by UID.
     fn ready(&self) -> BTreeMap<String, String> {
         let pods: Value = serde_json::from_str(&self.kubectl("get pods -o json")).unwrap();
         let ready = |pod: &&Value| {
             let mut conditions = pod["status"]["conditions"].as_array().into_iter().flatten();
-            conditions.any(|one| one["type"] == "Ready" && one["status"] == "True")
+            conditions
+                .any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
                 && pod["metadata"]["deletionTimestamp"].is_null()
         };
         let pods = pods["items"].as_array().unwrap().iter().filter(ready);
-        pods.map(|pod| (pod["metadata"]["uid"].to_string(), app(&pod["metadata"]["name"]))).collect()
+        pods.map(|pod| {
+            (
+                pod["metadata"]["uid"].to_string(),
+                app(&pod["metadata"]["name"]),
+            )
+        })
+        .collect()
     }
 
-    /// What it says is `expected`, and is what happens: to the pods that it names, and to no others.
+    /// Asserts that the prediction equals `expected`, that it comes true for the pods it names, and
+    /// that no other pod is affected.
     fn compare(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
-        let (said, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
-        let pods = said["pods"].as_array().unwrap();
-        let short: Vec<String> = pods
+        let (predicted, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
+        let pods = predicted["pods"].as_array().unwrap();
+        let summary: Vec<String> = pods
             .iter()
             .map(|pod| format!("{} {}", app(&pod["pod"]), pod["runs"].as_str().unwrap()))
             .collect();
-        assert_eq!(short, expected, "{said:#}");
+        assert_eq!(summary, expected, "{predicted:#}");
         let never = pods.iter().any(|pod| pod["runs"] == "never");
         assert_eq!(support::code(&output), i32::from(never));
 
-        let (before, began, mut came) = (self.ready(), Instant::now(), BTreeMap::new());
+        let (before, start, mut ready_after) = (self.ready(), Instant::now(), BTreeMap::new());
         act();
         let mut settled = None;
         let now = eventually(|| {
             let now = self.ready();
             for (_, app) in now.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
-                came.entry(app.clone()).or_insert(began.elapsed().as_secs());
+                ready_after
+                    .entry(app.clone())
+                    .or_insert(start.elapsed().as_secs());
             }
-            let all = pods.iter().all(|pod| pod["runs"] == "never" || came.contains_key(&app(&pod["pod"])));
-            let done = all && (!never || settled.get_or_insert_with(Instant::now).elapsed() > WATCHED);
-            if done { Ok(now) } else { Err(format!("{verb}: only {came:?} of {said:#}")) }
+            let all_ready = pods
+                .iter()
+                .all(|pod| pod["runs"] == "never" || ready_after.contains_key(&app(&pod["pod"])));
+            let done = all_ready
+                && (!never
+                    || settled.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
+            if done {
+                Ok(now)
+            } else {
+                Err(format!("{verb}: only {ready_after:?} of {predicted:#}"))
+            }
         });
         for (uid, name) in &before {
             assert!(
@@ -60,14 +79,19 @@ impl Site {
         }
         for pod in pods {
             let name = app(&pod["pod"]);
-            assert_eq!(came.contains_key(&name), pod["runs"] == "yes", "{verb}: {pod}");
-            let said = pod["within"]
-                .as_array()
-                .map_or("never".into(), |span| format!("{} to {} s", span[0], span[1]));
-            let real = came
-                .get(&name)
-                .map_or(format!("not after {} s", began.elapsed().as_secs()), |after| format!("{after} s"));
-            println!("| `{verb}` | {name} | {said} | {real} |");
+            assert_eq!(
+                ready_after.contains_key(&name),
+                pod["runs"] == "yes",
+                "{verb}: {pod}"
+            );
+            let predicted = pod["within"].as_array().map_or("never".into(), |span| {
+                format!("{} to {} s", span[0], span[1])
+            });
+            let actual = ready_after.get(&name).map_or(
+                format!("not after {} s", start.elapsed().as_secs()),
+                |after| format!("{after} s"),
+            );
+            println!("| `{verb}` | {name} | {predicted} | {actual} |");
         }
     }
 }
@@ -75,69 +99,87 @@ impl Site {
 #[test]
 #[ignore = "needs a control plane"]
 fn drain() {
-    let site = Site::new("drain");
-    site.on_a(|| {
-        site.claim("bare", Null);
-        site.pod("bare", "bare", Null);
-        site.workload("Deployment", "web", Null, Null);
-        site.workload("StatefulSet", "db", Null, Null);
+    let env = TestEnv::new("drain");
+    env.on_a(|| {
+        env.claim("bare", Null);
+        env.pod("bare", "bare", Null);
+        env.workload("Deployment", "web", Null, Null);
+        env.workload("StatefulSet", "db", Null, Null);
     });
-    site.workload("Deployment", "pinned", Null, on(&site.a));
-    site.compare("drain drain-a --force", &["bare never", "pinned never", "db yes", "web yes"], || {
-        site.kubectl("drain drain-a --force");
-    });
+    env.workload("Deployment", "pinned", Null, on_node(&env.a));
+    env.compare(
+        "drain drain-a --force",
+        &["bare never", "pinned never", "db yes", "web yes"],
+        || {
+            env.kubectl("drain drain-a --force");
+        },
+    );
 }
 
 #[test]
 #[ignore = "needs a control plane"]
 fn cordon_and_delete() {
-    let site = Site::new("cordon");
-    site.on_a(|| site.workload("StatefulSet", "db", Null, Null));
-    site.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
-    site.compare("delete pod/db-0", &["db yes"], || _ = site.kubectl("delete pod db-0"));
-    assert_eq!(site.tsunagu(LAB.kubeconfig(), "what-if cordon cordon-a").0["stranded"][0]["pod"], "db-0");
-    site.compare("cordon cordon-a", &[], || _ = site.kubectl("cordon cordon-a"));
-    site.compare("delete pod/db-0", &["db never"], || _ = site.kubectl("delete pod db-0"));
+    let env = TestEnv::new("cordon");
+    env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
+    env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
+    env.compare("delete pod/db-0", &["db yes"], || {
+        _ = env.kubectl("delete pod db-0")
+    });
+    assert_eq!(
+        env.tsunagu(LAB.kubeconfig(), "what-if cordon cordon-a").0["stranded"][0]["pod"],
+        "db-0"
+    );
+    env.compare("cordon cordon-a", &[], || {
+        _ = env.kubectl("cordon cordon-a")
+    });
+    env.compare("delete pod/db-0", &["db never"], || {
+        _ = env.kubectl("delete pod db-0")
+    });
 }
 
 #[test]
 #[ignore = "needs a control plane"]
 fn scale() {
-    let site = Site::new("scale");
-    site.workload("Deployment", "web", Null, Null);
-    site.workload("StatefulSet", "db", Null, Null);
-    for (verb, expected) in
-        [("scale statefulset/db --replicas=2", "db yes"), ("scale deployment/web --replicas=2", "web never")]
-    {
-        site.compare(verb, &[expected], || _ = site.kubectl(verb));
+    let env = TestEnv::new("scale");
+    env.workload("Deployment", "web", Null, Null);
+    env.workload("StatefulSet", "db", Null, Null);
+    for (verb, expected) in [
+        ("scale statefulset/db --replicas=2", "db yes"),
+        ("scale deployment/web --replicas=2", "web never"),
+    ] {
+        env.compare(verb, &[expected], || _ = env.kubectl(verb));
     }
 }
 
 #[test]
 #[ignore = "needs a control plane"]
-fn lose_a_node() {
-    let site = Site::new("lose");
-    site.on_a(|| {
-        site.workload("Deployment", "web", Null, Null);
-        site.workload("Deployment", "files", shared(), Null);
-        site.workload("StatefulSet", "db", Null, Null);
+fn slow_lose_a_node() {
+    let env = TestEnv::new("lose");
+    env.on_a(|| {
+        env.workload("Deployment", "web", Null, Null);
+        env.workload("Deployment", "files", shared(), Null);
+        env.workload("StatefulSet", "db", Null, Null);
     });
-    site.compare("lose lose-a", &["db never", "web never", "files yes"], || {
-        LAB.switch(&site.a, Power::Off).unwrap()
-    });
+    env.compare(
+        "lose lose-a",
+        &["db never", "web never", "files yes"],
+        || LAB.set_power(&env.a, Power::Off).unwrap(),
+    );
 }
 
 #[test]
 #[ignore = "needs a control plane"]
-fn lose_a_zone() {
-    let site = Site::new("east");
-    site.kubectl("label node east-a east-b pool=wide");
+fn slow_lose_a_zone() {
+    let env = TestEnv::new("east");
+    env.kubectl("label node east-a east-b pool=wide");
     let wide = || json!({"nodeSelector": {"pool": "wide"}});
-    site.workload("Deployment", "web", Null, wide());
-    site.workload("Deployment", "files", shared(), wide());
+    env.workload("Deployment", "web", Null, wide());
+    env.workload("Deployment", "files", shared(), wide());
     LAB.add_node("west-a", "west").unwrap();
-    site.kubectl("label node west-a pool=wide");
-    site.compare("lose zone east", &["web never", "files yes"], || {
-        [&site.a, &site.b].into_iter().for_each(|node| LAB.switch(node, Power::Off).unwrap());
+    env.kubectl("label node west-a pool=wide");
+    env.compare("lose zone east", &["web never", "files yes"], || {
+        [&env.a, &env.b]
+            .into_iter()
+            .for_each(|node| LAB.set_power(node, Power::Off).unwrap());
     });
 }

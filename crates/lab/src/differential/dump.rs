@@ -2,7 +2,7 @@
 
 use super::cluster::{Cluster, NAMESPACED};
 use super::state::State;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use anyhow::Result;
 use k8s_openapi::jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
@@ -13,16 +13,29 @@ const AGE: SignedDuration = SignedDuration::from_mins(15);
 const RETRIES: u64 = 3;
 
 pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
-    use Kind::{Attachment, Class, CsiDriver, CsiNode, Event, Node, PriorityClass, Volume};
-    let global = [Node, Volume, Attachment, Class, CsiNode, CsiDriver, PriorityClass].map(|kind| (kind, ""));
-    let namespaced = NAMESPACED.into_iter().chain([Event]).map(|kind| (kind, cluster.namespace.as_str()));
+    use Kind::{Attachment, CsiDriver, CsiNode, Event, Node, PriorityClass, StorageClass, Volume};
+    let global = [
+        Node,
+        Volume,
+        Attachment,
+        StorageClass,
+        CsiNode,
+        CsiDriver,
+        PriorityClass,
+    ]
+    .map(|kind| (kind, ""));
+    let namespaced = NAMESPACED
+        .into_iter()
+        .chain([Event])
+        .map(|kind| (kind, cluster.namespace.as_str()));
     let mut items = Vec::new();
     for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
         items.extend(cluster.list(kind, namespace)?);
     }
-    // The lab's switches would give the fault away.
-    for annotations in
-        items.iter_mut().filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
+    // Remove the lab's fault injection annotations, which would reveal the fault.
+    for annotations in items
+        .iter_mut()
+        .filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
     {
         annotations.retain(|key, _| !key.starts_with("lab/"));
     }
@@ -30,11 +43,14 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
 }
 
 pub(super) fn to_json(items: &[Value]) -> String {
-    format!("{:#}\n", json!({"apiVersion": "v1", "kind": "List", "items": items}))
+    format!(
+        "{:#}\n",
+        json!({"apiVersion": "v1", "kind": "List", "items": items})
+    )
 }
 
-/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp is
-/// older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
+/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp
+/// is older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
 pub(super) fn age(items: &mut [Value], state: &State) {
     let now = format!("{:.0}", Timestamp::now());
     for item in items {
@@ -43,7 +59,10 @@ pub(super) fn age(items: &mut [Value], state: &State) {
             item["lastTimestamp"] = now.as_str().into();
             item["count"] = (item["count"].as_u64().unwrap_or(1) + RETRIES).into();
         } else if item["kind"] == "Node" {
-            let conditions = item["status"]["conditions"].as_array_mut().into_iter().flatten();
+            let conditions = item["status"]["conditions"]
+                .as_array_mut()
+                .into_iter()
+                .flatten();
             for condition in conditions.filter(|condition| condition["status"] != "Unknown") {
                 condition["lastHeartbeatTime"] = now.as_str().into();
             }
@@ -53,18 +72,23 @@ pub(super) fn age(items: &mut [Value], state: &State) {
 
 /// Whether this is a warning that has been repeated, about an object that is still stuck.
 fn recurs(event: &Value, state: &State) -> bool {
-    let about = &event["involvedObject"];
-    let find = |kind| state.all(kind).find(|object| about["uid"] == object.uid);
+    let involved = &event["involvedObject"];
+    let find = |kind| state.all(kind).find(|object| involved["uid"] == object.uid);
     event["type"] == "Warning"
         && (event["count"].as_u64() > Some(1)
-            || event["message"].text().starts_with("(combined from similar events)"))
-        && match about["kind"].text() {
-            "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.is("Ready") && !pod.terminating()),
+            || event["message"]
+                .text()
+                .starts_with("(combined from similar events)"))
+        && match involved["kind"].text() {
+            "Pod" => {
+                find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.terminating())
+            }
             "PersistentVolumeClaim" => {
                 find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
             }
             _ => state.apps().iter().any(|app| {
-                about["name"].text().starts_with(app) && state.pods(app).count() < state.desired(app)
+                involved["name"].text().starts_with(app)
+                    && state.pods(app).count() < state.desired(app)
             }),
         }
 }
@@ -74,7 +98,10 @@ fn backdate(value: &mut Value) {
         Value::Array(items) => items.iter_mut().for_each(backdate),
         Value::Object(fields) => fields.values_mut().for_each(backdate),
         Value::String(text) => {
-            if let Ok(time) = text.parse::<Timestamp>().and_then(|time| time.checked_sub(AGE)) {
+            if let Ok(time) = text
+                .parse::<Timestamp>()
+                .and_then(|time| time.checked_sub(AGE))
+            {
                 *text = time.to_string();
             }
         }

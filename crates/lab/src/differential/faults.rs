@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::generate::{self, Random, Workload};
 use super::state::{State, app, claim_names};
-use crate::api::{Json, Kind, now};
+use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use crate::{Call, Power};
 use anyhow::Result;
@@ -76,23 +76,50 @@ impl Fault {
         }
     }
 
-    /// Injects the fault near a scheduled pod with a PVC. With `trigger`, also deletes that pod where the
-    /// fault would otherwise stay latent.
-    pub(super) fn inject(self, cluster: &mut Cluster<'_>, random: &mut Random, trigger: bool) -> Result<()> {
+    /// Injects the fault near a scheduled pod with a PVC. With `trigger`, also deletes that pod
+    /// where the fault would otherwise stay latent.
+    pub(super) fn inject(
+        self,
+        cluster: &mut Cluster<'_>,
+        random: &mut Random,
+        trigger: bool,
+    ) -> Result<()> {
         let state = cluster.state();
         let candidates = state.all(Kind::Pod).filter_map(|pod| {
-            let workload = state.workload(app(pod)).filter(|workload| workload.key.kind != Kind::Job)?;
-            Some((pod, workload, state.node_of(pod)?, state.get(Kind::Claim, claim_names(pod).next()?)?))
+            let workload = state
+                .workload(app(pod))
+                .filter(|workload| workload.key.kind != Kind::Job)?;
+            Some((
+                pod,
+                workload,
+                state.node_of(pod)?,
+                state.get(Kind::Claim, claim_names(pod).next()?)?,
+            ))
         });
-        let Some((pod, workload, node, claim)) = random.choose(candidates) else { return Ok(()) };
+        let Some((pod, workload, node, claim)) = random.choose(candidates) else {
+            return Ok(());
+        };
         let others = || state.all(Kind::Node).filter(|other| other.uid != node.uid);
         let same_zone = others().find(|other| other.label(ZONE) == node.label(ZONE));
         let same_zone = same_zone.filter(|_| !matches!(self, Rollout | TemplateDrift));
         let other_node = random.choose(others()).unwrap_or(node);
-        let other_node = if random.percent(70) { same_zone.unwrap_or(other_node) } else { other_node };
+        let other_node = if random.percent(70) {
+            same_zone.unwrap_or(other_node)
+        } else {
+            other_node
+        };
         cluster.log(format!("fault {self:?} at {}", pod.name()));
-        Injection { cluster, random, state: &state, pod, workload, node, other_node, claim }
-            .apply(self, trigger)
+        Injection {
+            cluster,
+            random,
+            state: &state,
+            pod,
+            workload,
+            node,
+            other_node,
+            claim,
+        }
+        .apply(self, trigger)
     }
 }
 
@@ -110,7 +137,7 @@ struct Injection<'a, 'lab> {
 impl Injection<'_, '_> {
     fn apply(mut self, fault: Fault, trigger: bool) -> Result<()> {
         match fault {
-            NodeDown => self.cluster.switch(self.node.name(), self.random.pick([Power::Off, Power::Off, Power::Disconnected])),
+            NodeDown => self.cluster.set_power(self.node.name(), self.random.pick([Power::Off, Power::Off, Power::Disconnected])),
             Cordon => self.patch_nodes(trigger, |_| json!({"unschedulable": true})),
             Taint => self.patch_nodes(trigger, |node| {
                 let others = node.spec["taints"].items().filter(|taint| taint["key"] != "maintenance").cloned();
@@ -126,7 +153,12 @@ impl Injection<'_, '_> {
             DriverError => self.driver_error(),
             UnboundClaim => self.unbound_claim(),
         }?;
-        if trigger && matches!(fault, Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError) {
+        if trigger
+            && matches!(
+                fault,
+                Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError
+            )
+        {
             self.cluster.settle()?;
             self.cluster.delete(&self.pod.key)?;
         }
@@ -135,16 +167,21 @@ impl Injection<'_, '_> {
 
     fn patch_nodes(&mut self, whole_zone: bool, spec: fn(&Object) -> Value) -> Result<()> {
         let nodes = match whole_zone {
-            true => {
-                self.state.all(Kind::Node).filter(|node| node.label(ZONE) == self.node.label(ZONE)).collect()
-            }
+            true => self
+                .state
+                .all(Kind::Node)
+                .filter(|node| node.label(ZONE) == self.node.label(ZONE))
+                .collect(),
             false => vec![self.random.pick([self.node, self.other_node])],
         };
-        nodes.into_iter().try_for_each(|node| self.cluster.patch(&node.key, json!({"spec": spec(node)})))
+        nodes
+            .into_iter()
+            .try_for_each(|node| self.cluster.patch(&node.key, json!({"spec": spec(node)})))
     }
 
     fn patch_workload(&mut self, spec: Value) -> Result<()> {
-        self.cluster.patch(&self.workload.key, json!({"spec": spec}))
+        self.cluster
+            .patch(&self.workload.key, json!({"spec": spec}))
     }
 
     fn node_selector(&mut self) -> Value {
@@ -165,10 +202,11 @@ impl Injection<'_, '_> {
     }
 
     fn template_drift(&mut self) -> Result<()> {
-        let resources =
-            json!({"requests": {"cpu": self.random.pick(["1", "3", "6"])}, "limits": {"cpu": null}});
-        let changes =
-            [self.node_selector(), json!({"containers": [{"name": "app", "resources": resources}]})];
+        let resources = json!({"requests": {"cpu": self.random.pick(["1", "3", "6"])}, "limits": {"cpu": null}});
+        let changes = [
+            self.node_selector(),
+            json!({"containers": [{"name": "app", "resources": resources}]}),
+        ];
         let mut spec = match (self.workload.key.kind, self.random.percent(75)) {
             (Kind::Deployment, _) => json!({"paused": true}),
             (_, true) => json!({"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}),
@@ -197,12 +235,27 @@ impl Injection<'_, '_> {
         ))
     }
 
-    fn add_workload(&mut self, kind: Kind, name: &str, pod: Value, claim: Option<Value>) -> Result<()> {
+    fn add_workload(
+        &mut self,
+        kind: Kind,
+        name: &str,
+        pod: Value,
+        claim: Option<Value>,
+    ) -> Result<()> {
         if self.state.apps().contains(name) {
             return Ok(());
         }
-        let manifests = Workload { kind, name, replicas: 1, pod, claim }.manifests(self.random);
-        manifests.into_iter().try_for_each(|manifest| self.cluster.create(manifest))
+        let manifests = Workload {
+            kind,
+            name,
+            replicas: 1,
+            pod,
+            claim,
+        }
+        .manifests(self.random);
+        manifests
+            .into_iter()
+            .try_for_each(|manifest| self.cluster.create(manifest))
     }
 
     fn pod_on_other_node(&self) -> Value {
@@ -214,7 +267,8 @@ impl Injection<'_, '_> {
     fn fill_node(&mut self) -> Result<()> {
         let cores: u32 = self.other_node.status["capacity"]["cpu"].text().parse()?;
         let mut pod = self.pod_on_other_node();
-        pod["containers"][0]["resources"]["requests"]["cpu"] = format!("{}m", cores * 1000 - 600).into();
+        pod["containers"][0]["resources"]["requests"]["cpu"] =
+            format!("{}m", cores * 1000 - 600).into();
         self.add_workload(Kind::Deployment, "filler", pod, None)
     }
 
@@ -226,21 +280,39 @@ impl Injection<'_, '_> {
     }
 
     fn driver_error(&mut self) -> Result<()> {
-        let call = self.random.pick([Call::Attach, Call::Stage, Call::Mount, Call::Unmount, Call::Detach]);
+        let call = self.random.pick([
+            Call::Attach,
+            Call::Stage,
+            Call::Mount,
+            Call::Unmount,
+            Call::Detach,
+        ]);
         if matches!(call, Call::Attach | Call::Detach) {
             // These calls are only made when the pod moves.
-            self.cluster.patch(&self.node.key, json!({"spec": {"unschedulable": true}}))?;
+            self.cluster
+                .patch(&self.node.key, json!({"spec": {"unschedulable": true}}))?;
         }
-        self.cluster.fail(call, &Kind::Volume.named(self.claim.spec["volumeName"].text()))
+        self.cluster.fail(
+            call,
+            &Kind::Volume.named(self.claim.spec["volumeName"].text()),
+        )
     }
 
     fn unbound_claim(&mut self) -> Result<()> {
-        let mut kind = self.random.pick([Kind::StatefulSet, Kind::StatefulSet, Kind::Deployment, Kind::Pod]);
+        let mut kind = self.random.pick([
+            Kind::StatefulSet,
+            Kind::StatefulSet,
+            Kind::Deployment,
+            Kind::Pod,
+        ]);
         let mut claim = generate::claim(Some("disk"), "ReadWriteOnce");
         match self.random.0.u32(..6) {
             0 | 1 => claim["spec"]["storageClassName"] = "dsik".into(),
             2 => claim["spec"]["storageClassName"] = Value::Null,
-            3 => self.cluster.fail(Call::Provision, &Kind::Namespace.named(&self.pod.key.namespace))?,
+            3 => self.cluster.fail(
+                Call::Provision,
+                &Kind::Namespace.named(&self.pod.key.namespace),
+            )?,
             4 => claim["spec"]["accessModes"] = json!(["ReadWriteMany"]),
             _ => {
                 self.released_volume("archive")?;
@@ -260,6 +332,7 @@ impl Injection<'_, '_> {
             "csi": {"driver": "disk.csi.example", "volumeHandle": format!("vol-{}", self.pod.uid)},
             "claimRef": {"namespace": self.cluster.namespace, "name": "queue-data", "uid": "deleted"},
         });
-        self.cluster.create((Kind::Volume, name.into(), json!({"spec": spec})))
+        self.cluster
+            .create((Kind::Volume, name.into(), json!({"spec": spec})))
     }
 }

@@ -21,7 +21,8 @@ impl Random {
         options[self.0.usize(..N)].clone()
     }
 
-    /// Draws exactly one number, so that later choices do not depend on how many options there were.
+    /// Draws exactly one number, so that later choices do not depend on how many options there
+    /// were.
     pub(super) fn choose<T>(&mut self, options: impl Iterator<Item = T>) -> Option<T> {
         self.0.fork().choice(options.collect::<Vec<_>>())
     }
@@ -32,42 +33,56 @@ pub(super) struct Node {
     pub(super) name: String,
     pub(super) zone: &'static str,
     pub(super) rack: Option<&'static str>,
-    /// Cores, and GiB of memory.
+    /// The number of CPU cores, which is also the memory in GiB.
     pub(super) size: u32,
     pub(super) gpus: u32,
     pub(super) dedicated: bool,
 }
 
-/// Kind, name and body.
+/// The kind, name and body of an object.
 pub(super) type Manifest = (Kind, String, Value);
 
-/// Names include the seed, because controllers remember the nodes of earlier seeds.
+/// Generates the nodes. Their names include the seed, because controllers remember the nodes of
+/// earlier seeds.
 pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
-    let zones = ["zone-1", "zone-1", "zone-2", random.pick(["zone-2", "zone-2", "zone-3"])];
+    let zones = [
+        "zone-1",
+        "zone-1",
+        "zone-2",
+        random.pick(["zone-2", "zone-2", "zone-3"]),
+    ];
     let count = random.pick([3, 3, 4]);
-    let node = |(letter, zone)| Node {
-        name: format!("node-{seed}{letter}"),
+    let node = |(suffix, zone)| Node {
+        name: format!("node-{seed}{suffix}"),
         zone,
         rack: Some(random.pick(["rack-1", "rack-2", "rack-3"])).filter(|_| random.percent(90)),
         size: random.pick([4, 4, 8]),
-        gpus: if letter == 'a' { 2 } else { random.pick([0, 1, 2]) },
-        dedicated: letter != 'a' && random.percent(10),
+        gpus: if suffix == 'a' {
+            2
+        } else {
+            random.pick([0, 1, 2])
+        },
+        dedicated: suffix != 'a' && random.percent(10),
     };
     ('a'..).zip(zones).take(count).map(node).collect()
 }
 
 /// The nodes that are added when a fix asks for one. Which zone and rack help depends on the pod.
 pub(super) fn spare_nodes(suffix: &str) -> [Node; 4] {
-    [("zone-1", "rack-4"), ("zone-2", "rack-5"), ("zone-3", "rack-6"), ("zone-4", "rack-7")].map(
-        |(zone, rack)| Node {
-            name: format!("spare-{zone}-{suffix}"),
-            zone,
-            rack: Some(rack),
-            size: 16,
-            gpus: 2,
-            dedicated: false,
-        },
-    )
+    [
+        ("zone-1", "rack-4"),
+        ("zone-2", "rack-5"),
+        ("zone-3", "rack-6"),
+        ("zone-4", "rack-7"),
+    ]
+    .map(|(zone, rack)| Node {
+        name: format!("spare-{zone}-{suffix}"),
+        zone,
+        rack: Some(rack),
+        size: 16,
+        gpus: 2,
+        dedicated: false,
+    })
 }
 
 pub(super) fn storage_classes() -> [Manifest; 6] {
@@ -82,31 +97,63 @@ pub(super) fn storage_classes() -> [Manifest; 6] {
     .map(|(name, driver, mode, policy)| {
         let provisioner = format!("{driver}.csi.example");
         (
-            Kind::Class,
+            Kind::StorageClass,
             name.into(),
             json!({"provisioner": provisioner, "volumeBindingMode": mode, "reclaimPolicy": policy}),
         )
     })
 }
 
-/// One to three workloads, the first of them with storage, and their PDBs.
+/// Generates one to three workloads and their PDBs. The first workload always has storage.
 pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
     use Kind::{DaemonSet, Deployment, Job, Pod, StatefulSet};
     let (mut manifests, mut previous) = (Vec::new(), None);
-    for name in ["db", "web", "worker"].into_iter().take(random.pick([1, 2, 2, 3])) {
+    for name in ["db", "web", "worker"]
+        .into_iter()
+        .take(random.pick([1, 2, 2, 3]))
+    {
         let kind = match previous {
-            None => random.pick([StatefulSet, StatefulSet, StatefulSet, Deployment, Deployment]),
-            Some(_) => random.pick([Deployment, Deployment, Deployment, StatefulSet, DaemonSet, Job, Pod]),
+            None => random.pick([
+                StatefulSet,
+                StatefulSet,
+                StatefulSet,
+                Deployment,
+                Deployment,
+            ]),
+            Some(_) => random.pick([
+                Deployment,
+                Deployment,
+                Deployment,
+                StatefulSet,
+                DaemonSet,
+                Job,
+                Pod,
+            ]),
         };
-        let claim =
-            (previous.is_none() || kind != DaemonSet && random.percent(35)).then(|| random_claim(random));
-        let exclusive = claim.as_ref().is_some_and(|claim| claim["spec"]["storageClassName"] != "share");
-        let replicas = if exclusive && kind != StatefulSet { 1 } else { random.pick([1, 2, 2, 3]) };
+        let claim = (previous.is_none() || kind != DaemonSet && random.percent(35))
+            .then(|| random_claim(random));
+        let exclusive = claim
+            .as_ref()
+            .is_some_and(|claim| claim["spec"]["storageClassName"] != "share");
+        let replicas = if exclusive && kind != StatefulSet {
+            1
+        } else {
+            random.pick([1, 2, 2, 3])
+        };
         let mut pod = pod_spec(random);
         if kind != DaemonSet {
             constrain(random, &mut pod, name, previous);
         }
-        manifests.extend(Workload { kind, name, replicas, pod, claim }.manifests(random));
+        manifests.extend(
+            Workload {
+                kind,
+                name,
+                replicas,
+                pod,
+                claim,
+            }
+            .manifests(random),
+        );
         if matches!(kind, Deployment | StatefulSet) && random.percent(25) {
             manifests.push(disruption_budget(random, name));
         }
@@ -133,7 +180,14 @@ fn random_claim(random: &mut Random) -> Value {
         "share",
     ]) {
         "share" => claim(Some("share"), "ReadWriteMany"),
-        class => claim(Some(class), if random.percent(15) { "ReadWriteOncePod" } else { "ReadWriteOnce" }),
+        class => claim(
+            Some(class),
+            if random.percent(15) {
+                "ReadWriteOncePod"
+            } else {
+                "ReadWriteOnce"
+            },
+        ),
     }
 }
 
@@ -143,7 +197,10 @@ pub(super) fn minimal_pod() -> Value {
 }
 
 pub(super) fn mount_claim(pod: &mut Value, claim: &str) {
-    push(&mut pod["volumes"], json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}));
+    push(
+        &mut pod["volumes"],
+        json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}),
+    );
     mount(pod, "data");
 }
 
@@ -177,7 +234,10 @@ fn pod_spec(random: &mut Random) -> Value {
         _ => json!({"requests": {"cpu": "250m", "memory": "256Mi"}}),
     };
     if random.percent(7) {
-        push(&mut pod["volumes"], json!({"name": "scratch", "emptyDir": {}}));
+        push(
+            &mut pod["volumes"],
+            json!({"name": "scratch", "emptyDir": {}}),
+        );
         mount(&mut pod, "scratch");
     }
     if random.percent(20) {
@@ -198,7 +258,9 @@ fn constrain(random: &mut Random, pod: &mut Value, name: &str, neighbor: Option<
     let term = |app| json!({"labelSelector": selector(app), "topologyKey": key});
     pod["affinity"] = match (random.0.u32(..16), neighbor) {
         (0..3, _) => json!({"podAntiAffinity": {REQUIRED: [term(name)]}}),
-        (3, _) => json!({"podAntiAffinity": {PREFERRED: [{"weight": 100, "podAffinityTerm": term(name)}]}}),
+        (3, _) => {
+            json!({"podAntiAffinity": {PREFERRED: [{"weight": 100, "podAffinityTerm": term(name)}]}})
+        }
         (4, _) => json!({"podAffinity": {REQUIRED: [term(neighbor.unwrap_or(name))]}}),
         (5, Some(other)) => json!({"podAffinity": {REQUIRED: [term(other)]}}),
         (6, Some(other)) => json!({"podAntiAffinity": {REQUIRED: [term(other)]}}),
@@ -244,9 +306,15 @@ pub(super) struct Workload<'a> {
 }
 
 impl Workload<'_> {
-    /// Chooses the controller's policies at random.
+    /// Builds the manifests, choosing the controller's policies at random.
     pub(super) fn manifests(self, random: &mut Random) -> Vec<Manifest> {
-        let Workload { kind, name, replicas, mut pod, claim } = self;
+        let Workload {
+            kind,
+            name,
+            replicas,
+            mut pod,
+            claim,
+        } = self;
         let (mut manifests, mut spec) = (Vec::new(), controller_spec(random, kind, name, replicas));
         match claim {
             Some(mut claim) if kind == Kind::StatefulSet => {
@@ -264,7 +332,11 @@ impl Workload<'_> {
             pod["restartPolicy"] = "Never".into();
         }
         spec["template"] = json!({"metadata": {"labels": {"app": name}}, "spec": pod});
-        let body = if kind == Kind::Pod { spec["template"].take() } else { json!({"spec": spec}) };
+        let body = if kind == Kind::Pod {
+            spec["template"].take()
+        } else {
+            json!({"spec": spec})
+        };
         manifests.push((kind, name.into(), body));
         manifests
     }

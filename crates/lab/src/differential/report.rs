@@ -9,22 +9,22 @@ const MAX_UNTESTED_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
 const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 
-/// What a seed showed. One seed can have several findings.
+/// A result of running a seed. One seed can have several findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Finding {
-    /// `what-if` said safe, and it was.
+    /// `what-if` predicted safe, and it was.
     Safe,
-    /// `what-if` said unsafe, and it was.
+    /// `what-if` predicted unsafe, and it was.
     Unsafe,
-    /// `what-if` said safe, but it was not.
+    /// `what-if` predicted safe, but it was not.
     FalseSafe,
-    /// `what-if` said unsafe, but it was safe.
+    /// `what-if` predicted unsafe, but it was safe.
     FalseAlarm,
-    /// `what-if` said that it depends on the scheduler's choice, and it was safe this time.
-    Perhaps,
+    /// `what-if` reported that it depends on the scheduler's choice, and it was safe this time.
+    SchedulerDependent,
     /// `what-if` gave no verdict.
     CannotTell,
-    /// `why` said "healthy" or "resolves by itself", but the pod stayed stuck.
+    /// `why` reported that the pod was healthy or would recover, but the pod stayed stuck.
     FalseRecovery,
     /// The first-ranked fix recovered the pod.
     FirstFixWorked,
@@ -32,18 +32,18 @@ pub enum Finding {
     FirstFixFailed,
     /// A pod was stuck and `why` offered no fix.
     NoFix,
-    /// The first-ranked fix needs human work that the lab cannot do.
+    /// The first-ranked fix needs manual steps that the lab cannot perform.
     FirstFixManual,
     /// A lower-ranked fix recovered the pod.
     OtherFixWorked,
-    /// A lower-ranked fix did not.
+    /// A lower-ranked fix did not recover the pod.
     OtherFixFailed,
-    /// Data was lost, as the answer said.
+    /// Data was lost, as predicted.
     AnnouncedLoss,
-    /// Data was lost, and the answer did not say so.
+    /// Data was lost without a warning.
     UnannouncedLoss,
     /// The binary crashed or rejected the dump.
-    NoAnswer,
+    NoOutput,
     /// The lab could not run the seed.
     SetupError,
 }
@@ -55,7 +55,7 @@ const LABELS: [(Finding, &str); 17] = [
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
     (FalseAlarm, "false alarm"),
-    (Perhaps, "\"perhaps\", and was safe"),
+    (SchedulerDependent, "\"perhaps\", and was safe"),
     (CannotTell, "cannot tell"),
     (FalseRecovery, "false \"healthy\" or \"resolves\""),
     (FirstFixWorked, "first-ranked fix worked"),
@@ -66,19 +66,25 @@ const LABELS: [(Finding, &str); 17] = [
     (OtherFixFailed, "lower-ranked fix failed"),
     (AnnouncedLoss, "announced data loss"),
     (UnannouncedLoss, "unannounced data loss"),
-    (NoAnswer, "crash or input error"),
+    (NoOutput, "crash or input error"),
     (SetupError, "setup error"),
 ];
 
 impl Finding {
-    /// Whether the cluster confirmed the answer.
+    /// Whether the cluster confirmed the prediction.
     pub(super) fn is_confirmation(self) -> bool {
-        matches!(self, Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss)
+        matches!(
+            self,
+            Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss
+        )
     }
 
-    /// Whether the cluster contradicted the answer.
+    /// Whether the cluster contradicted the prediction.
     pub(super) fn is_mismatch(self) -> bool {
-        matches!(self, FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss)
+        matches!(
+            self,
+            FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss
+        )
     }
 }
 
@@ -94,30 +100,59 @@ impl Report {
     /// The seeds that have any of these findings, in ascending order.
     #[must_use]
     pub fn seeds(&self, wanted: &[Finding]) -> Vec<u32> {
-        let matching = self.0.iter().filter(|(_, findings)| findings.iter().any(|one| wanted.contains(one)));
+        let matching = self
+            .0
+            .iter()
+            .filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)));
         matching.map(|(seed, _)| *seed).collect()
     }
 
     /// Whether every limit in `docs/lab.md` is met.
     #[must_use]
     pub fn passes(&self) -> bool {
-        let diagnoses = self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual]).len();
+        let diagnoses = self
+            .seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual])
+            .len();
         let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
         !self.0.is_empty()
-            && self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoAnswer]).is_empty()
+            && self
+                .seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput])
+                .is_empty()
             && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
-            && at_most(self.percent(FirstFixManual, diagnoses), MAX_UNTESTED_FIXES_PERCENT)
-            && at_most(self.percent(SetupError, self.0.len()), MAX_SETUP_ERROR_PERCENT)
-            && self.working_fixes().is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
+            && at_most(
+                self.percent(FirstFixManual, diagnoses),
+                MAX_UNTESTED_FIXES_PERCENT,
+            )
+            && at_most(
+                self.percent(SetupError, self.0.len()),
+                MAX_SETUP_ERROR_PERCENT,
+            )
+            && self
+                .working_fixes()
+                .is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
     }
 
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
-        self.percent(finding, self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell]).len())
+        self.percent(
+            finding,
+            self.seeds(&[
+                Safe,
+                Unsafe,
+                FalseSafe,
+                FalseAlarm,
+                SchedulerDependent,
+                CannotTell,
+            ])
+            .len(),
+        )
     }
 
     fn working_fixes(&self) -> Option<f64> {
-        self.percent(FirstFixWorked, self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len())
+        self.percent(
+            FirstFixWorked,
+            self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len(),
+        )
     }
 
     fn percent(&self, finding: Finding, total: usize) -> Option<f64> {
@@ -138,8 +173,14 @@ impl fmt::Display for Report {
         }
         let [cannot_tell, working] = [self.share_of_verdicts(CannotTell), self.working_fixes()]
             .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
-        writeln!(f, "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)")?;
-        write!(f, "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)")
+        writeln!(
+            f,
+            "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)"
+        )?;
+        write!(
+            f,
+            "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)"
+        )
     }
 }
 
@@ -148,20 +189,35 @@ mod tests {
     use super::*;
 
     fn passes(counts: &[(Finding, usize)]) -> bool {
-        let findings = counts.iter().flat_map(|&(finding, count)| vec![vec![finding]; count]);
+        let findings = counts
+            .iter()
+            .flat_map(|&(finding, count)| vec![vec![finding]; count]);
         Report((0..).zip(findings).collect()).passes()
     }
 
     #[test]
     fn each_threshold_has_its_own_denominator() {
-        assert!(passes(&[(Safe, 9), (CannotTell, 1), (FirstFixWorked, 19), (FirstFixFailed, 1)]));
-        assert!(!passes(&[(Safe, 8), (CannotTell, 1), (FirstFixWorked, 100)]));
-        assert!(!passes(&[(FirstFixWorked, 18), (NoFix, 1), (OtherFixWorked, 100)]));
+        assert!(passes(&[
+            (Safe, 9),
+            (CannotTell, 1),
+            (FirstFixWorked, 19),
+            (FirstFixFailed, 1)
+        ]));
+        assert!(!passes(&[
+            (Safe, 8),
+            (CannotTell, 1),
+            (FirstFixWorked, 100)
+        ]));
+        assert!(!passes(&[
+            (FirstFixWorked, 18),
+            (NoFix, 1),
+            (OtherFixWorked, 100)
+        ]));
         assert!(!passes(&[(Safe, 10), (SetupError, 1)]));
         assert!(!passes(&[]));
         assert!(!passes(&[(Unsafe, 9), (FalseAlarm, 1)]));
         assert!(!passes(&[(FirstFixWorked, 8), (FirstFixManual, 2)]));
-        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoAnswer] {
+        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoOutput] {
             assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
         }
     }

@@ -1,14 +1,19 @@
 //! A snapshot of the real cluster, and what got worse between two snapshots.
 
 use crate::Call;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
-use crate::player::SELECTED_NODE;
+use crate::fake::SELECTED_NODE;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const WORKLOADS: [Kind; 4] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
+const WORKLOADS: [Kind; 4] = [
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::DaemonSet,
+    Kind::Job,
+];
 
 pub(super) struct State(Vec<Arc<Object>>);
 
@@ -18,7 +23,7 @@ pub(super) fn app(pod: &Object) -> &str {
 }
 
 pub(super) fn is_ready(pod: &Object) -> bool {
-    pod.is("Ready") && !pod.terminating()
+    pod.has_condition("Ready") && !pod.terminating()
 }
 
 fn is_active(pod: &Object) -> bool {
@@ -26,17 +31,34 @@ fn is_active(pod: &Object) -> bool {
 }
 
 pub(super) fn claim_names(pod: &Object) -> impl Iterator<Item = &str> {
-    pod.spec["volumes"].items().filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
+    pod.spec["volumes"]
+        .items()
+        .filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
 }
 
 impl State {
     pub(super) fn read(cache: &Cache) -> State {
-        let kinds = [Kind::Node, Kind::Pod, Kind::Claim, Kind::Volume, Kind::Attachment];
-        State(kinds.into_iter().chain(WORKLOADS).flat_map(|kind| cache.all(kind)).collect())
+        let kinds = [
+            Kind::Node,
+            Kind::Pod,
+            Kind::Claim,
+            Kind::Volume,
+            Kind::Attachment,
+        ];
+        State(
+            kinds
+                .into_iter()
+                .chain(WORKLOADS)
+                .flat_map(|kind| cache.all(kind))
+                .collect(),
+        )
     }
 
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &Object> {
-        self.0.iter().map(Arc::as_ref).filter(move |object| object.key.kind == kind)
+        self.0
+            .iter()
+            .map(Arc::as_ref)
+            .filter(move |object| object.key.kind == kind)
     }
 
     pub(super) fn get(&self, kind: Kind, name: &str) -> Option<&Object> {
@@ -45,7 +67,8 @@ impl State {
 
     /// This snapshot's version of an object, by UID.
     pub(super) fn find(&self, object: &Object) -> Option<&Object> {
-        self.all(object.key.kind).find(|other| other.uid == object.uid)
+        self.all(object.key.kind)
+            .find(|other| other.uid == object.uid)
     }
 
     pub(super) fn workload(&self, name: &str) -> Option<&Object> {
@@ -57,29 +80,41 @@ impl State {
     }
 
     pub(super) fn volume_of(&self, claim: &str) -> Option<&Object> {
-        let claim = self.get(Kind::Claim, claim).filter(|claim| claim.status["phase"] == "Bound")?;
+        let claim = self
+            .get(Kind::Claim, claim)
+            .filter(|claim| claim.status["phase"] == "Bound")?;
         self.get(Kind::Volume, claim.spec["volumeName"].text())
     }
 
     /// The names of all workloads and bare pods.
     pub(super) fn apps(&self) -> BTreeSet<&str> {
-        let workloads = WORKLOADS.into_iter().flat_map(|kind| self.all(kind)).map(Object::name);
+        let workloads = WORKLOADS
+            .into_iter()
+            .flat_map(|kind| self.all(kind))
+            .map(Object::name);
         workloads.chain(self.all(Kind::Pod).map(app)).collect()
     }
 
-    /// Leaves out DaemonSet pods on nodes that are down: nothing replaces them.
+    /// Returns the pods of a workload, except DaemonSet pods on nodes that are down, because
+    /// nothing replaces those.
     pub(super) fn pods(&self, name: &str) -> impl Iterator<Item = &Object> {
-        let node_is_down = |pod| self.node_of(pod).is_some_and(|node| !node.is("Ready"));
-        self.all(Kind::Pod)
-            .filter(move |pod| app(pod) == name && !(pod.owned_by("DaemonSet") && node_is_down(pod)))
+        let node_is_down = |pod| {
+            self.node_of(pod)
+                .is_some_and(|node| !node.has_condition("Ready"))
+        };
+        self.all(Kind::Pod).filter(move |pod| {
+            app(pod) == name && !(pod.owned_by("DaemonSet") && node_is_down(pod))
+        })
     }
 
     pub(super) fn desired(&self, name: &str) -> usize {
-        let count = self.workload(name).and_then(|workload| match workload.key.kind {
-            Kind::DaemonSet => workload.status["desiredNumberScheduled"].as_u64(),
-            Kind::Job => workload.spec["parallelism"].as_u64(),
-            _ => workload.spec["replicas"].as_u64(),
-        });
+        let count = self
+            .workload(name)
+            .and_then(|workload| match workload.key.kind {
+                Kind::DaemonSet => workload.status["desiredNumberScheduled"].as_u64(),
+                Kind::Job => workload.spec["parallelism"].as_u64(),
+                _ => workload.spec["replicas"].as_u64(),
+            });
         count.unwrap_or(1) as usize
     }
 
@@ -97,45 +132,56 @@ impl State {
         self.apps().iter().all(|name| self.unavailable(name) == 0)
     }
 
-    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods that
-    /// were scaled away, or were stuck before and are untouched, do not count.
+    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods
+    /// that were scaled away, or were stuck before and are untouched, do not count.
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
         let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
-        let stopped = before.pods(name).filter(is_stuck).filter(|pod| !self.find(pod).is_some_and(is_active));
+        let stopped = before
+            .pods(name)
+            .filter(is_stuck)
+            .filter(|pod| !self.find(pod).is_some_and(is_active));
         let (ready, stopped) = (before.ready(name), stopped.count());
         let added = self.desired(name).saturating_sub(before.desired(name));
         let removed = self.desired(name)..before.desired(name);
         let expected = added
             + match self.workload(name).map(|workload| workload.key.kind) {
-                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its highest ordinals.
+                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its
+                // highest ordinals.
                 Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
                 Some(Kind::StatefulSet) => {
-                    let pods =
-                        removed.filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
+                    let pods = removed
+                        .filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
                     (ready + stopped).saturating_sub(pods.filter(|pod| is_active(pod)).count())
                 }
                 _ => (ready + stopped).saturating_sub(removed.len()),
             };
         self.ready(name) < expected.min(self.desired(name))
-            || self.pods(name).filter(is_stuck).any(|pod| before.find(pod).is_none_or(is_ready))
+            || self
+                .pods(name)
+                .filter(is_stuck)
+                .any(|pod| before.find(pod).is_none_or(is_ready))
     }
 
     /// Whether any object is waiting for this driver call to succeed.
     pub(super) fn waits_for(&self, call: Call) -> bool {
-        let has_error =
-            |field| self.all(Kind::Attachment).any(|attachment| attachment.status.get(field).is_some());
-        let mut pods =
-            self.all(Kind::Pod).filter(|pod| self.node_of(pod).is_some_and(|node| node.is("Ready")));
+        let has_error = |field| {
+            self.all(Kind::Attachment)
+                .any(|attachment| attachment.status.get(field).is_some())
+        };
+        let mut pods = self.all(Kind::Pod).filter(|pod| {
+            self.node_of(pod)
+                .is_some_and(|node| node.has_condition("Ready"))
+        });
         match call {
-            Call::Provision => self
-                .all(Kind::Claim)
-                .any(|claim| claim.status["phase"] == "Pending" && claim.annotation(SELECTED_NODE).is_some()),
+            Call::Provision => self.all(Kind::Claim).any(|claim| {
+                claim.status["phase"] == "Pending" && claim.annotation(SELECTED_NODE).is_some()
+            }),
             Call::Attach => has_error("attachError"),
             Call::Detach => has_error("detachError"),
             Call::Unmount => pods.any(Object::terminating),
-            Call::Stage | Call::Mount => {
-                pods.any(|pod| !pod.is("Ready") && !pod.terminating() && !self.waits_for_attach(pod))
-            }
+            Call::Stage | Call::Mount => pods.any(|pod| {
+                !pod.has_condition("Ready") && !pod.terminating() && !self.waits_for_attach(pod)
+            }),
             Call::Delete | Call::Expand => false,
         }
     }
@@ -143,66 +189,97 @@ impl State {
     /// Whether a volume is attached to a node on which no pod uses it.
     pub(super) fn has_unused_attachment(&self) -> bool {
         self.all(Kind::Attachment).any(|attachment| {
-            let pods = self.all(Kind::Pod).filter(|pod| pod.spec["nodeName"] == attachment.spec["nodeName"]);
-            let mut claims = pods.flat_map(claim_names).filter_map(|name| self.get(Kind::Claim, name));
-            !claims.any(|claim| claim.spec["volumeName"] == attachment.spec["source"]["persistentVolumeName"])
+            let pods = self
+                .all(Kind::Pod)
+                .filter(|pod| pod.spec["nodeName"] == attachment.spec["nodeName"]);
+            let mut claims = pods
+                .flat_map(claim_names)
+                .filter_map(|name| self.get(Kind::Claim, name));
+            !claims.any(|claim| {
+                claim.spec["volumeName"] == attachment.spec["source"]["persistentVolumeName"]
+            })
         })
     }
 
     /// Whether a Ready node waits for a volume that has no VolumeAttachment on any node.
     pub(super) fn lacks_attachment(&self) -> bool {
-        let nodes = || self.all(Kind::Node).filter(|node| node.is("Ready"));
+        let nodes = || {
+            self.all(Kind::Node)
+                .filter(|node| node.has_condition("Ready"))
+        };
         self.all(Kind::Volume).any(|volume| {
             nodes()
                 .flat_map(|node| node.status["volumesInUse"].items())
                 .any(|name| *name == volume.unique_name())
-                && !self
-                    .all(Kind::Attachment)
-                    .any(|one| one.spec["source"]["persistentVolumeName"] == volume.name())
+                && !self.all(Kind::Attachment).any(|attachment| {
+                    attachment.spec["source"]["persistentVolumeName"] == volume.name()
+                })
         })
     }
 
     /// Whether the scheduler or a workload's controller has yet to look at a new object.
     pub(super) fn has_unprocessed_object(&self) -> bool {
-        let mut workloads = self.all(Kind::Deployment).chain(self.all(Kind::StatefulSet));
+        let mut workloads = self
+            .all(Kind::Deployment)
+            .chain(self.all(Kind::StatefulSet));
         workloads.any(|workload| workload.status["observedGeneration"].is_null())
-            || self.all(Kind::Pod).any(|pod| pod.condition("PodScheduled").is_null())
+            || self
+                .all(Kind::Pod)
+                .any(|pod| pod.condition("PodScheduled").is_null())
                 && !self.waits_for(Call::Provision)
     }
 
     fn waits_for_attach(&self, pod: &Object) -> bool {
-        let Some(node) = self.node_of(pod) else { return false };
-        claim_names(pod).filter_map(|claim| self.volume_of(claim)).map(Object::unique_name).any(|name| {
-            node.status["volumesInUse"].items().any(|one| *one == name)
-                && !node.status["volumesAttached"].items().any(|one| one["name"] == name)
-        })
+        let Some(node) = self.node_of(pod) else {
+            return false;
+        };
+        claim_names(pod)
+            .filter_map(|claim| self.volume_of(claim))
+            .map(Object::unique_name)
+            .any(|name| {
+                node.status["volumesInUse"]
+                    .items()
+                    .any(|entry| *entry == name)
+                    && !node.status["volumesAttached"]
+                        .items()
+                        .any(|entry| entry["name"] == name)
+            })
     }
 
     /// Whether a PV will be deleted as soon as no pod uses it.
     fn deletion_pending(&self, volume: &Object) -> bool {
-        let claim = self.all(Kind::Claim).find(|claim| volume.spec["claimRef"]["uid"] == claim.uid);
+        let claim = self
+            .all(Kind::Claim)
+            .find(|claim| volume.spec["claimRef"]["uid"] == claim.uid);
         volume.spec["persistentVolumeReclaimPolicy"] == "Delete"
             && (volume.status["phase"] == "Released" || claim.is_some_and(Object::terminating))
     }
 
-    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion has been set in motion.
+    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion is now pending.
     pub(super) fn deleted_since(&self, before: &State) -> Vec<String> {
         let deleted = before.all(Kind::Volume).filter(|old| {
-            self.find(old).is_none_or(|new| self.deletion_pending(new) && !before.deletion_pending(old))
+            self.find(old)
+                .is_none_or(|new| self.deletion_pending(new) && !before.deletion_pending(old))
         });
-        deleted.map(|volume| format!("pv/{}", volume.name())).collect()
+        deleted
+            .map(|volume| format!("pv/{}", volume.name()))
+            .collect()
     }
 
     /// The PVs (`pv/NAME`) whose PVC name is now bound to another volume.
     pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
         let replaced = before.all(Kind::Claim).filter_map(|claim| {
-            let (old, new) = (before.volume_of(claim.name())?, self.volume_of(claim.name())?);
+            let (old, new) = (
+                before.volume_of(claim.name())?,
+                self.volume_of(claim.name())?,
+            );
             (old.uid != new.uid).then(|| format!("pv/{}", old.name()))
         });
         replaced.collect()
     }
 
-    /// Whether nothing changed, apart from the error that each failed attach or detach retry writes.
+    /// Whether nothing changed, apart from the error that each failed attach or detach retry
+    /// writes.
     pub(super) fn same_as(&self, other: &State) -> bool {
         let progress = |object: &Object| (object.terminating(), object.status["attached"] == true);
         let same = |(a, b): (&Arc<Object>, &Arc<Object>)| match a.key.kind {
@@ -216,24 +293,49 @@ impl State {
     pub(super) fn summary(&self) -> String {
         let line = |object: &Arc<Object>| {
             let (spec, phase) = (&object.spec, &object.status["phase"]);
-            let ready = if object.is("Ready") { "Ready" } else { "NotReady" };
+            let ready = if object.has_condition("Ready") {
+                "Ready"
+            } else {
+                "NotReady"
+            };
             let details = match object.key.kind {
                 Kind::Node => json!([
                     ready,
                     object.label(tsunagu_model::cluster::ZONE),
-                    spec["taints"].items().map(|taint| &taint["key"]).collect::<Vec<_>>()
+                    spec["taints"]
+                        .items()
+                        .map(|taint| &taint["key"])
+                        .collect::<Vec<_>>()
                 ]),
                 Kind::Pod => {
-                    json!([phase, ready, spec["nodeName"], object.condition("PodScheduled")["message"]])
+                    json!([
+                        phase,
+                        ready,
+                        spec["nodeName"],
+                        object.condition("PodScheduled")["message"]
+                    ])
                 }
                 Kind::Claim => {
-                    json!([phase, spec["storageClassName"], spec["accessModes"], spec["volumeName"]])
+                    json!([
+                        phase,
+                        spec["storageClassName"],
+                        spec["accessModes"],
+                        spec["volumeName"]
+                    ])
                 }
                 Kind::Volume => json!([phase, spec["persistentVolumeReclaimPolicy"]]),
                 _ => return None,
             };
-            let terminating = if object.terminating() { " Terminating" } else { "" };
-            Some(format!("\n  {:?} {}{terminating} {details}", object.key.kind, object.name()))
+            let terminating = if object.terminating() {
+                " Terminating"
+            } else {
+                ""
+            };
+            Some(format!(
+                "\n  {:?} {}{terminating} {details}",
+                object.key.kind,
+                object.name()
+            ))
         };
         self.0.iter().filter_map(line).collect()
     }
@@ -247,17 +349,34 @@ mod tests {
     fn object(kind: Kind, name: &str, spec: Value, status: Value) -> Arc<Object> {
         let metadata = serde_json::from_value(json!({"labels": {"app": "web"}})).expect("metadata");
         let (key, first_seen) = (kind.named(name), std::time::Instant::now());
-        Arc::new(Object { key, uid: name.into(), metadata, spec, status, rest: Value::Null, first_seen })
+        Arc::new(Object {
+            key,
+            uid: name.into(),
+            metadata,
+            spec,
+            status,
+            other_fields: Value::Null,
+            first_seen,
+        })
     }
 
-    /// A Deployment with one pod per letter; upper case is Ready.
+    /// A Deployment with one pod per character of `pods`; uppercase means Ready.
     fn deployment(replicas: u32, pods: &str) -> State {
         let pod = |name: char| {
-            let ready =
-                json!({"type": "Ready", "status": if name.is_uppercase() { "True" } else { "False" }});
-            object(Kind::Pod, &name.to_lowercase().to_string(), json!({}), json!({"conditions": [ready]}))
+            let ready = json!({"type": "Ready", "status": if name.is_uppercase() { "True" } else { "False" }});
+            object(
+                Kind::Pod,
+                &name.to_lowercase().to_string(),
+                json!({}),
+                json!({"conditions": [ready]}),
+            )
         };
-        let workload = object(Kind::Deployment, "web", json!({"replicas": replicas}), json!({}));
+        let workload = object(
+            Kind::Deployment,
+            "web",
+            json!({"replicas": replicas}),
+            json!({}),
+        );
         State(pods.chars().map(pod).chain([workload]).collect())
     }
 
@@ -275,16 +394,20 @@ mod tests {
             ("ab", 1, "a", false),
             ("A", 1, "", true),
         ] {
-            let found = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
-            assert_eq!(found, degraded, "{before} -> {after} of {replicas}");
+            let actual = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
+            assert_eq!(actual, degraded, "{before} -> {after} of {replicas}");
         }
     }
 
     #[test]
     fn a_retained_volume_is_replaced_but_not_deleted() {
         let state = |volumes: &[&str]| {
-            let claim =
-                object(Kind::Claim, "data", json!({"volumeName": volumes[0]}), json!({"phase": "Bound"}));
+            let claim = object(
+                Kind::Claim,
+                "data",
+                json!({"volumeName": volumes[0]}),
+                json!({"phase": "Bound"}),
+            );
             State(
                 volumes
                     .iter()

@@ -1,4 +1,4 @@
-//! One seed, from setup to its saved files.
+//! Runs one seed, from setup to saving its artifacts.
 
 use super::cluster::{Cluster, QUIET_CONFIRMED};
 use super::faults::Fault;
@@ -15,7 +15,8 @@ use std::process::Command;
 use std::{fmt, fs};
 
 pub(super) const DUMP: &str = "dump.json";
-/// How often a question is repeated because the cluster changed while it was being answered.
+/// The maximum number of attempts at a query, which is repeated if the cluster changes while it
+/// runs.
 const MAX_ATTEMPTS: usize = 4;
 
 pub(super) struct Outcome {
@@ -25,7 +26,10 @@ pub(super) struct Outcome {
 
 impl Outcome {
     pub(super) fn new(finding: Finding, detail: String) -> Outcome {
-        Outcome { findings: vec![finding], detail }
+        Outcome {
+            findings: vec![finding],
+            detail,
+        }
     }
 
     /// Records whether all `lost` volumes were among the `announced` ones.
@@ -40,7 +44,10 @@ impl Outcome {
     }
 
     pub(super) fn needs_review(&self) -> bool {
-        !self.findings.iter().all(|finding| finding.is_confirmation())
+        !self
+            .findings
+            .iter()
+            .all(|finding| finding.is_confirmation())
     }
 }
 
@@ -59,13 +66,24 @@ pub(super) struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    pub(super) fn new(lab: &'a Lab, seed: u32, binary: &'a Path, directory: &'a Path) -> Result<Trial<'a>> {
+    pub(super) fn new(
+        lab: &'a Lab,
+        seed: u32,
+        binary: &'a Path,
+        directory: &'a Path,
+    ) -> Result<Trial<'a>> {
         if directory.exists() {
             fs::remove_dir_all(directory)?;
         }
         fs::create_dir_all(directory)?;
         let random = Random(fastrand::Rng::with_seed(seed.into()).fork());
-        Ok(Trial { cluster: Cluster::new(lab, format!("seed-{seed}")), random, directory, seed, binary })
+        Ok(Trial {
+            cluster: Cluster::new(lab, format!("seed-{seed}")),
+            random,
+            directory,
+            seed,
+            binary,
+        })
     }
 
     pub(super) fn run(&mut self) -> Result<Outcome> {
@@ -90,19 +108,28 @@ impl<'a> Trial<'a> {
     }
 
     fn populate(&mut self) -> Result<()> {
-        let Trial { cluster, random, .. } = self;
+        let Trial {
+            cluster, random, ..
+        } = self;
         cluster.create((Kind::Namespace, cluster.namespace.clone(), json!({})))?;
-        generate::storage_classes().into_iter().try_for_each(|class| cluster.create(class))?;
+        generate::storage_classes()
+            .into_iter()
+            .try_for_each(|class| cluster.create(class))?;
         cluster.add_nodes(&generate::nodes(random, self.seed))?;
-        generate::workloads(random).into_iter().try_for_each(|manifest| cluster.create(manifest))?;
+        generate::workloads(random)
+            .into_iter()
+            .try_for_each(|manifest| cluster.create(manifest))?;
         cluster.settle().map(drop)
     }
 
-    /// Injects one or two faults. With `disruptive`, a second one also follows a first that had no effect.
+    /// Injects one or two faults. With `disruptive`, a second one is also injected if the first had
+    /// no effect.
     fn inject_faults(&mut self, disruptive: bool) -> Result<()> {
-        let Trial { cluster, random, .. } = self;
-        let two = random.percent(35);
-        for is_last in [!two, true] {
+        let Trial {
+            cluster, random, ..
+        } = self;
+        let two_faults = random.percent(35);
+        for is_last in [!two_faults, true] {
             let trigger = disruptive && (is_last || random.percent(30));
             let fault = match (trigger, disruptive && random.percent(40)) {
                 (true, _) => Fault::disruptive(random),
@@ -119,8 +146,9 @@ impl<'a> Trial<'a> {
         Ok(())
     }
 
-    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid answer.
-    pub(super) fn ask<T: DeserializeOwned>(
+    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid
+    /// JSON.
+    pub(super) fn query<T: DeserializeOwned>(
         &mut self,
         arguments: &str,
         items: &[Value],
@@ -132,23 +160,40 @@ impl<'a> Trial<'a> {
             .args(["--json", "--lang", "en"])
             .current_dir(self.directory)
             .output()?;
-        self.cluster.log(format!("{}({})", String::from_utf8_lossy(&output.stderr), output.status));
+        self.cluster.log(format!(
+            "{}({})",
+            String::from_utf8_lossy(&output.stderr),
+            output.status
+        ));
         fs::write(self.directory.join("answer.json"), &output.stdout)?;
-        Ok(output.status.code().zip(serde_json::from_slice(&output.stdout).ok()))
+        Ok(output
+            .status
+            .code()
+            .zip(serde_json::from_slice(&output.stdout).ok()))
     }
 
-    /// Judges the settled cluster. A mismatch must outlast the controllers' retry backoff to count.
+    /// Evaluates the settled cluster. A mismatch counts only if it outlasts the controllers' retry
+    /// backoff.
     ///
-    /// An error means that the seed is run again, so it must not hide a loss of data.
-    pub(super) fn judge(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
-        self.judge_settled(&compare).or_else(|error| {
+    /// An error causes the seed to be run again, so it must not hide data loss.
+    pub(super) fn evaluate(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+        self.evaluate_settled(&compare).or_else(|error| {
             let outcome = compare(&self.cluster.state());
-            if outcome.findings.contains(&Finding::UnannouncedLoss) { Ok(outcome) } else { Err(error) }
+            if outcome.findings.contains(&Finding::UnannouncedLoss) {
+                Ok(outcome)
+            } else {
+                Err(error)
+            }
         })
     }
 
-    fn judge_settled(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
-        let agrees = |state: &State| !compare(state).findings.iter().any(|finding| finding.is_mismatch());
+    fn evaluate_settled(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+        let agrees = |state: &State| {
+            !compare(state)
+                .findings
+                .iter()
+                .any(|finding| finding.is_mismatch())
+        };
         let mut state = self.cluster.settle()?;
         if !agrees(&state) {
             self.cluster.wait(QUIET_CONFIRMED, agrees)?;
@@ -158,12 +203,26 @@ impl<'a> Trial<'a> {
     }
 
     pub(super) fn save(&mut self, outcome: &Result<Outcome>) -> Result<()> {
-        self.cluster.log(format!("after:{}", self.cluster.state().summary()));
-        self.cluster.log(outcome.as_ref().map_or_else(|error| format!("{error:#}"), Outcome::to_string));
-        fs::write(self.directory.join("transcript.txt"), &self.cluster.transcript)?;
-        fs::write(self.directory.join("manifest.json"), dump::to_json(&self.cluster.manifests))?;
+        self.cluster
+            .log(format!("after:{}", self.cluster.state().summary()));
+        self.cluster.log(
+            outcome
+                .as_ref()
+                .map_or_else(|error| format!("{error:#}"), Outcome::to_string),
+        );
+        fs::write(
+            self.directory.join("transcript.txt"),
+            &self.cluster.transcript,
+        )?;
+        fs::write(
+            self.directory.join("manifest.json"),
+            dump::to_json(&self.cluster.manifests),
+        )?;
         if outcome.is_ok() {
-            fs::write(self.directory.join("final.json"), dump::to_json(&dump::read(&self.cluster)?))?;
+            fs::write(
+                self.directory.join("final.json"),
+                dump::to_json(&dump::read(&self.cluster)?),
+            )?;
         }
         Ok(())
     }

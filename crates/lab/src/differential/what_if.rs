@@ -1,4 +1,4 @@
-//! Asks `what-if`, performs the action, and compares.
+//! Runs `what-if`, performs the action, and compares the prediction with the result.
 
 use super::cluster::{QUIET_COMMAND, QUIET_CONFIRMED};
 use super::generate::Random;
@@ -6,7 +6,7 @@ use super::state::{State, app};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
 use crate::Power;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use tsunagu_model::cluster::ZONE;
@@ -14,7 +14,7 @@ use tsunagu_model::cluster::ZONE;
 // Exit codes of `what-if`.
 const SAFE: i32 = 0;
 const UNSAFE: i32 = 1;
-const CANNOT_TELL: i32 = 3;
+const INCONCLUSIVE: i32 = 3;
 
 struct Action {
     /// The arguments of `what-if`.
@@ -39,10 +39,22 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         (0..4, _) => kubectl(format!("cordon {}", node.name()), ""),
         (4..22, Some(pod)) => kubectl(format!("delete pod/{} -n {namespace}", pod.name()), ""),
         (22..42, _) => {
-            let workload = random.choose(state.all(Kind::Deployment).chain(state.all(Kind::StatefulSet)))?;
-            let (kind, name) = (workload.key.kind.resource().kind.to_lowercase(), workload.name());
-            let replicas = state.desired(name).saturating_add_signed(random.pick([-2, -1, 1, 1, 2]));
-            kubectl(format!("scale {kind}/{name} --replicas {replicas} -n {namespace}"), "")
+            let workload = random.choose(
+                state
+                    .all(Kind::Deployment)
+                    .chain(state.all(Kind::StatefulSet)),
+            )?;
+            let (kind, name) = (
+                workload.key.kind.resource().kind.to_lowercase(),
+                workload.name(),
+            );
+            let replicas = state
+                .desired(name)
+                .saturating_add_signed(random.pick([-2, -1, 1, 1, 2]));
+            kubectl(
+                format!("scale {kind}/{name} --replicas {replicas} -n {namespace}"),
+                "",
+            )
         }
         (42..54, _) => Action {
             arguments: format!("lose {}", any_node.name()),
@@ -50,7 +62,9 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         },
         (54..60, _) => {
             let zone = any_node.label(ZONE)?;
-            let nodes = state.all(Kind::Node).filter(|node| node.label(ZONE) == Some(zone));
+            let nodes = state
+                .all(Kind::Node)
+                .filter(|node| node.label(ZONE) == Some(zone));
             Action {
                 arguments: format!("lose zone {zone}"),
                 effect: Effect::PowerOff(nodes.map(|node| node.name().into()).collect()),
@@ -58,7 +72,13 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         }
         (60..68, Some(pod)) if pod.owned_by("StatefulSet") => {
             let replicas = state.desired(app(pod)).saturating_sub(1);
-            kubectl(format!("scale statefulset/{} --replicas {replicas} -n {namespace}", app(pod)), "")
+            kubectl(
+                format!(
+                    "scale statefulset/{} --replicas {replicas} -n {namespace}",
+                    app(pod)
+                ),
+                "",
+            )
         }
         _ => kubectl(format!("drain {}", node.name()), " --ignore-daemonsets"),
     })
@@ -68,50 +88,77 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let action = choose_action(&mut trial.random, before, &trial.cluster.namespace);
     let Action { arguments, effect } = action.context("the cluster is empty")?;
-    let question = format!("what-if {arguments}");
-    let answer = trial.ask::<Value>(&format!("{question} --from {DUMP}"), &dump::read(&trial.cluster)?)?;
-    let Some((verdict @ (SAFE | UNSAFE | CANNOT_TELL), answer)) = answer else {
-        return Ok(Some(Outcome::new(Finding::NoAnswer, question)));
+    let query = format!("what-if {arguments}");
+    let prediction = trial.query::<Value>(
+        &format!("{query} --from {DUMP}"),
+        &dump::read(&trial.cluster)?,
+    )?;
+    let Some((verdict @ (SAFE | UNSAFE | INCONCLUSIVE), prediction)) = prediction else {
+        return Ok(Some(Outcome::new(Finding::NoOutput, query)));
     };
     if !trial.cluster.state().same_as(before) {
         return Ok(None);
     }
-    let patience = if verdict == SAFE { QUIET_CONFIRMED } else { QUIET_COMMAND };
+    let idle_timeout = if verdict == SAFE {
+        QUIET_CONFIRMED
+    } else {
+        QUIET_COMMAND
+    };
     let succeeded = match effect {
-        Effect::Command(command) => trial.cluster.shell(&command, trial.directory, patience)?,
+        Effect::Command(command) => trial
+            .cluster
+            .shell(&command, trial.directory, idle_timeout)?,
         Effect::PowerOff(nodes) => {
-            nodes.iter().try_for_each(|node| trial.cluster.switch(node, Power::Off))?;
+            nodes
+                .iter()
+                .try_for_each(|node| trial.cluster.set_power(node, Power::Off))?;
             true
         }
     };
-    let announced: Vec<String> = answer["deletes"].items().map(|volume| volume.text().into()).collect();
+    let announced: Vec<String> = prediction["deletes"]
+        .items()
+        .map(|volume| volume.text().into())
+        .collect();
     let compare = |after: &State| {
-        let harm = if succeeded { harm(before, after) } else { Some("the command failed or hung".into()) };
-        let detail = format!("{question}: {}", harm.as_deref().unwrap_or("no harm"));
-        Outcome::new(classify(verdict, &answer, harm.is_some()), detail)
+        let harm = if succeeded {
+            harm(before, after)
+        } else {
+            Some("the command failed or hung".into())
+        };
+        let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
+        Outcome::new(classify(verdict, &prediction, harm.is_some()), detail)
             .with_losses(&after.deleted_since(before), &announced)
     };
-    trial.judge(compare).map(Some)
+    trial.evaluate(compare).map(Some)
 }
 
 /// The first reason why the action was unsafe.
 fn harm(before: &State, after: &State) -> Option<String> {
-    let deleted = after.deleted_since(before).into_iter().map(|volume| format!("{volume} was deleted"));
-    let replaced = after.replaced_since(before).into_iter().map(|volume| format!("{volume} was replaced"));
-    let degraded = before.apps().into_iter().filter(|app| after.degraded_since(before, app));
+    let deleted = after
+        .deleted_since(before)
+        .into_iter()
+        .map(|volume| format!("{volume} was deleted"));
+    let replaced = after
+        .replaced_since(before)
+        .into_iter()
+        .map(|volume| format!("{volume} was replaced"));
+    let degraded = before
+        .apps()
+        .into_iter()
+        .filter(|app| after.degraded_since(before, app));
     deleted
         .chain(replaced)
         .chain(degraded.map(|app| format!("a pod of {app} is missing or not Ready")))
         .next()
 }
 
-fn classify(verdict: i32, answer: &Value, harmed: bool) -> Finding {
-    let says = |runs: &str| answer["pods"].items().any(|pod| pod["runs"] == runs);
+fn classify(verdict: i32, prediction: &Value, harmed: bool) -> Finding {
+    let predicts = |runs: &str| prediction["pods"].items().any(|pod| pod["runs"] == runs);
     match (verdict, harmed) {
         (SAFE, false) => Finding::Safe,
         (SAFE, true) => Finding::FalseSafe,
         (UNSAFE, true) => Finding::Unsafe,
-        (UNSAFE, false) if says("perhaps") && !says("never") => Finding::Perhaps,
+        (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::SchedulerDependent,
         (UNSAFE, false) => Finding::FalseAlarm,
         _ => Finding::CannotTell,
     }

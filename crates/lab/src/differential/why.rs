@@ -1,4 +1,4 @@
-//! Asks `why`, applies one of its fixes, and compares.
+//! Runs `why`, applies one of its fixes, and checks the result.
 
 use super::cluster::QUIET_CONFIRMED;
 use super::state::{State, app, is_ready};
@@ -15,16 +15,19 @@ const LOWER_RANKED_PERCENT: u32 = 30;
 
 // The parts of `why --json` that are checked.
 #[derive(Deserialize)]
-struct Answers {
-    answers: Vec<Answer>,
+struct WhyOutput {
+    #[serde(rename = "answers")]
+    diagnoses: Vec<Diagnosis>,
 }
 
 #[derive(Deserialize)]
-struct Answer {
+struct Diagnosis {
     object: String,
-    ends: String,
+    #[serde(rename = "ends")]
+    resolution: String,
     cause: String,
-    ways: Vec<Fix>,
+    #[serde(rename = "ways")]
+    fixes: Vec<Fix>,
 }
 
 #[derive(Default, Deserialize)]
@@ -51,12 +54,12 @@ enum ManualStep {
 }
 
 impl Fix {
-    /// Whether it says itself that it is not enough.
+    /// Whether the fix itself states that its commands are not sufficient.
     fn is_incomplete(&self) -> bool {
         self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
     }
 
-    /// Whether the lab can do every step.
+    /// Whether the lab can perform every step.
     fn is_executable(&self) -> bool {
         match self.manual_steps[..] {
             [] => !self.manual && !self.commands.is_empty(),
@@ -64,40 +67,61 @@ impl Fix {
         }
     }
 
-    /// The PVs that it says are deleted, and those in `replaced` that its warning names.
+    /// Returns the PVs that the fix says it deletes, plus those in `replaced` that its warning
+    /// names.
     fn announced(&self, replaced: &[String]) -> Vec<String> {
         let warns = |volume: &&String| {
-            self.risk.as_ref().is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
+            self.risk
+                .as_ref()
+                .is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
         };
-        self.deletes.iter().chain(replaced.iter().filter(warns)).cloned().collect()
+        self.deletes
+            .iter()
+            .chain(replaced.iter().filter(warns))
+            .cloned()
+            .collect()
     }
 }
 
-/// What a fix has to recover: a workload with unavailable pods and, if it exists, the diagnosed pod.
+/// What a fix has to recover: a workload with unavailable pods and, if it exists, the diagnosed
+/// pod.
 struct Target<'a> {
     app: &'a str,
     pod: Option<&'a Object>,
 }
 
 impl<'a> Target<'a> {
-    /// Returns `None` if the answer is not about anything that is stuck.
-    fn of(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
-        let (kind, name) = answer.object.split_once('/').filter(|_| answer.ends != "healthy")?;
+    /// Returns `None` if the diagnosis is not about anything that is stuck.
+    fn from_diagnosis(answer: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
+        let (kind, name) = answer
+            .object
+            .split_once('/')
+            .filter(|_| answer.resolution != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
-        // Pods, ReplicaSets and PVCs all have their workload's name in their own.
-        let app = pod
-            .map(app)
-            .or_else(|| state.apps().into_iter().find(|app| name.split('-').any(|part| part == *app)))?;
+        // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
+        let app = pod.map(app).or_else(|| {
+            state
+                .apps()
+                .into_iter()
+                .find(|app| name.split('-').any(|part| part == *app))
+        })?;
         (state.unavailable(app) > 0 && !pod.is_some_and(is_ready)).then_some(Target { app, pod })
     }
 
-    /// Other replicas may remain stuck for reasons of their own.
+    /// Whether the target has recovered. Other replicas may remain stuck for unrelated reasons.
     fn recovered(&self, before: &State, after: &State) -> bool {
         let progressed = after.unavailable(self.app) < before.unavailable(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
             // The diagnosis was that it does not terminate.
-            None if self.pod.is_some_and(|pod| pod.terminating() && pod.finished()) => true,
-            Some(pod) => is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet"),
+            None if self
+                .pod
+                .is_some_and(|pod| pod.terminating() && pod.finished()) =>
+            {
+                true
+            }
+            Some(pod) => {
+                is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet")
+            }
             None => progressed,
         }
     }
@@ -105,30 +129,40 @@ impl<'a> Target<'a> {
 
 /// Returns `None`, without acting, if the cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
-    let no_answer = || Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
-    let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, mut answers)) = trial.ask::<Answers>(&question, &items)? else { return no_answer() };
-    let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
+    let no_output = || Ok(Some(Outcome::new(Finding::NoOutput, "why".into())));
+    let (query, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
+    let Some((_, mut answers)) = trial.query::<WhyOutput>(&query, &items)? else {
+        return no_output();
+    };
+    let is_final = answers
+        .diagnoses
+        .iter()
+        .all(|answer| answer.resolution == "never")
         && first_diagnosis(&answers, before).is_some();
-    // A fault is only seconds old here, so "cannot tell yet" can be right. Ask again about a later time.
+    // A fault is only seconds old here, so "cannot tell yet" can be right. Query again with an aged
+    // dump.
     if !is_final && !promises_recovery(&answers, before) {
-        trial.cluster.log("asking again with an aged dump");
+        trial.cluster.log("querying again with an aged dump");
         dump::age(&mut items, before);
-        let Some((_, later)) = trial.ask(&question, &items)? else { return no_answer() };
+        let Some((_, later)) = trial.query(&query, &items)? else {
+            return no_output();
+        };
         answers = later;
     }
     let diagnosis = first_diagnosis(&answers, before)
-        .filter(|(answer, _)| answer.ends != "itself")
-        .filter(|(answer, _)| answer.ways.first().is_some_and(|fix| !fix.is_incomplete()));
+        .filter(|(answer, _)| answer.resolution != "itself")
+        .filter(|(answer, _)| answer.fixes.first().is_some_and(|fix| !fix.is_incomplete()));
     if diagnosis.is_none() {
         // No fix is needed if the cluster recovers by itself.
-        trial.cluster.wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
+        trial
+            .cluster
+            .wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
     }
     if !trial.cluster.state().same_as(before) {
         return Ok(None);
     }
     match diagnosis {
-        Some((answer, target)) => check_answer(trial, before, answer, &target).map(Some),
+        Some((answer, target)) => check_diagnosis(trial, before, answer, &target).map(Some),
         None if promises_recovery(&answers, before) => {
             Ok(Some(Outcome::new(Finding::FalseRecovery, "why".into())))
         }
@@ -136,34 +170,57 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     }
 }
 
-/// Whether the answer about an unhealthy cluster is "healthy" or "resolves by itself".
-fn promises_recovery(answers: &Answers, state: &State) -> bool {
+/// Whether `why` reports an unhealthy cluster as healthy or as recovering without action.
+fn promises_recovery(answers: &WhyOutput, state: &State) -> bool {
     match first_diagnosis(answers, state) {
-        Some((answer, _)) => answer.ends == "itself",
-        None => !answers.answers.is_empty() && answers.answers.iter().all(|answer| answer.ends == "healthy"),
+        Some((answer, _)) => answer.resolution == "itself",
+        None => {
+            !answers.diagnoses.is_empty()
+                && answers
+                    .diagnoses
+                    .iter()
+                    .all(|answer| answer.resolution == "healthy")
+        }
     }
 }
 
-fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
-    let diagnoses = answers.answers.iter().filter_map(|answer| Some((answer, Target::of(answer, state)?)));
+fn first_diagnosis<'a>(
+    answers: &'a WhyOutput,
+    state: &'a State,
+) -> Option<(&'a Diagnosis, Target<'a>)> {
+    let diagnoses = answers
+        .diagnoses
+        .iter()
+        .filter_map(|answer| Some((answer, Target::from_diagnosis(answer, state)?)));
     diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
 }
 
-fn check_answer(
+fn check_diagnosis(
     trial: &mut Trial<'_>,
     before: &State,
-    answer: &Answer,
+    answer: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
-    let executable = || answer.ways.iter().enumerate().filter(|(_, fix)| fix.is_executable());
-    let lower =
-        trial.random.choose(executable().skip(1)).filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
-    let question = format!("why {} [{}]", answer.object, answer.cause);
+    let executable = || {
+        answer
+            .fixes
+            .iter()
+            .enumerate()
+            .filter(|(_, fix)| fix.is_executable())
+    };
+    let lower = trial
+        .random
+        .choose(executable().skip(1))
+        .filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
+    let query = format!("why {} [{}]", answer.object, answer.cause);
     let Some((rank, fix)) = lower.or(executable().next()) else {
-        return Ok(Outcome::new(Finding::FirstFixManual, format!("{question}: {}", answer.ways[0].sentence)));
+        return Ok(Outcome::new(
+            Finding::FirstFixManual,
+            format!("{query}: {}", answer.fixes[0].sentence),
+        ));
     };
     let succeeded = apply(trial, fix, target)?;
-    let mut outcome = trial.judge(|after| {
+    let mut outcome = trial.evaluate(|after| {
         let failure = if succeeded {
             failure(fix, target, before, after)
         } else {
@@ -179,10 +236,13 @@ fn check_answer(
         let (deleted, mut replaced) = (after.deleted_since(before), after.replaced_since(before));
         replaced.retain(|volume| !deleted.contains(volume));
         let announced = fix.announced(&replaced);
-        Outcome::new(finding, format!("{question}: {result} after fix {}: {}", rank + 1, fix.sentence))
-            .with_losses(&[deleted, replaced].concat(), &announced)
+        Outcome::new(
+            finding,
+            format!("{query}: {result} after fix {}: {}", rank + 1, fix.sentence),
+        )
+        .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
-    if !answer.ways[0].is_executable() {
+    if !answer.fixes[0].is_executable() {
         outcome.findings.push(Finding::FirstFixManual);
     }
     Ok(outcome)
@@ -192,12 +252,17 @@ fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Opt
     if !target.recovered(before, after) {
         return Some("still stuck".into());
     }
-    let harmed = before.apps().into_iter().find(|app| after.unavailable(app) > before.unavailable(app));
-    harmed.filter(|_| fix.risk.is_none()).map(|app| format!("{app} lost a pod without a warning"))
+    let harmed = before
+        .apps()
+        .into_iter()
+        .find(|app| after.unavailable(app) > before.unavailable(app));
+    harmed
+        .filter(|_| fix.risk.is_none())
+        .map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other manual steps
-/// are done where the commands wait for the node, or else at the end.
+/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other
+/// manual steps are done where the commands wait for the node, or else at the end.
 fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
     if fix.manual_steps.contains(&ManualStep::RaiseQuota) {
         trial.cluster.delete_quotas()?;
@@ -217,13 +282,22 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
         trial.cluster.add_spare_nodes(target.app)?;
     }
     if fix.manual_steps.contains(&ManualStep::StartNode) {
-        for node in trial.cluster.stopped_nodes.clone().iter().filter(|node| fix.sentence.contains(*node)) {
-            trial.cluster.switch(node, Power::On)?;
+        for node in trial
+            .cluster
+            .stopped_nodes
+            .clone()
+            .iter()
+            .filter(|node| fix.sentence.contains(*node))
+        {
+            trial.cluster.set_power(node, Power::On)?;
         }
     }
     run(trial, rest)
 }
 
 fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
-    Ok(script.is_empty() || trial.cluster.shell(script, trial.directory, QUIET_CONFIRMED)?)
+    Ok(script.is_empty()
+        || trial
+            .cluster
+            .shell(script, trial.directory, QUIET_CONFIRMED)?)
 }

@@ -1,8 +1,9 @@
-//! A recording against the model, which makes the same moves at the recorded moments, at all paces.
+//! Compares a recording with the model, which replays the same actions at the recorded times with
+//! early, typical and late timing.
 
 use super::observe;
 use super::recording::{ABSENT, Recording, Trace, field};
-use super::script::{Script, advance, passes};
+use super::script::{Script, advance, wait_duration};
 use anyhow::{Result, ensure};
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -10,81 +11,105 @@ use tsunagu_model::cluster::World;
 use tsunagu_model::time::Millis;
 use tsunagu_model::{Model, Timeline};
 
-/// Requests, watches and queues take no time in the model. So many milliseconds are allowed for them.
-const SLACK: u64 = 3000;
-/// The fields whose changes are timed.
-const TIMED: [&str; 5] = ["status", "phase", "unreachable", "attachments", "condition"];
+/// The time allowed for requests, watches and work queues, which are instantaneous in the model.
+const TOLERANCE_MS: u64 = 3000;
+/// The fields for which the time of each change is compared.
+const TIMED_FIELDS: [&str; 5] = ["status", "phase", "unreachable", "attachments", "condition"];
 
-/// What came of holding the model against a recording.
+/// The result of comparing a recording with the model.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Comparison {
-    /// How many outcomes and facts were compared: after each wait, all that an API server shows and
-    /// on which the model's paces agree.
+    /// The number of outcomes and facts compared. After each wait, this covers every fact that is
+    /// visible through the API server and on which all timings of the model agree.
     pub facts: usize,
-    /// Those that differ. One that stays so over several steps is told at the first.
-    pub departures: Vec<Departure>,
-    /// What came about in both, and when.
-    pub times: Vec<Timed>,
+    /// The facts that differ. A discrepancy that lasts for several steps is reported at the first.
+    #[serde(rename = "departures")]
+    pub discrepancies: Vec<Discrepancy>,
+    /// The changes that occurred in both the model and the cluster, with their times.
+    pub times: Vec<Timing>,
 }
 
-/// Where the cluster was not as the model says.
+/// A difference between the cluster and the model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Departure {
-    /// After which step, from 1; 0 is `given`.
+pub struct Discrepancy {
+    /// The 1-based step after which it was observed; 0 is `given`.
     pub step: usize,
-    /// As in stories: `pods.web-0.status`, or `outcome`.
+    /// The path in story syntax, such as `pods.web-0.status`, or `outcome`.
     pub path: String,
-    /// What the model says.
+    /// The value in the model.
     pub model: String,
-    /// What the cluster showed.
+    /// The value observed in the cluster.
     pub cluster: String,
 }
 
-/// When a fact came about, in milliseconds since the move before it.
+/// When a fact changed, in milliseconds since the preceding action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Timed {
-    /// In which step, from 1.
+pub struct Timing {
+    /// The 1-based step in which it changed.
     pub step: usize,
-    /// As in stories.
+    /// The path in story syntax.
     pub path: String,
-    /// What it became.
+    /// The new value.
     pub value: String,
-    /// In the model, at the earliest and at the latest.
+    /// The earliest and the latest time in the model.
     pub model: [u64; 2],
-    /// In the cluster.
+    /// The time in the cluster.
     pub cluster: u64,
 }
 
-impl Timed {
-    /// Whether the cluster was within the model's range, give or take three seconds.
+impl Timing {
+    /// Returns whether the cluster's time is within the model's range, with a tolerance of three
+    /// seconds.
     #[must_use]
-    pub fn holds(&self) -> bool {
-        (self.model[0].saturating_sub(SLACK)..=self.model[1] + SLACK).contains(&self.cluster)
+    pub fn is_within_tolerance(&self) -> bool {
+        (self.model[0].saturating_sub(TOLERANCE_MS)..=self.model[1] + TOLERANCE_MS)
+            .contains(&self.cluster)
     }
 
-    /// The model's range and the cluster's time, in whole seconds.
+    /// Formats the model's range and the cluster's time in whole seconds.
     #[must_use]
-    pub fn told(&self) -> [String; 2] {
-        let [from, to, seen] = [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
-        [if from == to { format!("{to} s") } else { format!("{from}–{to} s") }, format!("{seen} s")]
+    pub fn format_times(&self) -> [String; 2] {
+        let [from, to, observed] =
+            [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
+        [
+            if from == to {
+                format!("{to} s")
+            } else {
+                format!("{from}–{to} s")
+            },
+            format!("{observed} s"),
+        ]
     }
 }
 
 impl Comparison {
-    /// The departures in what happened, and then those in when.
-    pub fn all_departures(&self) -> impl Iterator<Item = Departure> {
-        let untimely = self.times.iter().filter(|timed| !timed.holds()).map(|timed| {
-            let [model, cluster] = timed.told().map(|time| format!("{} after {time}", timed.value));
-            Departure { step: timed.step, path: timed.path.clone(), model, cluster }
-        });
-        self.departures.iter().cloned().chain(untimely)
+    /// Returns the discrepancies in values, followed by those in timing.
+    pub fn all_discrepancies(&self) -> impl Iterator<Item = Discrepancy> {
+        let mistimed = self
+            .times
+            .iter()
+            .filter(|timing| !timing.is_within_tolerance())
+            .map(|timing| {
+                let [model, cluster] = timing
+                    .format_times()
+                    .map(|time| format!("{} after {time}", timing.value));
+                Discrepancy {
+                    step: timing.step,
+                    path: timing.path.clone(),
+                    model,
+                    cluster,
+                }
+            });
+        self.discrepancies.iter().cloned().chain(mistimed)
     }
 
-    fn fact(&mut self, step: usize, path: &str, model: &str, cluster: &str) {
+    fn check_fact(&mut self, step: usize, path: &str, model: &str, cluster: &str) {
         self.facts += 1;
-        let told = |one: &Departure| one.path == path && one.model == model && one.cluster == cluster;
-        if model != cluster && !self.departures.iter().any(told) {
-            self.departures.push(Departure {
+        let is_duplicate = |known: &Discrepancy| {
+            known.path == path && known.model == model && known.cluster == cluster
+        };
+        if model != cluster && !self.discrepancies.iter().any(is_duplicate) {
+            self.discrepancies.push(Discrepancy {
                 step,
                 path: path.into(),
                 model: model.into(),
@@ -95,48 +120,75 @@ impl Comparison {
 }
 
 impl Script {
-    /// Holds the present model against what a cluster did.
+    /// Compares the current model with a recording.
     ///
     /// # Errors
-    /// When the recording is of a story with another number of steps.
+    /// If the recording has a different number of steps than the story.
     pub fn compare(&self, recording: &Recording) -> Result<Comparison> {
-        let (steps, real) = (self.timelines[0].past(), &recording.facts);
-        ensure!(steps.len() == recording.steps.len(), "{} has changed since it was recorded", self.file);
-        let models: Vec<Trace> = self.timelines.iter().map(|timeline| replay(timeline, recording)).collect();
-        let paths: BTreeSet<&String> = models[0].0.keys().chain(real.0.keys()).collect();
+        let (steps, actual) = (self.timelines[0].past(), &recording.facts);
+        ensure!(
+            steps.len() == recording.steps.len(),
+            "{} has changed since it was recorded",
+            self.file
+        );
+        let models: Vec<Trace> = self
+            .timelines
+            .iter()
+            .map(|timeline| replay(timeline, recording))
+            .collect();
+        let paths: BTreeSet<&String> = models[0].0.keys().chain(actual.0.keys()).collect();
         let mut comparison = Comparison::default();
-        // When the last move was made, when the present wait began, and what has been timed.
-        let (mut moved, mut began, mut timed) = (0, 0, BTreeSet::new());
-        for (at, (step, &(end, ref outcome))) in steps.iter().zip(&recording.steps).enumerate() {
-            let number = (at + 1).saturating_sub(self.given);
-            if passes(&step.command).is_none() {
-                outcome.iter().for_each(|outcome| comparison.fact(number, "outcome", step.slug(), outcome));
-                (moved, began) = (end, end);
+        // The time of the last action, the start of the current wait, and the changes that are
+        // already timed.
+        let (mut last_action, mut wait_start, mut already_timed) = (0, 0, BTreeSet::new());
+        for (position, (step, &(end, ref outcome))) in
+            steps.iter().zip(&recording.steps).enumerate()
+        {
+            let number = (position + 1).saturating_sub(self.given_steps);
+            if wait_duration(&step.command).is_none() {
+                outcome.iter().for_each(|outcome| {
+                    comparison.check_fact(number, "outcome", step.slug(), outcome)
+                });
+                (last_action, wait_start) = (end, end);
                 continue;
             }
             for &path in &paths {
-                let (value, (since, seen)) = (models[0].before(path, end).1, real.before(path, end));
-                let agreed = models.iter().all(|model| model.before(path, end).1 == value);
-                // Of a thing that one side has not, that alone is told.
-                let main = main_path(path);
-                let there = [&models[0], real].iter().all(|trace| trace.before(&main, end).1 != ABSENT);
-                let ever = [&models[0], real].iter().any(|trace| trace.changes(path).any(|(at, _)| at < end));
-                if !agreed || !ever || !there && main != *path {
+                let (value, (since, observed)) =
+                    (models[0].before(path, end).1, actual.before(path, end));
+                let agreed = models
+                    .iter()
+                    .all(|model| model.before(path, end).1 == value);
+                // If an object is missing on one side, report only that and not each of its fields.
+                let primary = primary_path(path);
+                let exists_in_both = [&models[0], actual]
+                    .iter()
+                    .all(|trace| trace.before(&primary, end).1 != ABSENT);
+                let ever_set = [&models[0], actual]
+                    .iter()
+                    .any(|trace| trace.changes(path).any(|(position, _)| position < end));
+                if !agreed || !ever_set || !exists_in_both && primary != *path {
                     continue;
                 }
-                let near = end.saturating_sub(began) < SLACK && near(real, path, end, value);
-                comparison.fact(number, path, value, if near { value } else { seen });
+                let was_near = end.saturating_sub(wait_start) < TOLERANCE_MS
+                    && had_value_near(actual, path, end, value);
+                comparison.check_fact(number, path, value, if was_near { value } else { observed });
 
                 let times = || models.iter().map(|model| model.before(path, end).0);
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
-                let came =
-                    seen == value && since.min(model[0]) >= moved && models[0].before(path, moved).1 != value;
-                // A new volume has no attachments: that is no detach.
-                let empty = value == "[]" && models[0].before(path, moved).1 == ABSENT;
-                if came && !empty && TIMED.contains(&field(path)) && since > 0 && timed.insert((path, since))
+                let changed = observed == value
+                    && since.min(model[0]) >= last_action
+                    && models[0].before(path, last_action).1 != value;
+                // A new volume has no attachments; do not count that as a detach.
+                let empty = value == "[]" && models[0].before(path, last_action).1 == ABSENT;
+                if changed
+                    && !empty
+                    && TIMED_FIELDS.contains(&field(path))
+                    && since > 0
+                    && already_timed.insert((path, since))
                 {
-                    let (model, cluster) = (model.map(|time| time - moved), since - moved);
-                    comparison.times.push(Timed {
+                    let (model, cluster) =
+                        (model.map(|time| time - last_action), since - last_action);
+                    comparison.times.push(Timing {
                         step: number,
                         path: path.clone(),
                         value: value.into(),
@@ -145,32 +197,45 @@ impl Script {
                     });
                 }
             }
-            began = end;
+            wait_start = end;
         }
         Ok(comparison)
     }
 }
 
-/// The path that a thing has as long as it is there.
-fn main_path(path: &str) -> String {
-    let thing = path.rsplit_once('.').map_or(path, |(thing, _)| thing);
-    format!("{thing}.{}", observe::fields(path).first().unwrap_or(&""))
+/// Returns the path of the field that is always present while the object exists.
+fn primary_path(path: &str) -> String {
+    let object = path.rsplit_once('.').map_or(path, |(object, _)| object);
+    format!("{object}.{}", observe::fields(path).first().unwrap_or(&""))
 }
 
-/// Whether a value was there about a moment: no cluster keeps to a wait of 100 ms.
-fn near(real: &Trace, path: &str, moment: u64, value: &str) -> bool {
-    real.before(path, moment.saturating_sub(SLACK)).1 == value
-        || real.changes(path).any(|(at, seen)| seen == value && at.abs_diff(moment) <= SLACK)
+/// Returns whether `path` had `value` close to `instant`. A real cluster cannot match a wait as
+/// short as 100 ms.
+fn had_value_near(actual: &Trace, path: &str, instant: u64, value: &str) -> bool {
+    actual.before(path, instant.saturating_sub(TOLERANCE_MS)).1 == value
+        || actual
+            .changes(path)
+            .any(|(time, observed)| observed == value && time.abs_diff(instant) <= TOLERANCE_MS)
 }
 
-/// Moves that follow each other are made at one moment, as in the story: when the last was answered.
+/// Replays the story in the model at the recorded times. As in the story, consecutive actions
+/// happen at one instant: when the last of them completed.
 fn replay(timeline: &Timeline<World>, recording: &Recording) -> Trace {
     let (mut world, mut trace) = (timeline.start().clone(), Trace::default());
-    let steps: Vec<_> =
-        timeline.past().iter().zip(&recording.steps).map(|(step, (end, _))| (&step.command, *end)).collect();
-    for together in steps.chunk_by(|one, next| passes(one.0).or(passes(next.0)).is_none()) {
-        advance(&mut world, Millis(together[together.len() - 1].1), &mut trace);
-        for (command, _) in together.iter().filter(|(command, _)| passes(command).is_none()) {
+    let steps: Vec<_> = timeline
+        .past()
+        .iter()
+        .zip(&recording.steps)
+        .map(|(step, (end, _))| (&step.command, *end))
+        .collect();
+    for batch in
+        steps.chunk_by(|first, next| wait_duration(first.0).or(wait_duration(next.0)).is_none())
+    {
+        advance(&mut world, Millis(batch[batch.len() - 1].1), &mut trace);
+        for (command, _) in batch
+            .iter()
+            .filter(|(command, _)| wait_duration(command).is_none())
+        {
             let _ = world.apply(command);
         }
     }

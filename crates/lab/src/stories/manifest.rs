@@ -1,67 +1,79 @@
-//! What a story writes, as manifests. A null is a field that is left out.
+//! Converts the objects of a story to manifests. A null value stands for an omitted field.
 
-use super::names::{Names, WORKLOAD};
+use super::names::{Names, WORKLOAD_LABEL};
 use crate::api::Kind;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{
-    ClaimSpec, Class, Driver, HOSTNAME, Label, Modes, PodSpec, Requirement, Source, Term, Tolerates,
-    VolumeSpec, WorkloadKind, WorkloadSpec,
+    AccessModes, ClaimSpec, CsiDriver, DataSource, HOSTNAME, Label, NoExecuteToleration,
+    NodeSelectorTerm, PodSpec, Requirement, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
 use tsunagu_model::place::Name;
 
-pub(super) fn class(names: &Names, class: &Class, drivers: &[Driver]) -> Value {
-    let by_hand = drivers.iter().any(|driver| driver.name == class.driver && !driver.provisions);
-    let values: Vec<&str> = class.allowed.iter().map(|label| &*label.value).collect();
-    let allowed =
-        |first: &Label| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]);
+pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) -> Value {
+    let is_static = drivers
+        .iter()
+        .any(|driver| driver.name == class.driver && !driver.has_provisioner);
+    let values: Vec<&str> = class
+        .allowed_topologies
+        .iter()
+        .map(|label| &*label.value)
+        .collect();
+    let allowed = |first: &Label| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]);
     json!({
-        "metadata": {"annotations": {"storageclass.kubernetes.io/is-default-class": class.default.to_string()}},
-        "provisioner": if by_hand { "kubernetes.io/no-provisioner".into() } else { names.real(&class.driver) },
-        "volumeBindingMode": class.binding.as_str(),
-        "reclaimPolicy": class.reclaim.as_str(),
-        "allowVolumeExpansion": class.expand,
-        "allowedTopologies": class.allowed.first().map(allowed),
+        "metadata": {"annotations": {"storageclass.kubernetes.io/is-default-class": class.is_default.to_string()}},
+        "provisioner": if is_static { "kubernetes.io/no-provisioner".into() } else { names.cluster_name(&class.driver) },
+        "volumeBindingMode": class.binding_mode.as_str(),
+        "reclaimPolicy": class.reclaim_policy.as_str(),
+        "allowVolumeExpansion": class.allow_volume_expansion,
+        "allowedTopologies": class.allowed_topologies.first().map(allowed),
     })
 }
 
 pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
-    let term = |term: &Term| {
-        let fields = term.fields.then(|| is_node("elsewhere")["matchFields"].take());
+    let term = |term: &NodeSelectorTerm| {
+        let fields = term
+            .has_match_fields
+            .then(|| node_name_term("elsewhere")["matchFields"].take());
         json!({"matchExpressions": expressions(&term.expressions), "matchFields": fields})
     };
-    let terms = volume.affinity.as_ref().map(|terms| terms.iter().map(term).collect::<Value>());
+    let terms = volume
+        .node_affinity
+        .as_ref()
+        .map(|terms| terms.iter().map(term).collect::<Value>());
     let claim = volume.claim_ref.as_ref();
     json!({
         "metadata": {"labels": labels(&volume.labels)},
         "spec": {
             "capacity": {"storage": volume.size.to_string()},
-            "accessModes": modes(volume.modes),
+            "accessModes": modes(volume.access_modes),
             "volumeMode": volume.block.then_some("Block"),
-            "storageClassName": volume.class.as_ref().map(|class| names.real(class)),
-            "volumeAttributesClassName": volume.attributes.as_ref().map(Name::as_str),
-            "persistentVolumeReclaimPolicy": volume.reclaim.as_str(),
-            "claimRef": claim.map(|to| json!({"namespace": names.real(&to.namespace), "name": to.name.as_str()})),
+            "storageClassName": volume.class.as_ref().map(|class| names.cluster_name(class)),
+            "volumeAttributesClassName": volume.attributes_class.as_ref().map(Name::as_str),
+            "persistentVolumeReclaimPolicy": volume.reclaim_policy.as_str(),
+            "claimRef": claim.map(|reference| json!({"namespace": names.cluster_name(&reference.namespace), "name": reference.name.as_str()})),
             "nodeAffinity": terms.map(|terms| json!({"required": {"nodeSelectorTerms": terms}})),
-            "csi": {"driver": names.real(&volume.driver), "volumeHandle": &*volume.handle, "readOnly": volume.read_only},
+            "csi": {"driver": names.cluster_name(&volume.driver), "volumeHandle": &*volume.handle, "readOnly": volume.read_only},
         },
     })
 }
 
 pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
-    let class = claim.class.as_ref().map(|class| names.real(class));
-    let source = match &claim.source {
-        Some(Source::Claim(name)) => json!({"kind": "PersistentVolumeClaim", "name": name.as_str()}),
+    let class = claim.class.as_ref().map(|class| names.cluster_name(class));
+    let source = match &claim.data_source {
+        Some(DataSource::Claim(name)) => {
+            json!({"kind": "PersistentVolumeClaim", "name": name.as_str()})
+        }
         _ => Value::Null,
     };
     json!({
         "metadata": {"name": claim.name.as_str()},
         "spec": {
             "resources": {"requests": {"storage": claim.size.to_string()}},
-            "accessModes": modes(claim.modes),
+            "accessModes": modes(claim.access_modes),
             "volumeMode": claim.block.then_some("Block"),
-            "storageClassName": class.or(claim.classless.then(String::new)),
-            "volumeAttributesClassName": claim.attributes.as_ref().map(Name::as_str),
-            "volumeName": claim.volume.as_ref().map(|volume| names.global(Kind::Volume, volume).name),
+            "storageClassName": class.or(claim.explicitly_no_class.then(String::new)),
+            "volumeAttributesClassName": claim.attributes_class.as_ref().map(Name::as_str),
+            "volumeName": claim.volume_name.as_ref().map(|volume| names.global_key(Kind::Volume, volume).name),
             "selector": claim.selector.first().map(|_| json!({"matchExpressions": expressions(&claim.selector)})),
             "dataSource": source,
         },
@@ -77,56 +89,67 @@ pub(super) fn pod(names: &Names, pod: &PodSpec) -> Value {
 }
 
 fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
-    let volume = |(at, claim): (usize, &Name)| {
-        let source = json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
-        json!({"name": format!("volume-{at}"), "persistentVolumeClaim": source})
+    let volume = |(index, claim): (usize, &Name)| {
+        let source =
+            json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
+        json!({"name": format!("volume-{index}"), "persistentVolumeClaim": source})
     };
-    let seconds = match pod.tolerates {
-        Tolerates::For(time) => Some(time.0 / 1000),
-        Tolerates::Forever => None,
+    let seconds = match pod.unreachable_toleration {
+        NoExecuteToleration::For(time) => Some(time.0 / 1000),
+        NoExecuteToleration::Forever => None,
     };
     let tolerations = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].map(
         |key| json!({"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}),
     );
-    // The scheduler draws lots among equal nodes, and a story goes on from the first. So each is liked
-    // a little less than the one before, by less than one pod's room counts.
-    let liked = (1..=100)
+    // The scheduler breaks ties at random, but a story assumes the first node. So each node is
+    // preferred slightly less than the one before, by less than one pod's requests affect the
+    // score.
+    let preferences = (1..=100)
         .rev()
         .zip(&names.nodes)
-        .map(|(weight, node)| json!({"weight": weight, "preference": is_node(node)}));
-    // Asked for by name, the nodes of other stories are not even filtered, and so are in no count.
-    let own: Value = names.nodes.iter().chain([&names.real("none")]).map(|node| is_node(node)).collect();
-    let apart =
-        json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD: pod.name.as_str()}}}]);
-    let requests = json!({"cpu": pod.room.to_string(), "memory": format!("{}Gi", pod.room)});
+        .map(|(weight, node)| json!({"weight": weight, "preference": node_name_term(node)}));
+    // Selecting nodes by name excludes those of other stories before filtering, so they do not
+    // appear in the scheduler's counts.
+    let own_nodes: Value = names
+        .nodes
+        .iter()
+        .chain([&names.cluster_name("none")])
+        .map(|node| node_name_term(node))
+        .collect();
+    let anti_affinity = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD_LABEL: pod.name.as_str()}}}]);
+    let requests = json!({"cpu": pod.capacity_request.to_string(), "memory": format!("{}Gi", pod.capacity_request)});
     json!({
         "containers": [{"name": "app", "image": "app:0", "resources": {"requests": requests}}],
         "restartPolicy": restart,
         "volumes": pod.claims.iter().enumerate().map(volume).collect::<Value>(),
-        "nodeName": pod.node_name.as_ref().map(|node| names.real(node)),
-        "nodeSelector": labels(&pod.selector),
+        "nodeName": pod.node_name.as_ref().map(|node| names.cluster_name(node)),
+        "nodeSelector": labels(&pod.node_selector),
         "priorityClassName": priority_class(pod),
-        // The usual ones are the API server's to add.
-        "tolerations": (pod.tolerates != Tolerates::default()).then_some(tolerations),
+        // The API server adds the default tolerations.
+        "tolerations": (pod.unreachable_toleration != NoExecuteToleration::default()).then_some(tolerations),
         "affinity": {
             "nodeAffinity": {
-                "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": own},
-                "preferredDuringSchedulingIgnoredDuringExecution": liked.collect::<Value>(),
+                "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": own_nodes},
+                "preferredDuringSchedulingIgnoredDuringExecution": preferences.collect::<Value>(),
             },
-            "podAntiAffinity": pod.apart.then(|| json!({"requiredDuringSchedulingIgnoredDuringExecution": apart})),
+            "podAntiAffinity": pod.one_per_node.then(|| json!({"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity})),
         },
     })
 }
 
 pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
-    let labels = json!({WORKLOAD: workload.template.name.as_str()});
+    let labels = json!({WORKLOAD_LABEL: workload.template.name.as_str()});
     let mut spec = json!({
         "replicas": workload.replicas,
         "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": pod_spec(names, &workload.template, "Always")},
     });
     if workload.kind == WorkloadKind::StatefulSet {
-        spec["volumeClaimTemplates"] = workload.claims.iter().map(|one| claim(names, one)).collect();
+        spec["volumeClaimTemplates"] = workload
+            .claim_templates
+            .iter()
+            .map(|template| claim(names, template))
+            .collect();
         spec["persistentVolumeClaimRetentionPolicy"] = json!({"whenScaled": workload.when_scaled.as_str(), "whenDeleted": workload.when_deleted.as_str()});
     } else {
         spec["strategy"] = strategy(workload.kind);
@@ -136,33 +159,45 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
 
 pub(super) fn strategy(kind: WorkloadKind) -> Value {
     match kind {
-        WorkloadKind::RollingUpdate { surge, unavailable } => {
+        WorkloadKind::RollingUpdate {
+            max_surge: surge,
+            max_unavailable: unavailable,
+        } => {
             json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}})
         }
         _ => json!({"type": "Recreate", "rollingUpdate": null}),
     }
 }
 
-/// The part of a workload's `spec` that a rollout changes.
+/// Returns the part of a workload's `spec` that a rollout changes.
 pub(super) fn revision(revision: u32) -> Value {
     json!({"template": {"spec": {"containers": [{"name": "app", "image": format!("app:{revision}")}]}}})
 }
 
-fn is_node(name: &str) -> Value {
+fn node_name_term(name: &str) -> Value {
     json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": [name]}]})
 }
 
-fn modes(modes: Modes) -> Value {
+fn modes(modes: AccessModes) -> Value {
     modes.iter().map(|mode| mode.as_str()).collect()
 }
 
 fn labels(labels: &[Label]) -> Value {
-    labels.iter().map(|label| (&*label.key, &*label.value)).collect()
+    labels
+        .iter()
+        .map(|label| (&*label.key, &*label.value))
+        .collect()
 }
 
-fn expressions(all: &[Requirement]) -> Value {
-    let values = |one: &Requirement| one.values.iter().map(|value| &**value).collect::<Value>();
-    all.iter()
-        .map(|one| json!({"key": &*one.key, "operator": one.operator.as_str(), "values": values(one)}))
+fn expressions(requirements: &[Requirement]) -> Value {
+    let values = |requirement: &Requirement| {
+        requirement
+            .values
+            .iter()
+            .map(|value| &**value)
+            .collect::<Value>()
+    };
+    requirements.iter()
+        .map(|requirement| json!({"key": &*requirement.key, "operator": requirement.operator.as_str(), "values": values(requirement)}))
         .collect()
 }

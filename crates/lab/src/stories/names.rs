@@ -1,92 +1,118 @@
-//! What a story calls things, and what they are called in a cluster that it shares.
+//! Maps between the names in a story and the names in the cluster that it shares with other
+//! stories.
 
 use super::script::Script;
-use crate::api::{Json, Key, Kind};
+use crate::api::{JsonExt, Key, Kind};
 use crate::cache::Object;
 use std::collections::BTreeMap;
 use std::fmt::Display;
-use tsunagu_model::cluster::What;
+use tsunagu_model::cluster::EventKind;
 use tsunagu_model::place::Name;
 
-/// The label that says whose a pod is.
-pub(super) const WORKLOAD: &str = "app";
+/// The label that identifies a pod's workload.
+pub(super) const WORKLOAD_LABEL: &str = "app";
 
 pub(super) struct Names {
-    /// Before the name of everything without a namespace, and of namespaces.
+    /// The prefix of the names of namespaces and all other cluster-scoped objects.
     prefix: String,
-    /// All that the story will ever have, in its order, as the cluster calls them.
+    /// The cluster names of all nodes that the story ever has, in story order.
     pub(super) nodes: Vec<String>,
-    /// The volumes that the model provisions and the cluster has not yet, each after its claim.
-    foreseen: Vec<(Key, String)>,
-    /// Of what got its name from the cluster, the story's.
+    /// The PVs that the model provisions but the cluster has not provisioned yet, each with the key
+    /// of its PVC.
+    expected_volumes: Vec<(Key, String)>,
+    /// The story names of the objects whose names the cluster generated.
     generated: BTreeMap<Key, String>,
-    /// The volumes by their unique names, which a silent node lists after they are gone.
+    /// The PVs by unique volume name, which an unreachable node still lists after the PV is gone.
     disks: BTreeMap<String, Key>,
-    /// How many pods each Deployment has made.
-    made: BTreeMap<Key, usize>,
+    /// The number of pods that each Deployment has created.
+    pod_counts: BTreeMap<Key, usize>,
 }
 
 impl Names {
     pub(super) fn new(number: usize, script: &Script) -> Names {
         let (prefix, timeline) = (format!("s{number}-"), &script.timelines[0]);
         let world = timeline.now();
-        let events = timeline.past().iter().flat_map(|step| step.outcome.iter().flatten());
-        let foreseen = events.filter(|event| event.what == What::Provisioned).filter_map(|event| {
-            let (claim, volume) =
-                (&world.claim(event.about.claim?)?.spec, &world.volume(event.about.volume?)?.spec);
-            Some((
-                Kind::Claim.within(&format!("{prefix}{}", claim.namespace), claim.name.as_str()),
-                volume.name.to_string(),
-            ))
-        });
+        let events = timeline
+            .past()
+            .iter()
+            .flat_map(|step| step.outcome.iter().flatten());
+        let expected_volumes = events
+            .filter(|event| event.kind == EventKind::Provisioned)
+            .filter_map(|event| {
+                let (claim, volume) = (
+                    &world.claim(event.refs.claim?)?.spec,
+                    &world.volume(event.refs.volume?)?.spec,
+                );
+                Some((
+                    Kind::Claim
+                        .namespaced(&format!("{prefix}{}", claim.namespace), claim.name.as_str()),
+                    volume.name.to_string(),
+                ))
+            });
         Names {
-            nodes: world.nodes().map(|(_, node)| format!("{prefix}{}", node.spec.name)).collect(),
-            foreseen: foreseen.collect(),
+            nodes: world
+                .nodes()
+                .map(|(_, node)| format!("{prefix}{}", node.spec.name))
+                .collect(),
+            expected_volumes: expected_volumes.collect(),
             generated: BTreeMap::new(),
             disks: BTreeMap::new(),
-            made: BTreeMap::new(),
+            pod_counts: BTreeMap::new(),
             prefix,
         }
     }
 
-    pub(super) fn real(&self, name: impl Display) -> String {
+    pub(super) fn cluster_name(&self, name: impl Display) -> String {
         format!("{}{name}", self.prefix)
     }
 
-    /// `None` of what is another story's.
-    pub(super) fn own<'n>(&self, real: &'n str) -> Option<&'n str> {
-        real.strip_prefix(&self.prefix)
+    /// Removes this story's prefix. Returns `None` if the name belongs to another story.
+    pub(super) fn strip_prefix<'n>(&self, cluster_name: &'n str) -> Option<&'n str> {
+        cluster_name.strip_prefix(&self.prefix)
     }
 
-    pub(super) fn global(&self, kind: Kind, name: &Name) -> Key {
-        self.generated_as(kind, name).unwrap_or_else(|| kind.named(&self.real(name)))
+    pub(super) fn global_key(&self, kind: Kind, name: &Name) -> Key {
+        self.generated_key(kind, name)
+            .unwrap_or_else(|| kind.named(&self.cluster_name(name)))
     }
 
-    pub(super) fn local(&self, kind: Kind, namespace: &Name, name: &Name) -> Key {
-        self.generated_as(kind, name).unwrap_or_else(|| kind.within(&self.real(namespace), name.as_str()))
+    pub(super) fn namespaced_key(&self, kind: Kind, namespace: &Name, name: &Name) -> Key {
+        self.generated_key(kind, name)
+            .unwrap_or_else(|| kind.namespaced(&self.cluster_name(namespace), name.as_str()))
     }
 
-    fn generated_as(&self, kind: Kind, name: &Name) -> Option<Key> {
+    fn generated_key(&self, kind: Kind, name: &Name) -> Option<Key> {
         self.generated
             .iter()
-            .find(|(key, ours)| key.kind == kind && *ours == name.as_str())
+            .find(|(key, story_name)| key.kind == kind && *story_name == name.as_str())
             .map(|(key, _)| key.clone())
     }
 
-    /// What the story calls an object.
-    pub(super) fn of<'n>(&'n self, key: &'n Key) -> &'n str {
-        let written = || self.own(&key.name).filter(|_| key.namespace.is_empty());
-        self.generated.get(key).map(String::as_str).or_else(written).unwrap_or(&key.name)
+    /// Returns the name of an object in the story.
+    pub(super) fn story_name<'n>(&'n self, key: &'n Key) -> &'n str {
+        let unprefixed = || {
+            self.strip_prefix(&key.name)
+                .filter(|_| key.namespace.is_empty())
+        };
+        self.generated
+            .get(key)
+            .map(String::as_str)
+            .or_else(unprefixed)
+            .unwrap_or(&key.name)
     }
 
-    pub(super) fn of_disk<'n>(&'n self, unique: &'n str) -> &'n str {
-        self.disks.get(unique).map_or(unique, |key| self.of(key))
+    pub(super) fn story_name_of_disk<'n>(&'n self, unique_name: &'n str) -> &'n str {
+        self.disks
+            .get(unique_name)
+            .map_or(unique_name, |key| self.story_name(key))
     }
 
-    /// Numbers a Deployment's pod or a provisioned volume when it is first met.
-    pub(super) fn meet(&mut self, object: &Object) {
+    /// Assigns a story name to a Deployment's pod or a provisioned PV when it is first observed.
+    pub(super) fn register(&mut self, object: &Object) {
         let key = &object.key;
-        let replica = object.label(WORKLOAD).filter(|_| object.label("pod-template-hash").is_some());
+        let replica = object
+            .label(WORKLOAD_LABEL)
+            .filter(|_| object.label("pod-template-hash").is_some());
         if key.kind == Kind::Volume {
             self.disks.insert(object.unique_name(), key.clone());
         }
@@ -94,14 +120,24 @@ impl Names {
             return;
         }
         if let Some(workload) = replica {
-            let made = self.made.entry(Kind::Deployment.within(&key.namespace, workload)).or_default();
-            *made += 1;
-            self.generated.insert(key.clone(), format!("{workload}-{made}"));
-        } else if key.kind == Kind::Volume && self.own(&key.name).is_none() {
+            let count = self
+                .pod_counts
+                .entry(Kind::Deployment.namespaced(&key.namespace, workload))
+                .or_default();
+            *count += 1;
+            self.generated
+                .insert(key.clone(), format!("{workload}-{count}"));
+        } else if key.kind == Kind::Volume && self.strip_prefix(&key.name).is_none() {
             let claim = &object.spec["claimRef"];
-            let claim = Kind::Claim.within(claim["namespace"].text(), claim["name"].text());
-            let at = self.foreseen.iter().position(|(whose, _)| *whose == claim);
-            let name = at.map_or_else(|| format!("pv-of-{}", claim.name), |at| self.foreseen.remove(at).1);
+            let claim = Kind::Claim.namespaced(claim["namespace"].text(), claim["name"].text());
+            let index = self
+                .expected_volumes
+                .iter()
+                .position(|(owner, _)| *owner == claim);
+            let name = index.map_or_else(
+                || format!("pv-of-{}", claim.name),
+                |index| self.expected_volumes.remove(index).1,
+            );
             self.generated.insert(key.clone(), name);
         }
     }

@@ -1,10 +1,10 @@
-//! What the API server shows of a story, as the facts of `docs/story-format.md`.
+//! Converts a story's objects in the API server to the facts of `docs/story-format.md`.
 
-use super::names::{Names, WORKLOAD};
+use super::names::{Names, WORKLOAD_LABEL};
 use super::recording::Facts;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
-use crate::player::SELECTED_NODE;
+use crate::fake::SELECTED_NODE;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,34 +12,66 @@ use tsunagu_model::cluster::Rule;
 
 pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
-/// The fields that can be seen of the kind of thing with which a path begins. The first is never absent.
+/// Returns the observable fields of the kind that `path` starts with. The first field is always
+/// present.
 pub(super) fn fields(path: &str) -> &'static [&'static str] {
     match path.split('.').next() {
-        Some("nodes") => &["ready", "unreachable", "outOfService", "volumesInUse", "volumesAttached"],
-        Some("pods") => &["status", "node", "ready", "unschedulable", "multiAttachShown"],
-        Some("claims") => {
-            &["phase", "volume", "storageClassName", "storage", "capacity", "condition", "selectedNode"]
-        }
-        Some("volumes") => &["phase", "capacity", "claim", "terminating", "attachments", "places"],
+        Some("nodes") => &[
+            "ready",
+            "unreachable",
+            "outOfService",
+            "volumesInUse",
+            "volumesAttached",
+        ],
+        Some("pods") => &[
+            "status",
+            "node",
+            "ready",
+            "unschedulable",
+            "multiAttachShown",
+        ],
+        Some("claims") => &[
+            "phase",
+            "volume",
+            "storageClassName",
+            "storage",
+            "capacity",
+            "condition",
+            "selectedNode",
+        ],
+        Some("volumes") => &[
+            "phase",
+            "capacity",
+            "claim",
+            "terminating",
+            "attachments",
+            "places",
+        ],
         Some("workloads") => &["pods", "ready"],
         _ => &[],
     }
 }
 
-/// Parts of the scheduler's messages; the first that fits counts.
+/// Substrings of scheduler messages and the corresponding rules. The first match wins.
 const REASONS: [(&str, Rule); 16] = [
     ("untolerated taint", Rule::NodeUnavailable),
     ("were unschedulable", Rule::NodeUnavailable),
-    ("Pod's node affinity/selector", Rule::SelectorMismatch),
-    ("Insufficient cpu", Rule::NoRoom),
-    ("anti-affinity", Rule::PodsApart),
-    ("ReadWriteOncePod", Rule::SinglePodOnly),
-    ("max volume count", Rule::TooManyVolumes),
-    ("PersistentVolume's node affinity", Rule::VolumeAffinity),
-    ("volume node affinity conflict", Rule::VolumeAffinity),
+    ("Pod's node affinity/selector", Rule::NodeAffinityMismatch),
+    ("Insufficient cpu", Rule::InsufficientResources),
+    ("anti-affinity", Rule::PodAntiAffinity),
+    ("ReadWriteOncePod", Rule::ReadWriteOncePodConflict),
+    ("max volume count", Rule::MaxVolumeCount),
+    (
+        "PersistentVolume's node affinity",
+        Rule::VolumeNodeAffinityConflict,
+    ),
+    (
+        "volume node affinity conflict",
+        Rule::VolumeNodeAffinityConflict,
+    ),
     ("persistent volumes to bind", Rule::NoVolumeToBind),
-    ("no available volume zone", Rule::VolumeZone),
-    ("unbound immediate", Rule::UnboundImmediate),
+    ("no available volume zone", Rule::VolumeZoneConflict),
+    ("unbound immediate", Rule::UnboundImmediateClaim),
     ("is being deleted", Rule::ClaimTerminating),
     ("non-existent", Rule::VolumeLost),
     ("persistentvolume \"", Rule::VolumeLost),
@@ -48,31 +80,42 @@ const REASONS: [(&str, Rule); 16] = [
 
 pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     use Kind::{Claim, Deployment, Event, Node, Pod, StatefulSet, Volume};
-    let ours = |object: &Arc<Object>| {
-        let marked = match object.key.kind {
+    let in_story = |object: &Arc<Object>| {
+        let prefixed = match object.key.kind {
             Node => object.name(),
             Volume => object.spec["csi"]["driver"].text(),
             _ => &object.key.namespace,
         };
-        names.own(marked).is_some()
+        names.strip_prefix(prefixed).is_some()
     };
     let kinds = [Node, Pod, Claim, Volume, Deployment, StatefulSet, Event];
-    let mut objects: Vec<_> = kinds.into_iter().flat_map(|kind| cache.all(kind)).filter(ours).collect();
+    let mut objects: Vec<_> = kinds
+        .into_iter()
+        .flat_map(|kind| cache.all(kind))
+        .filter(in_story)
+        .collect();
     objects.sort_by_key(|object| object.first_seen);
-    objects.iter().for_each(|object| names.meet(object));
-    let (sight, mut facts) = (Sight { cache, names, objects: &objects }, Facts::new());
+    objects.iter().for_each(|object| names.register(object));
+    let (view, mut facts) = (
+        View {
+            cache,
+            names,
+            objects: &objects,
+        },
+        Facts::new(),
+    );
     for object in &objects {
         let (kind, values) = match object.key.kind {
-            Node => ("nodes", sight.node(object)),
-            Pod => ("pods", sight.pod(object)),
-            Claim => ("claims", sight.claim(object)),
-            Volume => ("volumes", sight.volume(object)),
-            Deployment | StatefulSet => ("workloads", sight.workload(object)),
+            Node => ("nodes", view.node(object)),
+            Pod => ("pods", view.pod(object)),
+            Claim => ("claims", view.claim(object)),
+            Volume => ("volumes", view.volume(object)),
+            Deployment | StatefulSet => ("workloads", view.workload(object)),
             _ => continue,
         };
         for (field, value) in fields(kind).iter().zip(values) {
-            let path = format!("{kind}.{}.{field}", sight.names.of(&object.key));
-            // Of two with one name the later is told, also in what it lacks.
+            let path = format!("{kind}.{}.{field}", view.names.story_name(&object.key));
+            // If two objects have the same name, the later one wins, even for fields that it lacks.
             if value.is_empty() {
                 facts.remove(&path)
             } else {
@@ -83,31 +126,45 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     facts
 }
 
-/// Gives the values of an object in the order of [`fields`]; an empty one is absent.
-struct Sight<'s> {
+/// Extracts the values of an object in the order of [`fields`]. An empty string means that the
+/// field is absent.
+struct View<'s> {
     cache: &'s Cache,
     names: &'s Names,
     objects: &'s [Arc<Object>],
 }
 
-impl Sight<'_> {
+impl View<'_> {
     fn all(&self, kind: Kind) -> impl Iterator<Item = &Arc<Object>> {
-        self.objects.iter().filter(move |object| object.key.kind == kind)
+        self.objects
+            .iter()
+            .filter(move |object| object.key.kind == kind)
     }
 
-    fn name(&self, kind: Kind, real: &str) -> String {
-        self.names.of(&kind.named(real)).to_owned()
+    fn name(&self, kind: Kind, cluster_name: &str) -> String {
+        self.names.story_name(&kind.named(cluster_name)).to_owned()
     }
 
     fn node(&self, node: &Object) -> Vec<String> {
-        let taints = |key| node.spec["taints"].items().filter(move |taint| taint["key"] == key);
-        let volume = |unique: &Value| self.names.of_disk(unique.text()).to_owned();
+        let taints = |key| {
+            node.spec["taints"]
+                .items()
+                .filter(move |taint| taint["key"] == key)
+        };
+        let volume =
+            |unique_name: &Value| self.names.story_name_of_disk(unique_name.text()).to_owned();
         vec![
-            node.is("Ready").to_string(),
-            taints("node.kubernetes.io/unreachable").any(|taint| taint["effect"] == "NoExecute").to_string(),
+            node.has_condition("Ready").to_string(),
+            taints("node.kubernetes.io/unreachable")
+                .any(|taint| taint["effect"] == "NoExecute")
+                .to_string(),
             taints(OUT_OF_SERVICE).next().is_some().to_string(),
             list(node.status["volumesInUse"].items().map(volume)),
-            list(node.status["volumesAttached"].items().map(|one| volume(&one["name"]))),
+            list(
+                node.status["volumesAttached"]
+                    .items()
+                    .map(|attached| volume(&attached["name"])),
+            ),
         ]
     }
 
@@ -116,46 +173,78 @@ impl Sight<'_> {
         let status = match pod.status["phase"].text() {
             _ if pod.terminating() => "Terminating",
             "Pending" if !node.is_empty() => "ContainerCreating",
-            // As kubectl has it after a reboot, which leaves the phase as it was.
+            // This is what kubectl shows after a reboot, which does not change the phase.
             "Running" if pod.status["containerStatuses"][0]["state"]["waiting"].is_object() => {
                 "ContainerCreating"
             }
             phase => phase,
         };
-        let events = self.all(Kind::Event).map(|event| &event.rest);
+        let events = self.all(Kind::Event).map(|event| &event.other_fields);
         let events = events.filter(|event| {
             event["involvedObject"]["uid"] == pod.uid
                 && ["Multi-Attach", "Waiting for detach"]
                     .iter()
-                    .any(|words| event["message"].text().starts_with(words))
+                    .any(|prefix| event["message"].text().starts_with(prefix))
         });
         vec![
             status.to_owned(),
             self.name(Kind::Node, node),
-            pod.is("Ready").to_string(),
-            unschedulable(pod.condition("PodScheduled")["message"].text(), self.all(Kind::Node).count()),
-            events.filter_map(|event| event["count"].as_u64()).sum::<u64>().to_string(),
+            pod.has_condition("Ready").to_string(),
+            unschedulable(
+                pod.condition("PodScheduled")["message"].text(),
+                self.all(Kind::Node).count(),
+            ),
+            events
+                .filter_map(|event| event["count"].as_u64())
+                .sum::<u64>()
+                .to_string(),
         ]
     }
 
     fn claim(&self, claim: &Object) -> Vec<String> {
         let phase = claim.status["phase"].text();
-        let conditions = ["FileSystemResizePending", "ControllerResizeError", "Resizing"];
+        let conditions = [
+            "FileSystemResizePending",
+            "ControllerResizeError",
+            "Resizing",
+        ];
         vec![
-            if claim.terminating() { "Terminating" } else { phase }.to_owned(),
-            self.name(Kind::Volume, if phase == "Pending" { "" } else { claim.spec["volumeName"].text() }),
-            self.name(Kind::Class, claim.spec["storageClassName"].text()),
-            claim.spec["resources"]["requests"]["storage"].text().to_owned(),
+            if claim.terminating() {
+                "Terminating"
+            } else {
+                phase
+            }
+            .to_owned(),
+            self.name(
+                Kind::Volume,
+                if phase == "Pending" {
+                    ""
+                } else {
+                    claim.spec["volumeName"].text()
+                },
+            ),
+            self.name(Kind::StorageClass, claim.spec["storageClassName"].text()),
+            claim.spec["resources"]["requests"]["storage"]
+                .text()
+                .to_owned(),
             claim.status["capacity"]["storage"].text().to_owned(),
-            conditions.into_iter().find(|condition| claim.is(condition)).unwrap_or_default().to_owned(),
-            self.name(Kind::Node, claim.annotation(SELECTED_NODE).unwrap_or_default()),
+            conditions
+                .into_iter()
+                .find(|condition| claim.has_condition(condition))
+                .unwrap_or_default()
+                .to_owned(),
+            self.name(
+                Kind::Node,
+                claim.annotation(SELECTED_NODE).unwrap_or_default(),
+            ),
         ]
     }
 
     fn volume(&self, volume: &Object) -> Vec<String> {
         let terms = volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"].items();
-        let places =
-            terms.flat_map(|term| term["matchExpressions"].items()).flat_map(|one| one["values"].items());
+        let topology_values = terms
+            .flat_map(|term| term["matchExpressions"].items())
+            .flat_map(|item| item["values"].items());
         vec![
             volume.status["phase"].text().to_owned(),
             volume.spec["capacity"]["storage"].text().to_owned(),
@@ -164,18 +253,29 @@ impl Sight<'_> {
             list(
                 self.cache
                     .attachments_of(volume.name())
-                    .map(|one| self.name(Kind::Node, one.spec["nodeName"].text())),
+                    .map(|item| self.name(Kind::Node, item.spec["nodeName"].text())),
             ),
-            list(places.map(|place| place.text().to_owned())),
+            list(topology_values.map(|value| value.text().to_owned())),
         ]
     }
 
     fn workload(&self, workload: &Object) -> Vec<String> {
-        let its = |pod: &&Arc<Object>| {
-            pod.key.namespace == workload.key.namespace && pod.label(WORKLOAD) == Some(workload.name())
+        let is_owned = |pod: &&Arc<Object>| {
+            pod.key.namespace == workload.key.namespace
+                && pod.label(WORKLOAD_LABEL) == Some(workload.name())
         };
-        let pods = || self.all(Kind::Pod).filter(its).filter(|pod| !pod.terminating());
-        vec![pods().count().to_string(), pods().filter(|pod| pod.is("Ready")).count().to_string()]
+        let pods = || {
+            self.all(Kind::Pod)
+                .filter(is_owned)
+                .filter(|pod| !pod.terminating())
+        };
+        vec![
+            pods().count().to_string(),
+            pods()
+                .filter(|pod| pod.has_condition("Ready"))
+                .count()
+                .to_string(),
+        ]
     }
 }
 
@@ -185,20 +285,36 @@ fn list(members: impl Iterator<Item = String>) -> String {
     format!("[{}]", members.join(", "))
 }
 
-/// How many of the story's nodes each rule excludes. A reason that is not known stays as it is worded.
+/// Summarizes how many of the story's nodes each rule excludes. Unknown reasons are kept verbatim.
 fn unschedulable(message: &str, nodes: usize) -> String {
-    let reasons = message.split_once("nodes are available: ").and_then(|(_, rest)| rest.split(". ").next());
-    // The nodes of other stories, and room for the second time.
-    let counts =
-        |reason: &&str| !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory");
+    let reasons = message
+        .split_once("nodes are available: ")
+        .and_then(|(_, rest)| rest.split(". ").next());
+    // Skip the nodes of other stories, and insufficient memory, which duplicates insufficient CPU.
+    let is_relevant = |reason: &&str| {
+        !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory")
+    };
     let mut excluded: BTreeMap<&str, usize> = BTreeMap::new();
-    for reason in reasons.iter().flat_map(|reasons| reasons.split(", ")).filter(counts) {
-        let rule =
-            REASONS.iter().find(|(part, _)| reason.contains(part)).map_or(reason, |(_, rule)| rule.as_str());
-        *excluded.entry(rule).or_default() +=
-            reason.split(' ').next().and_then(|count| count.parse().ok()).unwrap_or(nodes);
+    for reason in reasons
+        .iter()
+        .flat_map(|reasons| reasons.split(", "))
+        .filter(is_relevant)
+    {
+        let rule = REASONS
+            .iter()
+            .find(|(part, _)| reason.contains(part))
+            .map_or(reason, |(_, rule)| rule.as_str());
+        *excluded.entry(rule).or_default() += reason
+            .split(' ')
+            .next()
+            .and_then(|count| count.parse().ok())
+            .unwrap_or(nodes);
     }
-    list(excluded.iter().map(|(rule, count)| format!("{rule}: {count}")))
+    list(
+        excluded
+            .iter()
+            .map(|(rule, count)| format!("{rule}: {count}")),
+    )
 }
 
 #[cfg(test)]
@@ -206,11 +322,15 @@ mod tests {
     use super::unschedulable;
 
     #[test]
-    fn only_the_nodes_of_the_story_are_counted() {
+    fn counts_only_nodes_of_the_story() {
         let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 node(s) sulk, \
             7 node(s) didn't satisfy plugin(s) [NodeAffinity]. preemption: 0/9 nodes are available: 9 No victims.";
-        assert_eq!(unschedulable(filtered, 2), "[1 node(s) sulk: 1, no-room: 1]");
-        let at_once = "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
-        assert_eq!(unschedulable(at_once, 2), "[claim-missing: 2]");
+        assert_eq!(
+            unschedulable(filtered, 2),
+            "[1 node(s) sulk: 1, no-room: 1]"
+        );
+        let prefiltered =
+            "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
+        assert_eq!(unschedulable(prefiltered, 2), "[claim-missing: 2]");
     }
 }

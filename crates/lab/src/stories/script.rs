@@ -1,182 +1,234 @@
-//! A story made ready for a cluster on which time cannot be skipped.
+//! A story prepared for a real cluster, where time cannot be skipped.
 
 use super::observe;
 use super::recording::{Trace, field};
 use crate::control_plane::Flags;
 use std::fmt;
 use std::time::Duration;
-use tsunagu_model::cluster::{Command, Source, World};
+use tsunagu_i18n::Lang;
+use tsunagu_model::cluster::{Command, DataSource, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
-use tsunagu_words::Lang;
 
-/// How long a cluster at rest is watched: longer than the rounds of the volume binder (15 s) and the
-/// pod garbage collector (20 s).
+/// How long a settled cluster is observed: longer than the sync periods of the volume binder (15 s)
+/// and the pod garbage collector (20 s).
 pub(super) const QUIET: Millis = Millis::secs(22);
-/// The same while a node is silent: longer than the wait before a forced detach (6 min).
-pub(super) const QUIET_IN_TROUBLE: Millis = Millis::secs(390);
-/// No timer of the model is longer.
+/// How long a settled cluster is observed while a node is unreachable: longer than the force detach
+/// timeout (6 min).
+pub(super) const QUIET_NODE_DOWN: Millis = Millis::secs(390);
+/// An upper bound on the timers of the model.
 const LOOK_AHEAD: Millis = Millis::minutes(10);
 
-/// A story that the lab can play.
+/// A story that the lab can run.
 pub struct Script {
-    /// The story's file, as it was called.
+    /// The path of the story file, as given.
     pub file: String,
-    /// At the usual, the earliest and the latest pace.
+    /// The timelines with typical, early and late timing.
     pub(super) timelines: Vec<Timeline<World>>,
-    /// How many of the steps `given` stands for.
-    pub(super) given: usize,
-    /// Of each step, how long it is watched at least.
+    /// The number of steps that `given` expands to.
+    pub(super) given_steps: usize,
+    /// The minimum time for which each step is observed.
     pub(super) waits: Vec<Millis>,
-    pub(super) needs: Needs,
+    pub(super) isolation: Isolation,
     pub(super) flags: Flags,
 }
 
-/// What a story cannot share with others on its control plane.
+/// The isolation that a story needs from the other stories on its control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Needs {
-    /// Names of its own are enough.
+pub(super) enum Isolation {
+    /// Unique names are sufficient.
     Names,
-    /// The default class, and claims and volumes without a class: no name keeps those apart.
+    /// It uses the default StorageClass, or PVCs or PVs without a StorageClass, which names cannot
+    /// isolate.
     Classless,
-    /// It acts on the control plane itself, or on all nodes.
-    All,
+    /// It acts on the control plane itself or on all nodes.
+    Exclusive,
 }
 
-/// Why a story is not played.
+/// The reason why a story cannot run in the lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unplayable(String);
+pub struct Unsupported(String);
 
 impl Script {
-    /// Plans the waits: as the story says while anything is under way at any pace, and cut short
-    /// once the model is at rest.
+    /// Plans the waits. Each lasts as long as the story specifies while anything is in progress
+    /// under any timing, and is cut short once the model has settled.
     ///
     /// # Errors
-    /// When the lab has not what the story needs, or it would take more than `longest`.
-    pub fn of(story: &Story, longest: Duration) -> Result<Script, Unplayable> {
-        let report = story.run(Lang::En).map_err(|bad| Unplayable(bad.to_string()))?;
-        let paces = [Pace::Usual, Pace::Earliest, Pace::Latest].into_iter();
-        let timelines: Option<Vec<_>> = paces.map(|pace| cluster::timeline(story, pace).ok()?).collect();
+    /// If the lab lacks a feature that the story needs, or the story would take longer than
+    /// `max_duration`.
+    pub fn from_story(story: &Story, max_duration: Duration) -> Result<Script, Unsupported> {
+        let report = story
+            .run(Lang::En)
+            .map_err(|error| Unsupported(error.to_string()))?;
+        let timings = [Pace::Typical, Pace::Earliest, Pace::Latest].into_iter();
+        let timelines: Option<Vec<_>> = timings
+            .map(|timing| cluster::timeline(story, timing).ok()?)
+            .collect();
         let timelines = timelines.ok_or_else(|| {
-            Unplayable(match story.model.name {
+            Unsupported(match story.model.name {
                 "volume" => {
-                    "in the model `volume` a person makes the moves that a cluster leaves to its controllers"
-                        .to_owned()
+                    "in the `volume` model, the user performs the steps that controllers perform in a cluster".to_owned()
                 }
-                other => format!("the lab has not the parts of the model `{other}`"),
+                other => format!("the lab does not have the components of the `{other}` model"),
             })
         })?;
         let (start, end) = (timelines[0].start(), timelines[0].now());
-        let commands =
-            || timelines[0].past().iter().filter(|step| step.outcome.is_ok()).map(|step| &step.command);
-        if let Some(reason) = commands().find_map(lacking) {
-            return Err(Unplayable(reason.to_owned()));
+        let commands = || {
+            timelines[0]
+                .past()
+                .iter()
+                .filter(|step| step.outcome.is_ok())
+                .map(|step| &step.command)
+        };
+        if let Some(reason) = commands().find_map(unsupported_reason) {
+            return Err(Unsupported(reason.to_owned()));
         }
         let flags = Flags {
-            leader_elect: commands().any(|command| *command == Command::LoseWrites),
-            disable_force_detach: start.attach_detach().never_forces(),
+            leader_elect: commands().any(|command| *command == Command::StartApiOutage),
+            disable_force_detach: start.attach_detach().is_force_detach_disabled(),
             ..Flags::default()
         };
         let mut world = start.clone();
-        let all = commands().any(|command| {
+        let exclusive = commands().any(|command| {
             let _ = world.apply(command);
-            let silent = world.nodes().next().is_some() && world.nodes().all(|(_, node)| !node.answering());
-            silent || *command == Command::RestartControllers
+            let all_unreachable = world.nodes().next().is_some()
+                && world.nodes().all(|(_, node)| !node.is_reachable());
+            all_unreachable || *command == Command::RestartControllers
         });
-        let classless = end.classes().iter().any(|class| class.default)
+        let classless = end.classes().iter().any(|class| class.is_default)
             || end.claims().any(|(_, claim)| claim.spec.class.is_none())
             || end.volumes().any(|(_, volume)| volume.spec.class.is_none());
-        let needs = match (all || flags != Flags::default(), classless) {
-            (true, _) => Needs::All,
-            (_, true) => Needs::Classless,
-            _ => Needs::Names,
+        let isolation = match (exclusive || flags != Flags::default(), classless) {
+            (true, _) => Isolation::Exclusive,
+            (_, true) => Isolation::Classless,
+            _ => Isolation::Names,
         };
-        // That an event expires is seen only by waiting for it.
-        let in_full = report.checks().any(|check| field(&check.path) == "multiAttachShown");
-        let waits = waits(&timelines, in_full);
-        let script =
-            Script { file: story.file.clone(), given: report.opening.len(), timelines, waits, needs, flags };
-        if script.length() > longest {
-            let [takes, limit] = [script.length(), longest].map(|time| time.as_secs().div_ceil(60));
-            return Err(Unplayable(format!("it takes {takes} min, and the limit is {limit}")));
+        // The expiry of an event can only be observed by waiting for it.
+        let wait_in_full = report
+            .checks()
+            .any(|check| field(&check.path) == "multiAttachShown");
+        let waits = waits(&timelines, wait_in_full);
+        let script = Script {
+            file: story.file.clone(),
+            given_steps: report.setup.len(),
+            timelines,
+            waits,
+            isolation,
+            flags,
+        };
+        if script.duration() > max_duration {
+            let [minutes, limit] =
+                [script.duration(), max_duration].map(|time| time.as_secs().div_ceil(60));
+            return Err(Unsupported(format!(
+                "it takes {minutes} min, which exceeds the limit of {limit} min"
+            )));
         }
         Ok(script)
     }
 
-    /// How long it takes at least.
+    /// Returns the minimum time that the script takes.
     #[must_use]
-    pub fn length(&self) -> Duration {
+    pub fn duration(&self) -> Duration {
         Duration::from_millis(self.waits.iter().map(|wait| wait.0).sum())
     }
 }
 
-fn lacking(command: &Command) -> Option<&'static str> {
-    const SNAPSHOTS: &str = "snapshots have a controller of their own, which is no part of the control plane";
+fn unsupported_reason(command: &Command) -> Option<&'static str> {
+    const SNAPSHOTS: &str =
+        "snapshots need the snapshot controller, which is not part of the control plane";
     match command {
         Command::CreateSnapshot(_) => Some(SNAPSHOTS),
-        Command::CreateClaim(claim) if matches!(claim.source, Some(Source::Snapshot(_))) => Some(SNAPSHOTS),
-        Command::MissEvent(_) => Some("a race inside the scheduler cannot be ordered"),
-        Command::LoseAnswer(..) | Command::FailCall(..) => {
-            Some("the player cannot spoil one call while it is under way")
+        Command::CreateClaim(claim)
+            if matches!(claim.data_source, Some(DataSource::Snapshot(_))) =>
+        {
+            Some(SNAPSHOTS)
+        }
+        Command::DropSchedulerEvent(_) => {
+            Some("a race inside the scheduler cannot be triggered on demand")
+        }
+        Command::DropCallResponse(..) | Command::FailCall(..) => {
+            Some("the fake driver cannot fail a single call that is in flight")
         }
         _ => None,
     }
 }
 
-/// The time that a command lets pass at most.
-pub(super) fn passes(command: &Command) -> Option<Millis> {
+/// Returns the maximum time that a command waits, or `None` if it is not a wait.
+pub(super) fn wait_duration(command: &Command) -> Option<Millis> {
     match command {
         Command::Advance(length) | Command::Settle(length) => Some(*length),
         _ => None,
     }
 }
 
-fn waits(timelines: &[Timeline<World>], in_full: bool) -> Vec<Millis> {
-    let mut worlds: Vec<World> = timelines.iter().map(|timeline| timeline.start().clone()).collect();
-    let wait = |at: usize| {
-        let length = passes(&timelines[0].past()[at].command);
-        let needed = |length| worlds.iter().map(|world| until_rest(world, length)).max().filter(|_| !in_full);
+fn waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> {
+    let mut worlds: Vec<World> = timelines
+        .iter()
+        .map(|timeline| timeline.start().clone())
+        .collect();
+    let wait = |index: usize| {
+        let length = wait_duration(&timelines[0].past()[index].command);
+        let needed = |length| {
+            worlds
+                .iter()
+                .map(|world| time_to_settle(world, length))
+                .max()
+                .filter(|_| !wait_in_full)
+        };
         let wait = length.map(|length| needed(length).unwrap_or(length));
         for (world, timeline) in worlds.iter_mut().zip(timelines) {
-            let _ = world.apply(&wait.map_or_else(|| timeline.past()[at].command.clone(), Command::Advance));
+            let _ = world.apply(
+                &wait.map_or_else(|| timeline.past()[index].command.clone(), Command::Advance),
+            );
         }
         wait.unwrap_or(Millis::ZERO)
     };
     (0..timelines[0].past().len()).map(wait).collect()
 }
 
-/// How much of a wait shows anything.
-fn until_rest(world: &World, length: Millis) -> Millis {
+/// Returns how much of a wait of `length` is needed to observe every change.
+fn time_to_settle(world: &World, length: Millis) -> Millis {
     let (mut later, mut trace, start) = (world.clone(), Trace::default(), world.now());
-    let rest = |trace: &Trace| Millis(trace.last_change()).max(start);
-    while later.now() < rest(&trace).min(start + length) + LOOK_AHEAD {
-        advance(&mut later, rest(&trace) + LOOK_AHEAD, &mut trace);
+    let settled_at = |trace: &Trace| Millis(trace.last_change()).max(start);
+    while later.now() < settled_at(&trace).min(start + length) + LOOK_AHEAD {
+        advance(&mut later, settled_at(&trace) + LOOK_AHEAD, &mut trace);
     }
-    let trouble = world.nodes().any(|(id, _)| later.node(id).is_some_and(|node| !node.answering()));
-    let waiting = later.pods().any(|(_, pod)| !(pod.gone || pod.ready && pod.alive));
-    length.min(rest(&trace) - start + if trouble && waiting { QUIET_IN_TROUBLE } else { QUIET })
+    let node_down = world
+        .nodes()
+        .any(|(id, _)| later.node(id).is_some_and(|node| !node.is_reachable()));
+    let waiting = later
+        .pods()
+        .any(|(_, pod)| !(pod.removed || pod.ready && pod.process_running));
+    length.min(
+        settled_at(&trace) - start
+            + if node_down && waiting {
+                QUIET_NODE_DOWN
+            } else {
+                QUIET
+            },
+    )
 }
 
-/// Lets the model's time pass, and notes what an API server would show on the way.
+/// Advances the model to `until` and records the facts that an API server would show along the way.
 pub(super) fn advance(world: &mut World, until: Millis, trace: &mut Trace) {
     let mut next = world.now();
     loop {
         let _ = world.apply(&Command::Advance(next - world.now()));
         let mut facts = cluster::facts(world);
         facts.retain(|path, _| observe::fields(path).contains(&field(path)));
-        trace.note(next.0, facts);
+        trace.record(next.0, facts);
         if next >= until {
             return;
         }
-        next = world.next_wake().map_or(until, |wake| wake.min(until));
+        next = world.next_wakeup().map_or(until, |wake| wake.min(until));
     }
 }
 
-impl fmt::Display for Unplayable {
+impl fmt::Display for Unsupported {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl std::error::Error for Unplayable {}
+impl std::error::Error for Unsupported {}

@@ -1,83 +1,121 @@
-//! The smallest change after which any one site (or host, or feed) may be lost.
+//! Finds the smallest change that lets the cluster tolerate the loss of any one site, host or power
+//! feed.
 
-use super::placement::{Domains, Kind, MemberId, Placement};
-use super::tally::tolerance;
+use super::placement::{DomainKind, Domains, MemberId, Placement};
+use super::tally::fault_tolerance;
 use alloc::vec::Vec;
 
-/// What has to change so that any one domain of a kind may be lost while writes go on. Of several
-/// ways the one that touches fewest voters, then needs fewest new domains, then has fewest voters.
+/// The change needed to keep quorum when any single domain of one kind fails. The best option
+/// changes the fewest voting members, then needs the fewest new domains, then has the fewest voting
+/// members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Change {
-    /// How many voters there are then.
+pub struct PlacementChange {
+    /// The number of voting members after the change.
     pub voters: usize,
-    /// How many move to another domain.
+    /// The number of members that move to another domain.
     pub moved: usize,
-    /// How many are added.
+    /// The number of members that are added.
     pub added: usize,
-    /// How many are removed.
+    /// The number of members that are removed.
     pub removed: usize,
-    /// How many domains are needed that hold no voter today.
+    /// The number of additional domains that must host a voting member.
     pub new_domains: usize,
-    /// Domains that hold few enough voters and still stop all: the ways of the others pass
-    /// through them. Those need ways of their own.
-    pub carrying: Domains,
+    /// The domains that host few enough members but still break quorum, because the other members'
+    /// traffic passes through them. Those members need direct links.
+    pub transit_domains: Domains,
 }
 
 impl Placement {
-    /// What has to change; `None` when any one domain of the kind may be lost today.
+    /// Returns the recommended change, or `None` if the cluster already tolerates the loss of any
+    /// one domain of this kind.
     ///
-    /// It counts: no domain may hold more voters than can be lost. Where the new voters' links
-    /// run is for whoever builds them; a placement that was changed is to be asked again. A voter
-    /// bound to no domain of the kind stands for itself.
+    /// The recommendation only counts members: no domain may host more than the cluster can lose.
+    /// It does not plan the links of new members, so check the placement again after changing it. A
+    /// member that is not bound to a domain of this kind counts as its own domain.
     #[must_use]
-    pub fn change_for(&self, kind: Kind) -> Option<Change> {
+    pub fn recommend_change(&self, kind: DomainKind) -> Option<PlacementChange> {
         let all = self.of_kind(kind);
-        let cuts = all.without(self.spared(Domains::EMPTY, kind));
-        let held = self.held(kind);
-        let voters: usize = held.iter().sum();
-        let may = tolerance(voters);
-        if held.iter().all(|&count| count <= may) {
-            let none = Change { voters, moved: 0, added: 0, removed: 0, new_domains: 0, carrying: cuts };
-            return (!cuts.is_empty()).then_some(none);
+        let cuts = all.difference(self.tolerated_domains(Domains::EMPTY, kind));
+        let counts = self.voters_per_domain(kind);
+        let voters: usize = counts.iter().sum();
+        let max_per_domain = fault_tolerance(voters);
+        if counts.iter().all(|&count| count <= max_per_domain) {
+            let unchanged = PlacementChange {
+                voters,
+                moved: 0,
+                added: 0,
+                removed: 0,
+                new_domains: 0,
+                transit_domains: cuts,
+            };
+            return (!cuts.is_empty()).then_some(unchanged);
         }
-        let carrying = cuts.iter().filter(|&one| self.weight(Domains::EMPTY, one) <= may).collect();
-        let ways = (3..=voters + 3).filter_map(|target| way(&held, voters, target));
-        ways.min_by_key(|way| (way.moved + way.added + way.removed, way.new_domains, way.voters))
-            .map(|way| Change { carrying, ..way })
+        let transit = cuts
+            .iter()
+            .filter(|&candidate| self.voters_lost_with(Domains::EMPTY, candidate) <= max_per_domain)
+            .collect();
+        let plans = (3..=voters + 3).filter_map(|target| plan_for_size(&counts, voters, target));
+        plans
+            .min_by_key(|plan| {
+                (
+                    plan.moved + plan.added + plan.removed,
+                    plan.new_domains,
+                    plan.voters,
+                )
+            })
+            .map(|plan| PlacementChange {
+                transit_domains: transit,
+                ..plan
+            })
     }
 
-    /// How many voters each domain of the kind holds, and 1 for each voter that none does.
-    fn held(&self, kind: Kind) -> Vec<usize> {
+    /// Returns the number of voting members in each domain of the kind, plus a 1 for each member
+    /// outside all of them.
+    fn voters_per_domain(&self, kind: DomainKind) -> Vec<usize> {
         let domains = self.of_kind(kind);
         let home = |id: MemberId| {
-            let needs = &self.members[id.index()].needs;
-            domains.iter().find(|&domain| needs.bound_to(domain))
+            let dependencies = &self.members[id.index()].dependencies;
+            domains.iter().find(|&domain| dependencies.requires(domain))
         };
         let homes = self.voters().iter().map(home);
-        let placed = domains.iter().map(|one| homes.clone().filter(|home| *home == Some(one)).count());
-        let alone = homes.clone().filter(Option::is_none).map(|_| 1);
-        placed.filter(|&count| count > 0).chain(alone).collect()
+        let per_domain = domains.iter().map(|candidate| {
+            homes
+                .clone()
+                .filter(|home| *home == Some(candidate))
+                .count()
+        });
+        let unbound = homes.clone().filter(Option::is_none).map(|_| 1);
+        per_domain
+            .filter(|&count| count > 0)
+            .chain(unbound)
+            .collect()
     }
 }
 
-/// From these counts to so many voters: each domain gives what it has too much, the others take
-/// what they may.
-fn way(held: &[usize], voters: usize, target: usize) -> Option<Change> {
-    let may = tolerance(target);
-    if may == 0 {
+/// Plans the change from these per-domain counts to `target` voting members. Domains give up their
+/// excess members, and others take as many as they can.
+fn plan_for_size(counts: &[usize], voters: usize, target: usize) -> Option<PlacementChange> {
+    let max_per_domain = fault_tolerance(target);
+    if max_per_domain == 0 {
         return None;
     }
-    let over: usize = held.iter().map(|&count| count.saturating_sub(may)).sum();
-    let out = over.max(voters.saturating_sub(target));
-    let back = target + out - voters;
-    let room: usize = held.iter().map(|&count| may.saturating_sub(count)).sum();
-    let moved = out.min(back);
-    Some(Change {
+    let excess: usize = counts
+        .iter()
+        .map(|&count| count.saturating_sub(max_per_domain))
+        .sum();
+    let leaving = excess.max(voters.saturating_sub(target));
+    let joining = target + leaving - voters;
+    let spare: usize = counts
+        .iter()
+        .map(|&count| max_per_domain.saturating_sub(count))
+        .sum();
+    let moved = leaving.min(joining);
+    Some(PlacementChange {
         voters: target,
         moved,
-        added: back - moved,
-        removed: out - moved,
-        new_domains: back.saturating_sub(room).div_ceil(may),
-        carrying: Domains::EMPTY,
+        added: joining - moved,
+        removed: leaving - moved,
+        new_domains: joining.saturating_sub(spare).div_ceil(max_per_domain),
+        transit_domains: Domains::EMPTY,
     })
 }

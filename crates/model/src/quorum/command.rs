@@ -1,71 +1,74 @@
-//! What can be asked of the world.
+//! The commands of the quorum model.
 
-use super::placement::{Domains, MemberId, Members, Needs};
+use super::placement::{Dependencies, Domains, MemberId, Members};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 
-/// One move.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+/// A failure, client request or administrative action.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
-    /// Domains are lost, at once.
+    /// These domains fail at the same time.
     Fail(Domains),
-    /// Domains come back. Whoever has its data comes back with them.
+    /// These domains recover, along with the members that still have their data.
     Repair(Domains),
-    /// A member's data is gone for good.
+    /// A member permanently loses its data.
     LoseDisk(MemberId),
     /// A client writes through a member.
     Write {
-        /// The member that is asked.
+        /// The member that receives the request.
         via: MemberId,
-        /// Whom the entry gets to before the next move; `None`: all whom the leader reaches. With
-        /// fewer than a quorum it is handed out and not confirmed.
-        reaches: Option<Members>,
+        /// The members that receive the entry before the next command. `None` means all that the
+        /// leader can reach. With fewer than a quorum, the entry is replicated but not committed.
+        replicate_to: Option<Members>,
     },
-    /// `etcdctl member add`, with `--learner` or without. The member counts before it starts.
-    Add {
-        /// Its name.
+    /// `etcdctl member add`, with or without `--learner`. The member counts toward the cluster size
+    /// before it starts.
+    AddMember {
+        /// The member's name.
         name: Arc<str>,
-        /// What it needs to live.
-        needs: Needs,
-        /// Whether it begins without a vote.
+        /// The failure domains that the member depends on.
+        dependencies: Dependencies,
+        /// Whether the member joins as a non-voting learner.
         learner: bool,
-        /// Its ways to others, beyond the links between domains.
-        links: Vec<(MemberId, Needs, Millis)>,
+        /// Direct links to other members, in addition to the links between domains.
+        links: Vec<(MemberId, Dependencies, Millis)>,
     },
-    /// The process of a member that was added starts.
-    Start(MemberId),
-    /// `etcdctl member promote`: a learner gets a vote.
-    Promote(MemberId),
+    /// Starts the process of a newly added member.
+    StartMember(MemberId),
+    /// `etcdctl member promote`: turns a learner into a voting member.
+    PromoteMember(MemberId),
     /// `etcdctl member remove`.
-    Remove(MemberId),
+    RemoveMember(MemberId),
     /// `etcdctl move-leader`.
     MoveLeader(MemberId),
-    /// `etcdctl snapshot save`, at a member: what that one has.
-    Snapshot(MemberId),
-    /// `etcd --force-new-cluster` on one survivor: a cluster of one, from its data.
+    /// `etcdctl snapshot save`: saves the data of this member.
+    SaveSnapshot(MemberId),
+    /// `etcd --force-new-cluster`: starts a single-member cluster from a survivor's data.
     ForceNewCluster(MemberId),
-    /// `etcdutl snapshot restore` on every voter that can run: a new cluster from the snapshot.
-    Restore,
+    /// `etcdutl snapshot restore` on every voting member that can run, which creates a new cluster
+    /// from the snapshot.
+    RestoreSnapshot,
 }
 
-/// Who moves.
+/// Who issues a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
-    /// What happens to people.
-    Fate,
-    /// A client, as an API server is.
+    /// Hardware and the network.
+    Environment,
+    /// A client, such as an API server.
     Client,
-    /// Somebody with `etcdctl`.
+    /// An administrator with `etcdctl`.
     Operator,
 }
 
 impl Command {
-    /// Who makes this move.
+    /// Returns who issues this command.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::Fail(_) | Command::LoseDisk(_) => Actor::Fate,
+            Command::Fail(_) | Command::LoseDisk(_) => Actor::Environment,
             Command::Write { .. } => Actor::Client,
             _ => Actor::Operator,
         }

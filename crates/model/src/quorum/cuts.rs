@@ -1,79 +1,105 @@
-//! What stops all writes: single points first, then pairs and triples.
+//! Finds the sets of failures that lose quorum: single points of failure, then pairs and triples.
 
-use super::placement::{DomainId, Domains, Kind, Placement};
+use super::placement::{DomainId, DomainKind, Domains, Placement};
 use alloc::vec::Vec;
 
 impl Placement {
-    /// The minimal sets of up to `size` further domains whose loss leaves nobody who can lead, on
-    /// top of what has failed: smallest first, each size in order of the domains. None is inside
-    /// another. One empty set, when nobody can lead already.
+    /// Returns the minimal sets of up to `size` domains whose failure, in addition to `failed`,
+    /// leaves no member that can become leader.
+    ///
+    /// The sets are sorted by size and then by domain, and none contains another. If quorum is
+    /// already lost, the result is one empty set.
     #[must_use]
     pub fn minimal_cuts(&self, failed: Domains, size: usize) -> Vec<Domains> {
         let mut cuts = Vec::new();
-        let used = self.used().without(failed);
+        let candidates = self.used_domains().difference(failed);
         for size in 0..=size {
-            self.cuts_of(failed, used, Domains::EMPTY, size, &mut cuts);
+            self.collect_cuts(failed, candidates, Domains::EMPTY, size, &mut cuts);
         }
         cuts
     }
 
-    /// Those of the minimal cuts that take fewest domains; none, when it takes more than three.
+    /// Returns the minimal cuts with the fewest domains, or nothing if they would need more than
+    /// three.
     #[must_use]
     pub fn smallest_cuts(&self, failed: Domains) -> Vec<Domains> {
         let cuts = |size| self.minimal_cuts(failed, size);
-        (0..=3).map(cuts).find(|cuts| !cuts.is_empty()).unwrap_or_default()
+        (0..=3)
+            .map(cuts)
+            .find(|cuts| !cuts.is_empty())
+            .unwrap_or_default()
     }
 
-    /// Adds `left` domains, each after the last, and asks.
-    fn cuts_of(&self, failed: Domains, rest: Domains, lost: Domains, left: usize, cuts: &mut Vec<Domains>) {
-        if cuts.iter().any(|known| known.inside(lost)) {
+    /// Extends `cut` by `depth` more domains in ascending order, and collects the sets that lose
+    /// quorum.
+    fn collect_cuts(
+        &self,
+        failed: Domains,
+        remaining: Domains,
+        cut: Domains,
+        depth: usize,
+        cuts: &mut Vec<Domains>,
+    ) {
+        if cuts.iter().any(|known| known.is_subset(cut)) {
             return;
         }
-        if left == 0 {
-            if self.possible_leaders(failed.and(lost)).is_empty() {
-                cuts.push(lost);
+        if depth == 0 {
+            if self.possible_leaders(failed.union(cut)).is_empty() {
+                cuts.push(cut);
             }
             return;
         }
-        let mut rest = rest;
-        for domain in rest.iter() {
-            rest = rest.without(Domains::one(domain));
-            self.cuts_of(failed, rest, lost.with(domain), left - 1, cuts);
+        let mut remaining = remaining;
+        for domain in remaining.iter() {
+            remaining = remaining.difference(Domains::singleton(domain));
+            self.collect_cuts(failed, remaining, cut.with(domain), depth - 1, cuts);
         }
     }
 
-    /// The domains that a voter or a link needs: the others are in no cut.
-    fn used(&self) -> Domains {
+    /// Returns the domains that a voting member or link depends on. No other domain can be part of
+    /// a cut.
+    fn used_domains(&self) -> Domains {
         let voters = self.voters();
-        let of_voters = voters.iter().map(|id| &self.members[id.index()].needs);
-        let groups = of_voters.chain(self.links.iter().map(|link| &link.needs)).flat_map(|needs| &needs.0);
-        groups.fold(Domains::EMPTY, |all, &group| all.and(group))
+        let voter_dependencies = voters
+            .iter()
+            .map(|id| &self.members[id.index()].dependencies);
+        let groups = voter_dependencies
+            .chain(self.links.iter().map(|link| &link.dependencies))
+            .flat_map(|dependencies| &dependencies.0);
+        groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 
-    /// How many living voters the loss of a domain takes down.
+    /// Returns the number of running voting members that fail along with a domain.
     #[must_use]
-    pub fn weight(&self, failed: Domains, domain: DomainId) -> usize {
-        let up = |failed| self.up(failed).within(self.voters());
-        up(failed).without(up(failed.with(domain))).len()
+    pub fn voters_lost_with(&self, failed: Domains, domain: DomainId) -> usize {
+        let up = |failed| self.up(failed).intersection(self.voters());
+        up(failed).difference(up(failed.with(domain))).len()
     }
 
-    /// The domain of a kind that takes most voters with it, and how many; the first of several.
+    /// Returns the domain of a kind whose failure takes down the most voting members, and their
+    /// number. The first domain wins a tie.
     #[must_use]
-    pub fn heaviest(&self, failed: Domains, kind: Kind) -> Option<(DomainId, usize)> {
-        let mut heaviest: Option<(DomainId, usize)> = None;
-        for domain in self.of_kind(kind).without(failed).iter() {
-            let weight = self.weight(failed, domain);
-            if heaviest.is_none_or(|(_, most)| weight > most) {
-                heaviest = Some((domain, weight));
+    pub fn most_critical_domain(
+        &self,
+        failed: Domains,
+        kind: DomainKind,
+    ) -> Option<(DomainId, usize)> {
+        let mut best: Option<(DomainId, usize)> = None;
+        for domain in self.of_kind(kind).difference(failed).iter() {
+            let count = self.voters_lost_with(failed, domain);
+            if best.is_none_or(|(_, max)| count > max) {
+                best = Some((domain, count));
             }
         }
-        heaviest
+        best
     }
 
-    /// The domains of a kind of which any one may be lost while writes go on.
+    /// Returns the domains of a kind that can each fail without losing quorum.
     #[must_use]
-    pub fn spared(&self, failed: Domains, kind: Kind) -> Domains {
-        let live = self.of_kind(kind).without(failed);
-        live.iter().filter(|&one| !self.possible_leaders(failed.with(one)).is_empty()).collect()
+    pub fn tolerated_domains(&self, failed: Domains, kind: DomainKind) -> Domains {
+        let live = self.of_kind(kind).difference(failed);
+        live.iter()
+            .filter(|&domain| !self.possible_leaders(failed.with(domain)).is_empty())
+            .collect()
     }
 }

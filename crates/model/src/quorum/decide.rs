@@ -1,280 +1,382 @@
-//! What the rules answer.
+//! Validates commands and derives their events.
 //!
-//! An answer is drafted on a copy: whether the lead changes depends on what just failed. Each
-//! event changes the draft as it is told, so the events are still the only way a world changes.
+//! Commands run on a draft copy of the state, because leadership depends on what has just failed.
+//! Each event is applied to the draft as it is emitted, so events remain the only way in which the
+//! state changes.
 
 use super::command::Command;
-use super::election::Pause;
+use super::election::WritePause;
 use super::event::Event;
-use super::placement::{DomainId, Domains, MemberId, Members, Needs, Process, Role};
-use super::rule::Refusal;
+use super::placement::{
+    Dependencies, DomainId, Domains, Member, MemberId, Members, ProcessState, Role,
+};
+use super::rule::Rejection;
 use super::tally::quorum;
-use super::world::{World, common, writes};
+use super::world::{World, common_prefix, count_writes};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A world in which a move is half done, and what happened so far.
+/// The state in the middle of a command, and the events emitted so far.
 pub(super) struct Draft {
     pub(super) world: World,
     events: Vec<Event>,
 }
 
-type Answer = Result<(), Refusal>;
+type CheckResult = Result<(), Rejection>;
 
 impl World {
-    pub(super) fn answer(&self, command: &Command) -> Result<(World, Vec<Event>), Refusal> {
-        let mut draft = Draft { world: self.clone(), events: Vec::new() };
-        // How the lead stands is told by this move, or not at all.
-        draft.world.pause = Pause::Kept;
+    pub(super) fn execute(&self, command: &Command) -> Result<(World, Vec<Event>), Rejection> {
+        let mut draft = Draft {
+            world: self.clone(),
+            events: Vec::new(),
+        };
+        // The write pause describes only the current command.
+        draft.world.pause = WritePause::LeaderKept;
         match command {
             Command::Fail(domains) => draft.fail(*domains)?,
             Command::Repair(domains) => draft.repair(*domains)?,
             Command::LoseDisk(member) => {
-                self.known(*member)?;
-                draft.tell(Event::DiskLost(*member));
+                self.require_member(*member)?;
+                draft.emit(Event::DiskLost(*member));
             }
-            Command::Write { via, reaches } => {
-                draft.write(*via, *reaches)?;
+            Command::Write { via, replicate_to } => {
+                draft.write(*via, *replicate_to)?;
                 return Ok((draft.world, draft.events));
             }
-            Command::Add { name, needs, learner, links } => draft.add(name, needs, *learner, links)?,
-            Command::Start(member) => draft.start(*member)?,
-            Command::Promote(member) => draft.promote(*member)?,
-            Command::Remove(member) => draft.remove(*member)?,
+            Command::AddMember {
+                name,
+                dependencies,
+                learner,
+                links,
+            } => draft.add_member(name, dependencies, *learner, links)?,
+            Command::StartMember(member) => draft.start(*member)?,
+            Command::PromoteMember(member) => draft.promote(*member)?,
+            Command::RemoveMember(member) => draft.remove(*member)?,
             Command::MoveLeader(member) => draft.move_leader(*member)?,
-            Command::Snapshot(member) => {
-                self.serves(*member)?;
-                draft.tell(Event::SnapshotTaken { member: *member, writes: self.has_writes(*member) });
+            Command::SaveSnapshot(member) => {
+                self.require_serving_voter(*member)?;
+                draft.emit(Event::SnapshotTaken {
+                    member: *member,
+                    writes: self.committed_writes_on(*member),
+                });
             }
-            Command::ForceNewCluster(member) => draft.force(*member)?,
-            Command::Restore => draft.restore()?,
+            Command::ForceNewCluster(member) => draft.force_new_cluster(*member)?,
+            Command::RestoreSnapshot => draft.restore()?,
         }
         draft.settle(self);
         Ok((draft.world, draft.events))
     }
 
-    /// The member, unless it is none any more.
-    fn known(&self, id: MemberId) -> Result<&super::Member, Refusal> {
-        let member = self.placement.member(id).ok_or(Refusal::UnknownMember { name: None })?;
+    /// Returns the member, unless it is unknown or has been removed.
+    fn require_member(&self, id: MemberId) -> Result<&Member, Rejection> {
+        let member = self
+            .placement
+            .member(id)
+            .ok_or(Rejection::UnknownMember { name: None })?;
         match member.role {
-            Role::Removed => Err(Refusal::UnknownMember { name: Some(member.name.clone()) }),
+            Role::Removed => Err(Rejection::UnknownMember {
+                name: Some(member.name.clone()),
+            }),
             _ => Ok(member),
         }
     }
 
-    /// A member that runs and answers more than reads.
-    fn serves(&self, id: MemberId) -> Answer {
-        let learner = self.known(id)?.role == Role::Learner;
-        if !self.reach().up.has(id) {
-            return Err(Refusal::MemberDown { member: id });
+    /// Checks that the member is running and is not a learner, which serves only reads.
+    fn require_serving_voter(&self, id: MemberId) -> CheckResult {
+        let learner = self.require_member(id)?.role == Role::Learner;
+        if !self.reachability().up.contains(id) {
+            return Err(Rejection::MemberDown { member: id });
         }
-        if learner { Err(Refusal::LearnerOnlyReads { member: id }) } else { Ok(()) }
+        if learner {
+            Err(Rejection::LearnerOnlyReads { member: id })
+        } else {
+            Ok(())
+        }
     }
 
-    /// Who leads, for what only a quorum can do.
-    fn led(&self) -> Result<MemberId, Refusal> {
+    /// Returns the leader, for operations that need a quorum.
+    fn require_leader(&self) -> Result<MemberId, Rejection> {
         let voters = self.placement.voters();
-        let up = self.reach().up.within(voters).len() as u8;
-        self.leader.ok_or(Refusal::NoLeader { up, voters: voters.len() as u8 })
+        let up = self.reachability().up.intersection(voters).len() as u8;
+        self.leader.ok_or(Rejection::NoLeader {
+            up,
+            voters: voters.len() as u8,
+        })
     }
 
-    /// The voters that do not answer the leader.
-    fn silent(&self, leader: MemberId) -> Members {
-        self.placement.voters().without(self.reach().of(leader))
+    /// Returns the voting members that the leader cannot reach.
+    fn unreachable_voters(&self, leader: MemberId) -> Members {
+        self.placement
+            .voters()
+            .difference(self.reachability().reachable_from(leader))
     }
 
-    /// How many of these voters were ever started.
-    fn started(&self, voters: Members) -> usize {
-        let started = |id: &MemberId| self.placement.members[id.index()].process != Process::Unstarted;
-        voters.iter().filter(started).count()
+    /// Returns how many of these members have ever been started.
+    fn started_count(&self, voters: Members) -> usize {
+        let is_started =
+            |id: &MemberId| self.placement.members[id.index()].process != ProcessState::Unstarted;
+        voters.iter().filter(is_started).count()
     }
 
-    /// `--strict-reconfig-check`: enough of the voters to be must be started.
-    fn enough_started(&self, started: usize, voters: usize) -> Answer {
-        let (quorum, short) = (quorum(voters), started < quorum(voters));
-        // Raft itself keeps the last voter.
-        if short && (self.settings.strict_reconfig || voters == 0) {
-            return Err(Refusal::NotEnoughStarted { started: started as u8, quorum: quorum as u8 });
+    /// `--strict-reconfig-check`: a quorum of the new configuration must have been started.
+    fn require_enough_started(&self, started: usize, voters: usize) -> CheckResult {
+        let (quorum, too_few) = (quorum(voters), started < quorum(voters));
+        // Raft itself refuses to remove the last voting member.
+        if too_few && (self.settings.strict_reconfig || voters == 0) {
+            return Err(Rejection::NotEnoughStartedMembers {
+                started: started as u8,
+                quorum: quorum as u8,
+            });
         }
         Ok(())
     }
 
-    fn unhealthy(&self, silent: Members, bad: bool) -> Answer {
-        if bad && self.settings.strict_reconfig {
-            return Err(Refusal::UnhealthyCluster { silent });
+    fn require_healthy(&self, unreachable: Members, unhealthy: bool) -> CheckResult {
+        if unhealthy && self.settings.strict_reconfig {
+            return Err(Rejection::UnhealthyCluster { unreachable });
         }
         Ok(())
     }
 }
 
 impl Draft {
-    pub(super) fn tell(&mut self, event: Event) {
+    pub(super) fn emit(&mut self, event: Event) {
         self.world.evolve(&event);
         self.events.push(event);
     }
 
-    fn each(&mut self, domains: Domains, event: impl Fn(bool, DomainId) -> Event) -> Answer {
-        if domains.is_empty() || !domains.inside(self.world.placement.domain_ids()) {
-            return Err(Refusal::UnknownDomain { name: None });
+    fn emit_for_each_domain(
+        &mut self,
+        domains: Domains,
+        event: impl Fn(bool, DomainId) -> Event,
+    ) -> CheckResult {
+        if domains.is_empty() || !domains.is_subset(self.world.placement.domain_ids()) {
+            return Err(Rejection::UnknownDomain { name: None });
         }
         for domain in domains.iter() {
-            let failed = self.world.failed.has(domain);
-            self.tell(event(failed, domain));
+            let failed = self.world.failed.contains(domain);
+            self.emit(event(failed, domain));
         }
         Ok(())
     }
 
-    fn fail(&mut self, domains: Domains) -> Answer {
-        self.each(domains, |failed, id| if failed { Event::AlreadyFailed(id) } else { Event::Failed(id) })
+    fn fail(&mut self, domains: Domains) -> CheckResult {
+        self.emit_for_each_domain(domains, |failed, id| {
+            if failed {
+                Event::AlreadyFailed(id)
+            } else {
+                Event::DomainFailed(id)
+            }
+        })
     }
 
-    fn repair(&mut self, domains: Domains) -> Answer {
-        self.each(domains, |failed, id| if failed { Event::Repaired(id) } else { Event::NotFailed(id) })
+    fn repair(&mut self, domains: Domains) -> CheckResult {
+        self.emit_for_each_domain(domains, |failed, id| {
+            if failed {
+                Event::DomainRepaired(id)
+            } else {
+                Event::NotFailed(id)
+            }
+        })
     }
 
-    fn write(&mut self, via: MemberId, reaches: Option<Members>) -> Answer {
-        self.world.serves(via)?;
-        let leader = self.world.led()?;
-        let reach = self.world.reach();
-        if !reach.of(via).has(leader) {
-            return Err(Refusal::LeaderNotReached { member: via, leader });
+    fn write(&mut self, via: MemberId, replicate_to: Option<Members>) -> CheckResult {
+        self.world.require_serving_voter(via)?;
+        let leader = self.world.require_leader()?;
+        let reach = self.world.reachability();
+        if !reach.reachable_from(via).contains(leader) {
+            return Err(Rejection::LeaderUnreachable {
+                member: via,
+                leader,
+            });
         }
-        let reached = reach.of(leader);
-        let holders = reaches.map_or(reached, |some| some.within(reached)).with(leader);
+        let reached = reach.reachable_from(leader);
+        let holders = replicate_to
+            .map_or(reached, |targets| targets.intersection(reached))
+            .with(leader);
         let voters = self.world.placement.voters();
-        let confirmed = holders.within(voters).len() >= quorum(voters.len());
-        self.tell(if confirmed { Event::Committed { holders } } else { Event::HandedOut { holders } });
+        let committed = holders.intersection(voters).len() >= quorum(voters.len());
+        self.emit(if committed {
+            Event::Committed { replicas: holders }
+        } else {
+            Event::ReplicatedUncommitted { replicas: holders }
+        });
         Ok(())
     }
 
-    fn add(
+    fn add_member(
         &mut self,
         name: &Arc<str>,
-        needs: &Needs,
+        dependencies: &Dependencies,
         learner: bool,
-        links: &[(MemberId, Needs, Millis)],
-    ) -> Answer {
+        links: &[(MemberId, Dependencies, Millis)],
+    ) -> CheckResult {
         let placement = &self.world.placement;
-        let known = placement.domain_ids();
-        let sound = |needs: &Needs| needs.0.iter().all(|group| !group.is_empty() && group.inside(known));
-        if !sound(needs) || !links.iter().all(|(_, needs, _)| sound(needs)) {
-            return Err(Refusal::UnknownDomain { name: None });
+        let domain_ids = placement.domain_ids();
+        let is_valid = |dependencies: &Dependencies| {
+            dependencies
+                .0
+                .iter()
+                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
+        };
+        if !is_valid(dependencies)
+            || !links
+                .iter()
+                .all(|(_, dependencies, _)| is_valid(dependencies))
+        {
+            return Err(Rejection::UnknownDomain { name: None });
         }
         for (to, ..) in links {
-            self.world.known(*to)?;
+            self.world.require_member(*to)?;
         }
         if let Some(member) = placement.member_named(name) {
-            return Err(Refusal::MemberExists { member });
+            return Err(Rejection::MemberExists { member });
         }
-        if placement.members.len() >= Members::MOST {
-            return Err(Refusal::TooManyMembers);
+        if placement.members.len() >= Members::CAPACITY {
+            return Err(Rejection::TooManyMembers);
         }
-        let leader = self.world.led()?;
+        let leader = self.world.require_leader()?;
         let (voters, learners) = (placement.voters(), placement.learners());
-        if let Some(other) = learners.least().filter(|_| learner)
+        if let Some(other) = learners.lowest().filter(|_| learner)
             && learners.len() >= usize::from(self.world.settings.max_learners)
         {
-            return Err(Refusal::TooManyLearners { learner: other });
+            return Err(Rejection::TooManyLearners { learner: other });
         }
-        let started = self.world.started(voters);
-        // One that runs alone may have a second added: that is how a cluster is built up again.
+        let started = self.world.started_count(voters);
+        // A single-member cluster may always add a second member, which is how a cluster is
+        // rebuilt.
         if !learner && (started, voters.len()) != (1, 1) {
-            self.world.enough_started(started, voters.len() + 1)?;
+            self.world
+                .require_enough_started(started, voters.len() + 1)?;
         }
-        let silent = self.world.silent(leader);
-        self.world.unhealthy(silent, !silent.is_empty())?;
+        let unreachable = self.world.unreachable_voters(leader);
+        self.world
+            .require_healthy(unreachable, !unreachable.is_empty())?;
         let member = MemberId(placement.members.len() as u8);
-        let (name, needs, links) = (name.clone(), needs.clone(), links.to_vec());
-        self.tell(Event::Added { member, name, needs, learner, links });
+        let (name, dependencies, links) = (name.clone(), dependencies.clone(), links.to_vec());
+        self.emit(Event::MemberAdded {
+            member,
+            name,
+            dependencies,
+            learner,
+            links,
+        });
         Ok(())
     }
 
-    fn start(&mut self, id: MemberId) -> Answer {
-        let member = self.world.known(id)?;
+    fn start(&mut self, id: MemberId) -> CheckResult {
+        let member = self.world.require_member(id)?;
         let event = match member.process {
-            Process::DiskLost => return Err(Refusal::MemberDown { member: id }),
-            _ if !member.needs.met(self.world.failed) => return Err(Refusal::MemberDown { member: id }),
-            Process::Unstarted => Event::Started(id),
-            Process::Started => Event::AlreadyStarted(id),
+            ProcessState::DiskLost => return Err(Rejection::MemberDown { member: id }),
+            _ if !member.dependencies.is_satisfied(self.world.failed) => {
+                return Err(Rejection::MemberDown { member: id });
+            }
+            ProcessState::Unstarted => Event::MemberStarted(id),
+            ProcessState::Started => Event::AlreadyStarted(id),
         };
-        self.tell(event);
+        self.emit(event);
         Ok(())
     }
 
-    fn promote(&mut self, id: MemberId) -> Answer {
-        let learner = self.world.known(id)?.role == Role::Learner;
-        let leader = self.world.led()?;
+    fn promote(&mut self, id: MemberId) -> CheckResult {
+        let learner = self.world.require_member(id)?.role == Role::Learner;
+        let leader = self.world.require_leader()?;
         if !learner {
-            return Err(Refusal::NotALearner { member: id });
+            return Err(Rejection::NotALearner { member: id });
         }
-        // Nine tenths of the leader's log will do.
-        let length = |id: MemberId| self.world.logs[id.index()].len();
-        if length(id) * 10 < length(leader) * 9 {
-            return Err(Refusal::LearnerNotReady { member: id });
+        // The learner needs at least 90% of the leader's log.
+        let log_len = |id: MemberId| self.world.logs[id.index()].len();
+        if log_len(id) * 10 < log_len(leader) * 9 {
+            return Err(Rejection::LearnerNotReady { member: id });
         }
         let voters = self.world.placement.voters();
-        self.world.enough_started(self.world.started(voters) + 1, voters.len() + 1)?;
-        self.tell(Event::Promoted(id));
+        self.world
+            .require_enough_started(self.world.started_count(voters) + 1, voters.len() + 1)?;
+        self.emit(Event::MemberPromoted(id));
         Ok(())
     }
 
-    fn remove(&mut self, id: MemberId) -> Answer {
-        let voter = self.world.known(id)?.role == Role::Voter;
-        let leader = self.world.led()?;
+    fn remove(&mut self, id: MemberId) -> CheckResult {
+        let voter = self.world.require_member(id)?.role == Role::Voter;
+        let leader = self.world.require_leader()?;
         if voter {
-            let rest = self.world.placement.voters().without(Members::one(id));
-            self.world.enough_started(self.world.started(rest), rest.len())?;
-            let silent = self.world.silent(leader);
-            // One that is silent is in no quorum, so it may go.
-            let answering = rest.len() + 1 - silent.len();
-            let bad = !silent.has(id) && answering - 1 < 1 + rest.len() / 2;
-            self.world.unhealthy(silent, bad)?;
+            let rest = self
+                .world
+                .placement
+                .voters()
+                .difference(Members::singleton(id));
+            self.world
+                .require_enough_started(self.world.started_count(rest), rest.len())?;
+            let unreachable = self.world.unreachable_voters(leader);
+            // An unreachable member is not part of any quorum, so removing it is safe.
+            let reachable = rest.len() + 1 - unreachable.len();
+            let unhealthy = !unreachable.contains(id) && reachable - 1 < 1 + rest.len() / 2;
+            self.world.require_healthy(unreachable, unhealthy)?;
         }
-        self.tell(Event::Removed(id));
+        self.emit(Event::MemberRemoved(id));
         Ok(())
     }
 
-    fn move_leader(&mut self, id: MemberId) -> Answer {
-        let voter = self.world.known(id)?.role == Role::Voter;
-        if !self.world.reach().up.has(id) {
-            return Err(Refusal::MemberDown { member: id });
+    fn move_leader(&mut self, id: MemberId) -> CheckResult {
+        let voter = self.world.require_member(id)?.role == Role::Voter;
+        if !self.world.reachability().up.contains(id) {
+            return Err(Rejection::MemberDown { member: id });
         }
-        let leader = self.world.led()?;
-        if !self.world.reach().of(leader).has(id) {
-            return Err(Refusal::LeaderNotReached { member: id, leader });
+        let leader = self.world.require_leader()?;
+        if !self
+            .world
+            .reachability()
+            .reachable_from(leader)
+            .contains(id)
+        {
+            return Err(Rejection::LeaderUnreachable { member: id, leader });
         }
         if !voter {
-            return Err(Refusal::NotAVoter { member: id });
+            return Err(Rejection::NotAVoter { member: id });
         }
-        self.tell(if id == leader { Event::AlreadyLeads(id) } else { Event::Moved(id) });
+        self.emit(if id == leader {
+            Event::AlreadyLeader(id)
+        } else {
+            Event::LeaderTransferred(id)
+        });
         Ok(())
     }
 
-    fn force(&mut self, survivor: MemberId) -> Answer {
-        let voter = self.world.known(survivor)?.role == Role::Voter;
-        if !self.world.reach().up.has(survivor) {
-            return Err(Refusal::MemberDown { member: survivor });
+    fn force_new_cluster(&mut self, survivor: MemberId) -> CheckResult {
+        let voter = self.world.require_member(survivor)?.role == Role::Voter;
+        if !self.world.reachability().up.contains(survivor) {
+            return Err(Rejection::MemberDown { member: survivor });
         }
         if !voter {
-            return Err(Refusal::NotAVoter { member: survivor });
+            return Err(Rejection::NotAVoter { member: survivor });
         }
-        let lost = self.world.confirmed_writes() - self.world.has_writes(survivor);
-        self.tell(Event::Forced { survivor, lost });
+        let lost = self.world.committed_writes() - self.world.committed_writes_on(survivor);
+        self.emit(Event::NewClusterForced {
+            survivor,
+            lost_writes: lost,
+        });
         Ok(())
     }
 
-    fn restore(&mut self) -> Answer {
+    fn restore(&mut self) -> CheckResult {
         let placement = &self.world.placement;
-        let lives = |id: &MemberId| placement.members[id.index()].needs.met(self.world.failed);
-        let onto: Members = placement.voters().iter().filter(lives).collect();
-        if let (true, Some(member)) = (onto.is_empty(), placement.voters().least()) {
-            return Err(Refusal::MemberDown { member });
+        let can_run = |id: &MemberId| {
+            placement.members[id.index()]
+                .dependencies
+                .is_satisfied(self.world.failed)
+        };
+        let members: Members = placement.voters().iter().filter(can_run).collect();
+        if let (true, Some(member)) = (members.is_empty(), placement.voters().lowest()) {
+            return Err(Rejection::MemberDown { member });
         }
-        let snapshot = self.world.snapshot.as_ref().ok_or(Refusal::NoSnapshot)?;
-        // Its own writes may be more: some that were lost by force come back with it.
-        let has = writes(common(snapshot, &self.world.confirmed));
-        self.tell(Event::Restored { onto, lost: self.world.confirmed_writes() - has });
+        let snapshot = self.world.snapshot.as_ref().ok_or(Rejection::NoSnapshot)?;
+        // The snapshot may have additional writes that an earlier forced recovery discarded.
+        let retained = count_writes(common_prefix(snapshot, &self.world.committed));
+        self.emit(Event::SnapshotRestored {
+            members,
+            lost_writes: self.world.committed_writes() - retained,
+        });
         Ok(())
     }
 }

@@ -1,185 +1,223 @@
-//! How long nobody can write when the leader is lost, and what a write costs while there is one.
+//! The duration of the write outage after a leader is lost, and the commit latency while there is
+//! one.
 
 use super::placement::{Domains, MemberId, Placement};
-use super::reach::Reach;
+use super::reach::Reachability;
 use super::tally::quorum;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use strum::VariantNames;
 
-/// etcd's two intervals, the same on every member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// etcd's heartbeat interval and election timeout, which are the same on every member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Timers {
-    /// `--heartbeat-interval`: how often a leader is heard of.
+    /// `--heartbeat-interval`: how often the leader sends heartbeats.
     pub heartbeat: Millis,
-    /// `--election-timeout`: how long it may be silent.
+    /// `--election-timeout`: how long a follower waits for a heartbeat before it starts an
+    /// election.
     pub election: Millis,
 }
 
 impl Default for Timers {
-    /// etcd's defaults, 100 ms and 1000 ms.
+    /// Returns etcd's defaults of 100 ms and 1000 ms.
     fn default() -> Timers {
-        Timers { heartbeat: Millis(100), election: Millis(1000) }
+        Timers {
+            heartbeat: Millis(100),
+            election: Millis(1000),
+        }
     }
 }
 
-/// Why etcd does not start with such timers.
+/// The reason why etcd refuses to start with these timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadTimers {
-    /// One of them is 0.
+pub enum InvalidTimers {
+    /// One of the timers is 0.
     Zero,
-    /// The election timeout is less than five heartbeats.
-    TooClose,
+    /// The election timeout is less than five heartbeat intervals.
+    ElectionTimeoutTooShort,
     /// The election timeout is more than 50 s.
-    TooLong,
+    ElectionTimeoutTooLong,
 }
 
-/// What is left between a round trip and the election timeout.
+/// The margin between the round-trip time and the election timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Margin {
-    /// Ten round trips fit, as etcd advises.
-    Advised,
-    /// A leader holds while nothing jitters, drops or waits for a disk.
+pub enum LatencyMargin {
+    /// The timeout is at least ten round trips, as etcd recommends.
+    Recommended,
+    /// Leadership is stable only without jitter, packet loss or slow disks.
     Thin,
-    /// A vote takes longer than the patience of whoever asks for it: no leader is found.
-    Nothing,
+    /// Votes take longer than the election timeout, so no leader is elected.
+    Insufficient,
 }
 
 impl Timers {
-    /// Takes what etcd takes. Source: etcd `server/embed/config.go`, `Validate`.
+    /// Validates the timers as etcd does. Source: etcd `server/embed/config.go`, `Validate`.
     ///
     /// # Errors
-    /// The first thing that is wrong.
-    pub const fn check(self) -> Result<Timers, BadTimers> {
+    /// Returns the first problem found.
+    pub const fn validate(self) -> Result<Timers, InvalidTimers> {
         if self.heartbeat.0 == 0 || self.election.0 == 0 {
-            Err(BadTimers::Zero)
+            Err(InvalidTimers::Zero)
         } else if self.election.0 < self.heartbeat.0.saturating_mul(5) {
-            Err(BadTimers::TooClose)
+            Err(InvalidTimers::ElectionTimeoutTooShort)
         } else if self.election.0 > 50_000 {
-            Err(BadTimers::TooLong)
+            Err(InvalidTimers::ElectionTimeoutTooLong)
         } else {
             Ok(self)
         }
     }
 
-    /// What is left at this round trip between members.
+    /// Returns the margin at this round-trip time between members.
     #[must_use]
-    pub const fn margin(self, round_trip: Millis) -> Margin {
+    pub const fn margin(self, round_trip: Millis) -> LatencyMargin {
         if round_trip.0 >= self.election.0 {
-            Margin::Nothing
+            LatencyMargin::Insufficient
         } else if round_trip.0.saturating_mul(10) > self.election.0 {
-            Margin::Thin
+            LatencyMargin::Thin
         } else {
-            Margin::Advised
+            LatencyMargin::Recommended
         }
     }
 
-    /// When a leader that lost its quorum steps down, after the cut. It asks every election
-    /// timeout whether a quorum answered since it last asked: the first time after a cut usually
-    /// one did, the second time none. (A cut within the heartbeat after a check is seen at the
-    /// first.)
+    /// Returns how long after a partition a leader without quorum steps down.
+    ///
+    /// Once per election timeout, the leader checks whether a quorum has responded since the last
+    /// check. The first check after a partition usually passes, and the second fails. A partition
+    /// within one heartbeat after a check is detected by the first.
     #[must_use]
     pub const fn step_down(self) -> Timing {
-        let (beat, limit) = (self.heartbeat.0, self.election.0);
-        range(limit.saturating_sub(beat), limit + limit / 2, 2 * limit)
+        let (heartbeat, timeout) = (self.heartbeat.0, self.election.0);
+        range(
+            timeout.saturating_sub(heartbeat),
+            timeout + timeout / 2,
+            2 * timeout,
+        )
     }
 }
 
-/// Why there is a leader again, and so how long nobody could write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Pause {
-    /// The leader still has its quorum: no pause.
-    Kept,
-    /// The old leader is gone for enough voters: they elect as soon as they miss it.
-    Free,
-    /// Every quorum has a voter that still hears the old leader, and so refuses its vote until
-    /// that one has stepped down. Needs four voters.
+/// How the cluster got its leader, which determines how long writes were unavailable.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
+pub enum WritePause {
+    /// The leader kept its quorum, so there was no pause.
+    #[strum(serialize = "kept")]
+    LeaderKept,
+    /// Enough voting members lost the old leader to elect a new one as soon as they time out.
+    #[strum(serialize = "free")]
+    Election,
+    /// Every quorum includes a member that still hears from the old leader, and refuses to vote
+    /// until that leader steps down. This needs at least four voting members.
+    #[strum(serialize = "lease-blocked")]
     LeaseBlocked,
-    /// There was no leader, and enough voters found each other again.
-    Returned,
-    /// A member came back that had campaigned in vain, and its higher term deposed the leader:
-    /// only without pre-vote.
-    Disturbed,
+    /// There was no leader, and enough voting members reconnected.
+    #[strum(serialize = "returned")]
+    QuorumRestored,
+    /// A member rejoined after failed campaigns, and its higher term deposed the leader. This
+    /// happens only without pre-vote.
+    #[strum(serialize = "disturbed")]
+    Disrupted,
 }
 
-impl Pause {
-    /// The stable name.
+impl WritePause {
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Pause::Kept => "kept",
-            Pause::Free => "free",
-            Pause::LeaseBlocked => "lease-blocked",
-            Pause::Returned => "returned",
-            Pause::Disturbed => "disturbed",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// How long nobody can write, from the moment that began it. The latest allows for one tied
-    /// vote, after which all wait once more.
+    /// Returns how long writes are unavailable after the triggering event. The latest value allows
+    /// for one split vote and another election timeout.
     #[must_use]
-    pub const fn lasts(self, timers: Timers) -> Timing {
-        let (beat, limit) = (timers.heartbeat.0, timers.election.0);
+    pub const fn duration(self, timers: Timers) -> Timing {
+        let (heartbeat, timeout) = (timers.heartbeat.0, timers.election.0);
         match self {
-            Pause::Kept => range(0, 0, 0),
-            Pause::Free => range(limit.saturating_sub(2 * beat), limit + limit / 5, 4 * limit),
-            Pause::LeaseBlocked => {
-                range((2 * limit).saturating_sub(2 * beat), 2 * limit + 3 * limit / 4, 6 * limit)
-            }
-            Pause::Returned => range(0, limit + limit / 2, 5 * limit),
-            Pause::Disturbed => range(0, 2 * limit + limit / 2, 5 * limit),
+            WritePause::LeaderKept => range(0, 0, 0),
+            WritePause::Election => range(
+                timeout.saturating_sub(2 * heartbeat),
+                timeout + timeout / 5,
+                4 * timeout,
+            ),
+            WritePause::LeaseBlocked => range(
+                (2 * timeout).saturating_sub(2 * heartbeat),
+                2 * timeout + 3 * timeout / 4,
+                6 * timeout,
+            ),
+            WritePause::QuorumRestored => range(0, timeout + timeout / 2, 5 * timeout),
+            WritePause::Disrupted => range(0, 2 * timeout + timeout / 2, 5 * timeout),
         }
     }
 }
 
-const fn range(earliest: u64, usual: u64, latest: u64) -> Timing {
-    Timing { earliest: Millis(earliest), usual: Millis(usual), latest: Millis(latest) }
+const fn range(earliest: u64, typical: u64, latest: u64) -> Timing {
+    Timing {
+        earliest: Millis(earliest),
+        typical: Millis(typical),
+        latest: Millis(latest),
+    }
 }
 
 impl Placement {
-    /// How the loss of these domains at once ends for a leader, with equal logs: kept, an
-    /// election, or `None`: no leader any more.
+    /// Returns the effect on the leader if these domains fail at once, assuming equal logs. `None`
+    /// means that no leader can be elected.
     #[must_use]
-    pub fn pause(&self, leader: MemberId, failed: Domains) -> Option<Pause> {
-        let reach = self.reach(failed);
-        pause(&reach, leader, reach.possible_leaders())
+    pub fn write_pause(&self, leader: MemberId, failed: Domains) -> Option<WritePause> {
+        let reach = self.reachability(failed);
+        classify_pause(&reach, leader, reach.possible_leaders())
     }
 
-    /// There and back between two members, over every link that joins them.
+    /// Returns the round-trip time between two members, summed over all links between them.
     #[must_use]
     pub fn round_trip(&self, a: MemberId, b: MemberId) -> Millis {
-        let joins = self.ways.iter().filter(|way| (way.a, way.b) == (a, b) || (way.b, way.a) == (a, b));
-        joins.fold(Millis::ZERO, |sum, way| sum + self.links[usize::from(way.link)].round_trip)
+        let paths = self
+            .member_links
+            .iter()
+            .filter(|path| (path.a, path.b) == (a, b) || (path.b, path.a) == (a, b));
+        paths.fold(Millis::ZERO, |sum, path| {
+            sum + self.links[usize::from(path.link)].round_trip
+        })
     }
 
-    /// The network's part of a write at the leader: there and back to the voter that completes
-    /// the quorum; a linearizable read waits as long. `None` without a quorum. A client at
-    /// another member waits for the way to the leader as well.
+    /// Returns the network latency of a write at the leader: the round trip to the member that
+    /// completes the quorum. A linearizable read takes as long. A client of another member also
+    /// waits for the round trip to the leader. Returns `None` without a quorum.
     ///
-    /// Left out: the disks, of which a write waits for one `fdatasync` (about 1 ms on an SSD, 10
-    /// on a hard disk), and queues.
+    /// Not modeled: queuing, and the one `fdatasync` per write (about 1 ms on an SSD and 10 ms on a
+    /// hard disk).
     #[must_use]
     pub fn commit_latency(&self, leader: MemberId, failed: Domains) -> Option<Millis> {
-        let reach = self.reach(failed);
-        if !reach.leads(leader) {
+        let reach = self.reachability(failed);
+        if !reach.has_quorum(leader) {
             return None;
         }
-        let others = reach.of(leader).within(self.voters()).iter().filter(|&id| id != leader);
-        let mut trips: Vec<Millis> = others.map(|id| self.round_trip(leader, id)).collect();
-        trips.sort_unstable();
+        let others = reach
+            .reachable_from(leader)
+            .intersection(self.voters())
+            .iter()
+            .filter(|&id| id != leader);
+        let mut round_trips: Vec<Millis> = others.map(|id| self.round_trip(leader, id)).collect();
+        round_trips.sort_unstable();
         let needed = quorum(self.voters().len()).checked_sub(2);
-        Some(needed.and_then(|at| trips.get(at).copied()).unwrap_or_default())
+        Some(
+            needed
+                .and_then(|index| round_trips.get(index).copied())
+                .unwrap_or_default(),
+        )
     }
 }
 
-/// How it ends for a leader, when these can be elected.
-pub(super) fn pause(reach: &Reach, leader: MemberId, electable: super::placement::Members) -> Option<Pause> {
-    if reach.leads(leader) {
-        Some(Pause::Kept)
+/// Returns the effect on the leader, given the members that can be elected.
+pub(super) fn classify_pause(
+    reach: &Reachability,
+    leader: MemberId,
+    electable: super::placement::Members,
+) -> Option<WritePause> {
+    if reach.has_quorum(leader) {
+        Some(WritePause::LeaderKept)
     } else if electable.is_empty() {
         None
-    } else if reach.free_of(leader, electable) {
-        Some(Pause::Free)
+    } else if reach.can_elect_without(leader, electable) {
+        Some(WritePause::Election)
     } else {
-        Some(Pause::LeaseBlocked)
+        Some(WritePause::LeaseBlocked)
     }
 }

@@ -1,131 +1,132 @@
-//! What happened.
+//! The events of the quorum model.
 
-use super::election::Pause;
-use super::placement::{DomainId, MemberId, Members, Needs};
+use super::election::WritePause;
+use super::placement::{Dependencies, DomainId, MemberId, Members};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// One thing that happened.
+/// Something that happened in the etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
-    /// A domain was lost.
-    Failed(DomainId),
-    /// It was lost already; nothing was to do.
+    /// A domain failed.
+    DomainFailed(DomainId),
+    /// The domain had already failed, so nothing changed.
     AlreadyFailed(DomainId),
-    /// A domain is back.
-    Repaired(DomainId),
-    /// It was not lost; nothing was to do.
+    /// A domain recovered.
+    DomainRepaired(DomainId),
+    /// The domain had not failed, so nothing changed.
     NotFailed(DomainId),
-    /// A member is down.
-    Down(MemberId),
-    /// A member is up again.
-    Up(MemberId),
-    /// A member's data is gone.
+    /// A member went down.
+    MemberDown(MemberId),
+    /// A member came back up.
+    MemberUp(MemberId),
+    /// A member lost its data.
     DiskLost(MemberId),
-    /// The leader is down.
-    LeaderDied(MemberId),
-    /// The leader lives and reaches no quorum; it steps down, after
+    /// The leader went down.
+    LeaderDown(MemberId),
+    /// The leader is running but cannot reach a quorum. It steps down after
     /// [`Timers::step_down`](super::Timers::step_down).
-    LeaderCutOff(MemberId),
-    /// Until it stepped down the leader handed out entries that nobody will confirm. Told only
-    /// where clients write all the time.
-    Appended {
-        /// Those who have them.
-        holders: Members,
+    LeaderPartitioned(MemberId),
+    /// Before stepping down, the leader replicated entries that will not be committed. Reported
+    /// only if clients write continuously.
+    UncommittedAppended {
+        /// The members that have the entries.
+        replicas: Members,
     },
-    /// There is a leader again.
+    /// A leader was elected.
     Elected {
-        /// Who.
+        /// The new leader.
         leader: MemberId,
-        /// Why, and so how long nobody could write.
-        pause: Pause,
+        /// The kind of election, which determines how long writes were unavailable.
+        pause: WritePause,
     },
-    /// Nobody reaches a quorum.
+    /// No member can reach a quorum.
     NoQuorum {
-        /// How many voters live.
+        /// The number of running voting members.
         up: u8,
-        /// How many would have to reach each other.
+        /// The number of members needed for a quorum.
         quorum: u8,
     },
-    /// Some reach a quorum, but each is refused for its older log. It stays so until another comes back.
-    LogsBlock {
-        /// Those who reach a quorum.
-        possible: Members,
+    /// Some members can reach a quorum, but each is denied votes because its log is out of date.
+    /// This lasts until another member returns.
+    ElectionBlockedByLogs {
+        /// The members that can reach a quorum.
+        candidates: Members,
     },
-    /// A member that had campaigned in vain came back with a higher term, and the leader stepped
-    /// down. Never told with pre-vote.
-    Disturbed {
-        /// By whom.
+    /// A member rejoined with a higher term after failed campaigns, and the leader stepped down.
+    /// This never happens with pre-vote.
+    LeaderDisrupted {
+        /// The member that rejoined.
         by: MemberId,
     },
-    /// A member that was behind has the leader's log.
+    /// A lagging member caught up with the leader's log.
     CaughtUp {
-        /// Who.
+        /// The member that caught up.
         member: MemberId,
-        /// How many entries of its own, never confirmed, it dropped for it.
+        /// The number of its own uncommitted entries that it discarded.
         dropped: u32,
     },
-    /// A quorum has the entry; the client was told.
+    /// A quorum has the entry, and the write was acknowledged.
     Committed {
-        /// Those who have it.
-        holders: Members,
+        /// The members that have the entry.
+        replicas: Members,
     },
-    /// Fewer than a quorum have the entry; the client does not know.
-    HandedOut {
-        /// Those who have it.
-        holders: Members,
+    /// Fewer than a quorum have the entry, so the client does not know the outcome.
+    ReplicatedUncommitted {
+        /// The members that have the entry.
+        replicas: Members,
     },
-    /// A member was added. It counts from now on.
-    Added {
-        /// Who.
+    /// A member was added, and counts toward the cluster size from now on.
+    MemberAdded {
+        /// The new member.
         member: MemberId,
-        /// Its name.
+        /// The member's name.
         name: Arc<str>,
-        /// What it needs.
-        needs: Needs,
-        /// Whether it has no vote.
+        /// The failure domains that the member depends on.
+        dependencies: Dependencies,
+        /// Whether the member is a non-voting learner.
         learner: bool,
-        /// Its ways to others.
-        links: Vec<(MemberId, Needs, Millis)>,
+        /// The member's direct links to other members.
+        links: Vec<(MemberId, Dependencies, Millis)>,
     },
-    /// A member that was added runs.
-    Started(MemberId),
-    /// It ran already; nothing was to do.
+    /// A newly added member started.
+    MemberStarted(MemberId),
+    /// The member had already started, so nothing changed.
     AlreadyStarted(MemberId),
-    /// A learner has a vote.
-    Promoted(MemberId),
-    /// A member is none any more.
-    Removed(MemberId),
-    /// The leader gave the lead away.
-    Moved(MemberId),
-    /// It leads already; nothing was to do.
-    AlreadyLeads(MemberId),
+    /// A learner became a voting member.
+    MemberPromoted(MemberId),
+    /// A member was removed.
+    MemberRemoved(MemberId),
+    /// Leadership was transferred to this member.
+    LeaderTransferred(MemberId),
+    /// The member was already the leader, so nothing changed.
+    AlreadyLeader(MemberId),
     /// A snapshot was taken.
     SnapshotTaken {
-        /// Of whose data.
+        /// The member whose data was saved.
         member: MemberId,
-        /// How many entries of those that clients were told of it has.
+        /// The number of acknowledged writes in the snapshot.
         writes: u32,
     },
-    /// A member became a cluster of its own.
-    Forced {
-        /// Who.
+    /// A member was restarted as a single-member cluster.
+    NewClusterForced {
+        /// The surviving member.
         survivor: MemberId,
-        /// How many writes that clients were told of are lost.
-        lost: u32,
+        /// The number of acknowledged writes that were lost.
+        lost_writes: u32,
     },
-    /// A new cluster began from the snapshot.
-    Restored {
-        /// Its members.
-        onto: Members,
-        /// How many writes that clients were told of are lost.
-        lost: u32,
+    /// A new cluster was restored from the snapshot.
+    SnapshotRestored {
+        /// The members of the new cluster.
+        members: Members,
+        /// The number of acknowledged writes that were lost.
+        lost_writes: u32,
     },
-    /// The members that were left behind can serve by themselves: two clusters, with the same
-    /// clients and certificates, and two histories.
-    TwoHistories {
-        /// Those who could lead the other one.
+    /// The members left behind can form their own quorum. There are now two diverging clusters with
+    /// the same clients and certificates.
+    SplitBrain {
+        /// The members that could lead the old cluster.
         leaders: Members,
     },
 }

@@ -1,100 +1,130 @@
-//! How an event changes the world. Nothing here can fail: `decide` said yes.
+//! Applies events to the state. Nothing here can fail, because `decide` has accepted the command.
 
-use super::election::Pause;
+use super::election::WritePause;
 use super::event::Event;
-use super::placement::{Ends, Link, Member, MemberId, Members, Process, Role};
+use super::placement::{Domains, Link, LinkEnds, Member, MemberId, Members, ProcessState, Role};
 use super::tally::quorum;
-use super::world::{Entry, World, common};
+use super::world::{LogEntry, World, common_prefix};
 use alloc::vec;
 use alloc::vec::Vec;
 
 impl World {
     pub(super) fn evolve(&mut self, event: &Event) {
         match event {
-            Event::Failed(domain) => self.failed = self.failed.with(*domain),
-            Event::Repaired(domain) => {
-                self.failed = self.failed.without(super::Domains::one(*domain));
+            Event::DomainFailed(domain) => self.failed = self.failed.with(*domain),
+            Event::DomainRepaired(domain) => {
+                self.failed = self.failed.difference(Domains::singleton(*domain));
             }
             Event::DiskLost(member) => {
-                self.member(*member).process = Process::DiskLost;
+                self.member_mut(*member).process = ProcessState::DiskLost;
                 self.logs[member.index()].clear();
             }
-            Event::LeaderDied(_) | Event::LeaderCutOff(_) | Event::Disturbed { .. } => self.leader = None,
-            Event::Appended { holders } => {
-                let entry = Entry { term: self.term, write: true };
-                for id in holders.iter() {
+            Event::LeaderDown(_) | Event::LeaderPartitioned(_) | Event::LeaderDisrupted { .. } => {
+                self.leader = None
+            }
+            Event::UncommittedAppended { replicas } => {
+                let entry = LogEntry {
+                    term: self.term,
+                    is_client_write: true,
+                };
+                for id in replicas.iter() {
                     self.logs[id.index()].push(entry);
                 }
             }
             Event::Elected { leader, pause } => {
                 self.term += 1;
                 (self.leader, self.pause) = (Some(*leader), *pause);
-                self.logs[leader.index()].push(Entry { term: self.term, write: false });
-                let reached = self.reach().of(*leader);
+                self.logs[leader.index()].push(LogEntry {
+                    term: self.term,
+                    is_client_write: false,
+                });
+                let reached = self.reachability().reachable_from(*leader);
                 self.replicate(reached);
             }
-            Event::CaughtUp { member, .. } => self.replicate(Members::one(*member)),
-            Event::Committed { holders } | Event::HandedOut { holders } => self.write(*holders),
-            Event::Added { member, name, needs, learner, links } => {
+            Event::CaughtUp { member, .. } => self.replicate(Members::singleton(*member)),
+            Event::Committed { replicas } | Event::ReplicatedUncommitted { replicas } => {
+                self.write(*replicas)
+            }
+            Event::MemberAdded {
+                member,
+                name,
+                dependencies,
+                learner,
+                links,
+            } => {
                 let role = if *learner { Role::Learner } else { Role::Voter };
-                let (name, needs) = (name.clone(), needs.clone());
-                // Who is added under an old name was wiped before.
-                if let Some(left) = &mut self.left {
-                    let same = |old: &&mut Member| old.name == name;
-                    if let Some(old) = left.members.iter_mut().find(same) {
-                        old.process = Process::DiskLost;
+                let (name, dependencies) = (name.clone(), dependencies.clone());
+                // A member that is added under an old name must have been wiped first.
+                if let Some(old_cluster) = &mut self.old_cluster {
+                    let has_same_name = |old: &&mut Member| old.name == name;
+                    if let Some(old) = old_cluster.members.iter_mut().find(has_same_name) {
+                        old.process = ProcessState::DiskLost;
                     }
                 }
-                self.placement.members.push(Member { name, needs, role, process: Process::Unstarted });
-                for (to, needs, round_trip) in links {
-                    let ends = Ends::Members(*member, *to);
-                    let (needs, round_trip) = (needs.clone(), *round_trip);
-                    self.placement.links.push(Link { ends, needs, round_trip });
+                self.placement.members.push(Member {
+                    name,
+                    dependencies,
+                    role,
+                    process: ProcessState::Unstarted,
+                });
+                for (to, dependencies, round_trip) in links {
+                    let ends = LinkEnds::Members(*member, *to);
+                    let (dependencies, round_trip) = (dependencies.clone(), *round_trip);
+                    self.placement.links.push(Link {
+                        ends,
+                        dependencies,
+                        round_trip,
+                    });
                 }
-                self.placement.find_ways();
+                self.placement.resolve_member_links();
                 self.logs.push(Vec::new());
             }
-            Event::Started(member) => self.member(*member).process = Process::Started,
-            Event::Promoted(member) => self.member(*member).role = Role::Voter,
-            Event::Removed(member) => self.member(*member).role = Role::Removed,
-            Event::Moved(member) => {
+            Event::MemberStarted(member) => {
+                self.member_mut(*member).process = ProcessState::Started
+            }
+            Event::MemberPromoted(member) => self.member_mut(*member).role = Role::Voter,
+            Event::MemberRemoved(member) => self.member_mut(*member).role = Role::Removed,
+            Event::LeaderTransferred(member) => {
                 self.term += 1;
                 self.leader = Some(*member);
-                let old = self.confirmed.clone();
+                let old = self.committed.clone();
                 self.logs[member.index()] = old;
-                self.logs[member.index()].push(Entry { term: self.term, write: false });
-                let reached = self.reach().of(*member);
+                self.logs[member.index()].push(LogEntry {
+                    term: self.term,
+                    is_client_write: false,
+                });
+                let reached = self.reachability().reachable_from(*member);
                 self.replicate(reached);
             }
-            Event::Forced { survivor, .. } => {
+            Event::NewClusterForced { survivor, .. } => {
                 let data = self.logs[survivor.index()].clone();
-                self.begin_again(Members::one(*survivor), data);
+                self.start_new_cluster(Members::singleton(*survivor), data);
             }
-            Event::Restored { onto, .. } => {
+            Event::SnapshotRestored { members, .. } => {
                 let data = self.snapshot.clone().unwrap_or_default();
-                self.begin_again(*onto, data);
+                self.start_new_cluster(*members, data);
             }
             Event::SnapshotTaken { member, .. } => {
-                let data = common(&self.logs[member.index()], &self.confirmed);
+                let data = common_prefix(&self.logs[member.index()], &self.committed);
                 self.snapshot = Some(data.into());
             }
             Event::AlreadyFailed(_)
             | Event::NotFailed(_)
-            | Event::Down(_)
-            | Event::Up(_)
+            | Event::MemberDown(_)
+            | Event::MemberUp(_)
             | Event::NoQuorum { .. }
-            | Event::LogsBlock { .. }
+            | Event::ElectionBlockedByLogs { .. }
             | Event::AlreadyStarted(_)
-            | Event::AlreadyLeads(_)
-            | Event::TwoHistories { .. } => {}
+            | Event::AlreadyLeader(_)
+            | Event::SplitBrain { .. } => {}
         }
     }
 
-    fn member(&mut self, id: MemberId) -> &mut Member {
+    fn member_mut(&mut self, id: MemberId) -> &mut Member {
         &mut self.placement.members[id.index()]
     }
 
-    /// Gives the leader's log to these; a quorum that has it confirms it.
+    /// Replicates the leader's log to these members. The log is committed once a quorum has it.
     fn replicate(&mut self, to: Members) {
         let Some(leader) = self.leader else { return };
         let log = self.logs[leader.index()].clone();
@@ -102,38 +132,47 @@ impl World {
             self.logs[id.index()].clone_from(&log);
         }
         let voters = self.placement.voters();
-        let have = voters.iter().filter(|id| self.logs[id.index()] == log).count();
-        if have >= quorum(voters.len()) {
-            self.confirmed = log;
+        let up_to_date = voters
+            .iter()
+            .filter(|id| self.logs[id.index()] == log)
+            .count();
+        if up_to_date >= quorum(voters.len()) {
+            self.committed = log;
         }
     }
 
-    fn write(&mut self, holders: Members) {
+    fn write(&mut self, replicas: Members) {
         if let Some(leader) = self.leader {
-            self.logs[leader.index()].push(Entry { term: self.term, write: true });
-            self.replicate(holders);
+            self.logs[leader.index()].push(LogEntry {
+                term: self.term,
+                is_client_write: true,
+            });
+            self.replicate(replicas);
         }
     }
 
-    /// A new cluster of these, with this data; the old one is left behind as it is.
-    fn begin_again(&mut self, onto: Members, data: Vec<Entry>) {
-        let mut left = self.placement.clone();
-        for id in Members::first(self.logs.len()).iter() {
-            if onto.has(id) {
-                left.members[id.index()].process = Process::DiskLost;
-                self.member(id).process = Process::Started;
+    /// Starts a new cluster with these members and this data. The old cluster is left as it is.
+    fn start_new_cluster(&mut self, members: Members, data: Vec<LogEntry>) {
+        let mut old_cluster = self.placement.clone();
+        for id in Members::first_n(self.logs.len()).iter() {
+            if members.contains(id) {
+                old_cluster.members[id.index()].process = ProcessState::DiskLost;
+                self.member_mut(id).process = ProcessState::Started;
                 self.logs[id.index()].clone_from(&data);
             } else {
-                self.member(id).role = Role::Removed;
+                self.member_mut(id).role = Role::Removed;
             }
         }
-        self.left = Some(left);
+        self.old_cluster = Some(old_cluster);
         self.term += 1;
-        (self.leader, self.pause) = (onto.least(), Pause::Returned);
-        let first = Entry { term: self.term, write: false };
-        self.confirmed = [data, vec![first]].concat();
-        for id in onto.iter() {
-            self.logs[id.index()].push(first);
+        (self.leader, self.pause) = (members.lowest(), WritePause::QuorumRestored);
+        let first_entry = LogEntry {
+            term: self.term,
+            is_client_write: false,
+        };
+        self.committed = [data, vec![first_entry]].concat();
+        for id in members.iter() {
+            self.logs[id.index()].push(first_entry);
         }
     }
 }

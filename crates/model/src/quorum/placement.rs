@@ -1,24 +1,29 @@
-//! Who votes, and what each vote and each way between two needs to live.
+//! The members of an etcd cluster, and the failure domains that each member and network link
+//! depends on.
 
-use super::set::{Numbered, Set};
+use super::set::{BitSet, Numbered};
 use crate::time::Millis;
+use crate::variants::variants;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde::{Deserialize, Deserializer, Serialize, de};
+use strum::{VariantArray, VariantNames};
 
-/// A domain of one placement: numbers start at 0 in the order in which domains were given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// The ID of a failure domain in a placement. IDs start at 0, in the order in which the domains
+/// were given.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct DomainId(pub(super) u8);
 
-/// A member of one placement. A member that is removed keeps its number; one that is added again
-/// gets a new one, as in etcd.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// The ID of a member in a placement. As in etcd, a removed member keeps its ID, and a member that
+/// is added again gets a new one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MemberId(pub(super) u8);
 
-/// Domains.
-pub type Domains = Set<DomainId>;
+/// A set of failure domains.
+pub type Domains = BitSet<DomainId>;
 
-/// Members.
-pub type Members = Set<MemberId>;
+/// A set of members.
+pub type Members = BitSet<MemberId>;
 
 macro_rules! numbered {
     ($($id:ident)*) => {
@@ -29,13 +34,24 @@ macro_rules! numbered {
             fn numbered(number: u8) -> $id {
                 $id(number)
             }
+        }
+
+        /// Rejects numbers that a [`BitSet`] cannot hold.
+        impl<'de> Deserialize<'de> for $id {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<$id, D::Error> {
+                let number = u8::deserialize(deserializer)?;
+                if usize::from(number) >= BitSet::<$id>::CAPACITY {
+                    return Err(de::Error::custom("ID out of range"));
+                }
+                Ok($id(number))
+            }
         })*
     };
 }
 numbered!(DomainId MemberId);
 
 impl DomainId {
-    /// Its place in the order in which the domains were given, from 0.
+    /// Returns the position of the domain in its placement, counting from 0.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
@@ -43,181 +59,194 @@ impl DomainId {
 }
 
 impl MemberId {
-    /// Its place in the order in which the members came, from 0.
+    /// Returns the position at which the member joined, counting from 0.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// What a domain is. The model treats all alike; answers are given by kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
-    /// A building, a region, a zone.
+/// The kind of a failure domain. The model treats all kinds alike, but groups its results by kind.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    VariantNames,
+    VariantArray,
+)]
+pub enum DomainKind {
+    /// A building, region or zone.
+    #[strum(serialize = "site")]
     Site,
     /// A machine or a hypervisor.
+    #[strum(serialize = "host")]
     Host,
     /// A rack.
+    #[strum(serialize = "rack")]
     Rack,
-    /// A feed, a UPS, a PDU.
+    /// A power feed, UPS or PDU.
+    #[strum(serialize = "power")]
     Power,
-    /// A switch or another part of the network inside a site.
+    /// A switch or other network equipment inside a site.
+    #[strum(serialize = "switch")]
     Switch,
     /// A storage array.
+    #[strum(serialize = "storage")]
     Storage,
-    /// A line, a tunnel or an uplink between sites.
+    /// A leased line, tunnel or uplink between sites.
+    #[strum(serialize = "link")]
     Link,
-    /// A version, a certificate, a configuration that several run.
+    /// A software version, certificate or configuration that several members share.
+    #[strum(serialize = "software")]
     Software,
 }
 
-impl Kind {
+impl DomainKind {
     /// All kinds.
-    pub const ALL: [Kind; 8] = [
-        Kind::Site,
-        Kind::Host,
-        Kind::Rack,
-        Kind::Power,
-        Kind::Switch,
-        Kind::Storage,
-        Kind::Link,
-        Kind::Software,
-    ];
+    pub const ALL: [DomainKind; 8] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Kind::Site => "site",
-            Kind::Host => "host",
-            Kind::Rack => "rack",
-            Kind::Power => "power",
-            Kind::Switch => "switch",
-            Kind::Storage => "storage",
-            Kind::Link => "link",
-            Kind::Software => "software",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What can be lost as one.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+/// A failure domain: something that fails as a unit.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Domain {
-    /// Its name.
+    /// The domain's name.
     pub name: Arc<str>,
-    /// What it is.
-    pub kind: Kind,
+    /// The kind of domain.
+    pub kind: DomainKind,
 }
 
-/// Groups of domains, of which each must have one that lives: a host with two cords needs its
-/// site, and PDU A or PDU B. No group: it never fails.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Needs(pub Vec<Domains>);
+/// The failure domains that something depends on, as groups of alternatives. At least one domain in
+/// each group must be up. For example, a host with redundant power needs its site, and either PDU A
+/// or PDU B. With no groups, it never fails.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Dependencies(pub Vec<Domains>);
 
-impl Needs {
-    /// All of these, each without a substitute.
-    pub fn all(domains: impl IntoIterator<Item = DomainId>) -> Needs {
-        Needs(domains.into_iter().map(Set::one).collect())
+impl Dependencies {
+    /// Creates dependencies on all of these domains, without alternatives.
+    pub fn all(domains: impl IntoIterator<Item = DomainId>) -> Dependencies {
+        Dependencies(domains.into_iter().map(BitSet::singleton).collect())
     }
 
-    /// Whether each group still has one that lives.
+    /// Returns `true` if each group still has a domain that is up.
     #[must_use]
-    pub fn met(&self, failed: Domains) -> bool {
-        self.0.iter().all(|group| !group.inside(failed))
+    pub fn is_satisfied(&self, failed: Domains) -> bool {
+        self.0.iter().all(|group| !group.is_subset(failed))
     }
 
-    /// What has to come back before each group has one that lives again; nothing, when it is [met](Needs::met).
+    /// Returns the domains of all groups that have failed entirely. It is empty if the dependencies
+    /// are [satisfied](Dependencies::is_satisfied).
     #[must_use]
     pub fn missing(&self, failed: Domains) -> Domains {
-        let lost = self.0.iter().filter(|group| group.inside(failed));
-        lost.fold(Domains::EMPTY, |all, &group| all.and(group))
+        let failed_groups = self.0.iter().filter(|group| group.is_subset(failed));
+        failed_groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 
-    /// Whether it cannot do without this domain.
+    /// Returns `true` if this domain is required and has no alternative.
     #[must_use]
-    pub fn bound_to(&self, domain: DomainId) -> bool {
-        self.0.contains(&Set::one(domain))
+    pub fn requires(&self, domain: DomainId) -> bool {
+        self.0.contains(&BitSet::singleton(domain))
     }
 }
 
-/// What a member is to the others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// The role of a member in the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Role {
-    /// It has a vote and counts, living or not.
+    /// A voting member. It counts toward the quorum size whether or not it is running.
     Voter,
-    /// It gets the log and has no vote.
+    /// A non-voting member that replicates the log.
     Learner,
-    /// It is no member any more.
+    /// The member has been removed from the cluster.
     Removed,
 }
 
-/// Where a member's process stands, apart from what it needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Process {
-    /// Added, and never started: it counts all the same.
+/// The state of a member's process, apart from its dependencies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum ProcessState {
+    /// The member was added but never started. It still counts toward the cluster size.
     Unstarted,
-    /// It runs whenever what it needs lives.
+    /// The member runs whenever its dependencies are up.
     Started,
-    /// Its data is gone. etcd does not take it back under its old identity.
+    /// The member has lost its data. etcd does not let it rejoin under its old ID.
     DiskLost,
 }
 
 /// A member of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Member {
-    /// Its name.
+    /// The member's name.
     pub name: Arc<str>,
-    /// What it needs to live.
-    pub needs: Needs,
-    /// Voter, learner or gone.
+    /// The failure domains that the member depends on.
+    pub dependencies: Dependencies,
+    /// Whether the member is a voting member, a learner or removed.
     pub role: Role,
-    /// Whether it was ever started, and has its data.
-    pub process: Process,
+    /// Whether the member was ever started and still has its data.
+    pub process: ProcessState,
 }
 
 impl Member {
-    /// A started voter.
+    /// Creates a started voting member.
     #[must_use]
-    pub fn voter(name: &str, needs: Needs) -> Member {
-        Member { name: name.into(), needs, role: Role::Voter, process: Process::Started }
+    pub fn voter(name: &str, dependencies: Dependencies) -> Member {
+        Member {
+            name: name.into(),
+            dependencies,
+            role: Role::Voter,
+            process: ProcessState::Started,
+        }
     }
 
-    /// A started learner.
+    /// Creates a started learner.
     #[must_use]
-    pub fn learner(name: &str, needs: Needs) -> Member {
-        Member { role: Role::Learner, ..Member::voter(name, needs) }
+    pub fn learner(name: &str, dependencies: Dependencies) -> Member {
+        Member {
+            role: Role::Learner,
+            ..Member::voter(name, dependencies)
+        }
     }
 }
 
-/// Which pairs of members a link joins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ends {
+/// The pairs of members that a link connects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum LinkEnds {
     /// Two members.
     Members(MemberId, MemberId),
-    /// Every member bound to the one domain with every member bound to the other.
+    /// Every member that requires the first domain, with every member that requires the second.
     Domains(DomainId, DomainId),
 }
 
-/// The way between members. A pair that no link joins reaches each other always, at no cost; of
-/// several links that join a pair, each must live.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+/// A network link between members. Members with no link between them can always reach each other,
+/// with no latency. If several links connect a pair, all of them must be up.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Link {
-    /// Whom it joins.
-    pub ends: Ends,
-    /// What it passes.
-    pub needs: Needs,
-    /// There and back.
+    /// The members that the link connects.
+    pub ends: LinkEnds,
+    /// The failure domains that the link passes through.
+    pub dependencies: Dependencies,
+    /// The round-trip time.
     pub round_trip: Millis,
 }
 
-/// Members, links and domains: what the answers are computed from.
+/// The members, links and failure domains of an etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Placement {
     pub(super) domains: Vec<Domain>,
     pub(super) members: Vec<Member>,
     pub(super) links: Vec<Link>,
-    /// The links as pairs of members, ready to be asked.
-    pub(super) ways: Vec<MemberLink>,
+    /// The links, expanded into pairs of members for fast lookup.
+    pub(super) member_links: Vec<MemberLink>,
 }
 
 /// A link between two members.
@@ -228,65 +257,97 @@ pub(super) struct MemberLink {
     pub(super) link: u16,
 }
 
-/// Why there is no such placement.
+/// The reason why a placement is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadPlacement {
+pub enum InvalidPlacement {
     /// Two domains or two members have this name.
-    NameTwice(Arc<str>),
-    /// More than 64 domains or members, or more links than can be counted.
+    DuplicateName(Arc<str>),
+    /// There are more than 64 domains or members, or too many links.
     TooMany,
-    /// A need or a link names what is not there, or a group is empty.
-    Unknown,
-    /// Nobody votes.
+    /// A dependency or link refers to something that does not exist, or a group is empty.
+    InvalidReference,
+    /// There is no voting member.
     NoVoter,
 }
 
 impl Placement {
-    /// A placement.
+    /// Creates a placement.
     ///
     /// # Errors
-    /// Two of one name, too many, a number that is nobody's, an empty group, or no voter.
+    /// Fails on a duplicate name, too many items, an unknown ID, an empty group, or no voting
+    /// member.
     pub fn new(
         domains: Vec<Domain>,
         members: Vec<Member>,
         links: Vec<Link>,
-    ) -> Result<Placement, BadPlacement> {
-        if domains.len() > Domains::MOST || members.len() > Members::MOST || links.len() > 4096 {
-            return Err(BadPlacement::TooMany);
+    ) -> Result<Placement, InvalidPlacement> {
+        if domains.len() > Domains::CAPACITY
+            || members.len() > Members::CAPACITY
+            || links.len() > 4096
+        {
+            return Err(InvalidPlacement::TooMany);
         }
-        unique(domains.iter().map(|domain| &domain.name))?;
-        unique(members.iter().map(|member| &member.name))?;
-        let (known, there) = (Domains::first(domains.len()), Members::first(members.len()));
-        let sound = |needs: &Needs| needs.0.iter().all(|group| !group.is_empty() && group.inside(known));
-        let joined = |ends: Ends| match ends {
-            Ends::Members(a, b) => a != b && there.has(a) && there.has(b),
-            Ends::Domains(a, b) => a != b && known.has(a) && known.has(b),
+        check_unique(domains.iter().map(|domain| &domain.name))?;
+        check_unique(members.iter().map(|member| &member.name))?;
+        let (domain_ids, member_ids) = (
+            Domains::first_n(domains.len()),
+            Members::first_n(members.len()),
+        );
+        let is_valid = |dependencies: &Dependencies| {
+            dependencies
+                .0
+                .iter()
+                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
         };
-        let of_members = members.iter().all(|member| sound(&member.needs));
-        if !of_members || !links.iter().all(|link| sound(&link.needs) && joined(link.ends)) {
-            return Err(BadPlacement::Unknown);
+        let has_valid_ends = |ends: LinkEnds| match ends {
+            LinkEnds::Members(a, b) => a != b && member_ids.contains(a) && member_ids.contains(b),
+            LinkEnds::Domains(a, b) => a != b && domain_ids.contains(a) && domain_ids.contains(b),
+        };
+        let members_valid = members.iter().all(|member| is_valid(&member.dependencies));
+        if !members_valid
+            || !links
+                .iter()
+                .all(|link| is_valid(&link.dependencies) && has_valid_ends(link.ends))
+        {
+            return Err(InvalidPlacement::InvalidReference);
         }
         if !members.iter().any(|member| member.role == Role::Voter) {
-            return Err(BadPlacement::NoVoter);
+            return Err(InvalidPlacement::NoVoter);
         }
-        let mut placement = Placement { domains, members, links, ways: Vec::new() };
-        placement.find_ways();
+        let mut placement = Placement {
+            domains,
+            members,
+            links,
+            member_links: Vec::new(),
+        };
+        placement.resolve_member_links();
         Ok(placement)
     }
 
-    /// Lays every link out as pairs of members.
-    pub(super) fn find_ways(&mut self) {
-        self.ways.clear();
+    /// Expands every link into pairs of members.
+    pub(super) fn resolve_member_links(&mut self) {
+        self.member_links.clear();
         for (number, link) in self.links.iter().enumerate() {
             let link_number = number as u16;
             match link.ends {
-                Ends::Members(a, b) => self.ways.push(MemberLink { a, b, link: link_number }),
-                Ends::Domains(one, other) => {
+                LinkEnds::Members(a, b) => self.member_links.push(MemberLink {
+                    a,
+                    b,
+                    link: link_number,
+                }),
+                LinkEnds::Domains(first, second) => {
                     for (a, b) in pairs(self.members.len()) {
-                        let bound =
-                            |member: MemberId, domain| self.members[member.index()].needs.bound_to(domain);
-                        if (bound(a, one) && bound(b, other)) || (bound(b, one) && bound(a, other)) {
-                            self.ways.push(MemberLink { a, b, link: link_number });
+                        let bound = |member: MemberId, domain| {
+                            self.members[member.index()].dependencies.requires(domain)
+                        };
+                        if (bound(a, first) && bound(b, second))
+                            || (bound(b, first) && bound(a, second))
+                        {
+                            self.member_links.push(MemberLink {
+                                a,
+                                b,
+                                link: link_number,
+                            });
                         }
                     }
                 }
@@ -294,95 +355,109 @@ impl Placement {
         }
     }
 
-    /// The domains, in order.
+    /// Returns the domains in order.
     #[must_use]
     pub fn domains(&self) -> &[Domain] {
         &self.domains
     }
 
-    /// All members that ever were, in order.
+    /// Returns all members in order, including removed ones.
     #[must_use]
     pub fn members(&self) -> &[Member] {
         &self.members
     }
 
-    /// The links, in order.
+    /// Returns the links in order.
     #[must_use]
     pub fn links(&self) -> &[Link] {
         &self.links
     }
 
-    /// The domain of this number.
+    /// Returns the domain with this ID.
     #[must_use]
     pub fn domain(&self, id: DomainId) -> Option<&Domain> {
         self.domains.get(id.index())
     }
 
-    /// The member of this number, removed or not.
+    /// Returns the member with this ID, even if it has been removed.
     #[must_use]
     pub fn member(&self, id: MemberId) -> Option<&Member> {
         self.members.get(id.index())
     }
 
-    /// The domain of this name.
+    /// Returns the domain with this name.
     #[must_use]
     pub fn domain_named(&self, name: &str) -> Option<DomainId> {
-        self.domain_ids().iter().find(|id| &*self.domains[id.index()].name == name)
+        self.domain_ids()
+            .iter()
+            .find(|id| &*self.domains[id.index()].name == name)
     }
 
-    /// The member of this name; one that was removed has none.
+    /// Returns the current member with this name.
     #[must_use]
     pub fn member_named(&self, name: &str) -> Option<MemberId> {
-        let mut ids = self.present().iter();
+        let mut ids = self.current_members().iter();
         ids.find(|id| &*self.members[id.index()].name == name)
     }
 
-    /// All domains.
+    /// Returns the IDs of all domains.
     #[must_use]
     pub fn domain_ids(&self) -> Domains {
-        Domains::first(self.domains.len())
+        Domains::first_n(self.domains.len())
     }
 
-    /// The domains of a kind.
+    /// Returns the domains of a kind.
     #[must_use]
-    pub fn of_kind(&self, kind: Kind) -> Domains {
-        self.domain_ids().iter().filter(|id| self.domains[id.index()].kind == kind).collect()
+    pub fn of_kind(&self, kind: DomainKind) -> Domains {
+        self.domain_ids()
+            .iter()
+            .filter(|id| self.domains[id.index()].kind == kind)
+            .collect()
     }
 
-    /// The voters, living or not.
+    /// Returns the voting members, whether or not they are running.
     #[must_use]
     pub fn voters(&self) -> Members {
         self.of_role(Role::Voter)
     }
 
-    /// The learners, living or not.
+    /// Returns the learners, whether or not they are running.
     #[must_use]
     pub fn learners(&self) -> Members {
         self.of_role(Role::Learner)
     }
 
-    /// Voters and learners.
+    /// Returns the voting members and learners.
     #[must_use]
-    pub fn present(&self) -> Members {
-        self.voters().and(self.learners())
+    pub fn current_members(&self) -> Members {
+        self.voters().union(self.learners())
     }
 
     fn of_role(&self, role: Role) -> Members {
-        Members::first(self.members.len()).iter().filter(|id| self.members[id.index()].role == role).collect()
+        Members::first_n(self.members.len())
+            .iter()
+            .filter(|id| self.members[id.index()].role == role)
+            .collect()
     }
 }
 
-/// Every pair among so many members.
+/// Returns every pair among this many members.
 pub(super) fn pairs(members: usize) -> impl Iterator<Item = (MemberId, MemberId)> {
     let members = members as u8;
     (0..members).flat_map(move |a| (a + 1..members).map(move |b| (MemberId(a), MemberId(b))))
 }
 
-/// Compares each with those before it, once in a placement's life.
-fn unique<'a>(names: impl Iterator<Item = &'a Arc<str>> + Clone) -> Result<(), BadPlacement> {
-    for (at, name) in names.clone().enumerate() {
-        if names.clone().take(at).any(|other| other == name) {
-            return Err(BadPlacement::NameTwice(name.clone()));
+/// Checks for duplicate names. Quadratic time is fine, because this runs once per placement.
+fn check_unique<'a>(
+    names: impl Iterator<Item = &'a Arc<str>> + Clone,
+) -> Result<(), InvalidPlacement> {
+    for (index, name) in names.clone().enumerate() {
+        if names
+            .clone()
+            .take(index)
+            .any(|other_name| other_name == name)
+        {
+            return Err(InvalidPlacement::DuplicateName(name.clone()));
         }
     }
     Ok(())

@@ -1,124 +1,172 @@
-//! Who lives, who reaches whom, and who can lead.
+//! Determines which members are up, which can reach each other, and which can become leader.
 
-use super::placement::{Domains, MemberId, Members, Placement, Process, Role};
+use super::placement::{Domains, MemberId, Members, Placement, ProcessState, Role};
 use super::tally::quorum;
 use super::world::World;
 
-/// A placement at one moment: who lives and who reaches whom, directly and both ways. Nobody
-/// relays, as in Raft.
+/// Which members are up at one instant, and which of them have a direct two-way connection. As in
+/// Raft, members do not relay messages for each other.
 ///
-/// Left out: ways that carry only one direction (see [`Faults`](super::raft::Faults) for those).
+/// Not modeled: one-way link failures.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reach {
-    /// The members that live.
+pub struct Reachability {
+    /// The members that are up.
     pub up: Members,
     voters: Members,
-    reached: [Members; Members::MOST],
+    reached: [Members; Members::CAPACITY],
 }
 
 impl Placement {
-    /// The members that live: what they need does, they were started, and they have their data.
+    /// Returns the members that are up: they have been started, have their data, and their
+    /// dependencies are satisfied.
     #[must_use]
     pub fn up(&self, failed: Domains) -> Members {
-        let lives = |id: &MemberId| {
+        let is_up = |id: &MemberId| {
             let member = &self.members[id.index()];
-            let running = member.process == Process::Started && member.role != Role::Removed;
-            running && member.needs.met(failed)
+            let running = member.process == ProcessState::Started && member.role != Role::Removed;
+            running && member.dependencies.is_satisfied(failed)
         };
-        Members::first(self.members.len()).iter().filter(lives).collect()
+        Members::first_n(self.members.len())
+            .iter()
+            .filter(is_up)
+            .collect()
     }
 
-    /// Who reaches whom when these domains have failed.
+    /// Returns which members can reach each other while these domains are down.
     #[must_use]
-    pub fn reach(&self, failed: Domains) -> Reach {
+    pub fn reachability(&self, failed: Domains) -> Reachability {
         let up = self.up(failed);
-        let mut reached = [Members::EMPTY; Members::MOST];
+        let mut reached = [Members::EMPTY; Members::CAPACITY];
         for id in up.iter() {
             reached[id.index()] = up;
         }
-        for way in &self.ways {
-            if !self.links[usize::from(way.link)].needs.met(failed) {
-                for (from, to) in [(way.a, way.b), (way.b, way.a)] {
+        for member_link in &self.member_links {
+            if !self.links[usize::from(member_link.link)]
+                .dependencies
+                .is_satisfied(failed)
+            {
+                for (from, to) in [
+                    (member_link.a, member_link.b),
+                    (member_link.b, member_link.a),
+                ] {
                     let row = &mut reached[from.index()];
-                    *row = row.without(Members::one(to));
+                    *row = row.difference(Members::singleton(to));
                 }
             }
         }
-        Reach { up, voters: self.voters(), reached }
+        Reachability {
+            up,
+            voters: self.voters(),
+            reached,
+        }
     }
 
-    /// The members that can lead when these domains have failed: living voters with a direct
-    /// two-way link to a quorum, counting themselves. While logs are equal one of them will; 630
-    /// situations of etcd's own raft agree exactly.
+    /// Returns the members that can become leader while these domains are down: the running voting
+    /// members with direct two-way links to a quorum, counting themselves.
+    ///
+    /// If the logs are equal, one of them is elected. This matches etcd's own Raft library in all
+    /// 630 tested scenarios.
     #[must_use]
     pub fn possible_leaders(&self, failed: Domains) -> Members {
-        self.reach(failed).possible_leaders()
+        self.reachability(failed).possible_leaders()
     }
 }
 
-/// Votes as they stand: what counts is how many come together, not how many live.
+/// The current vote count. What matters is how many members are connected, not how many are up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Votes {
-    /// How many there are, living or not.
-    pub all: usize,
-    /// How many decide.
+pub struct VoteCount {
+    /// The number of voting members, running or not.
+    pub total: usize,
+    /// The quorum size.
     pub needed: usize,
-    /// Those that reach the leader; without one, the most that reach any one of them.
-    pub together: Members,
-    /// Those that live and are not among them.
-    pub apart: Members,
+    /// The voting members that reach the leader. Without a leader, the largest group that reaches
+    /// any one member.
+    pub connected: Members,
+    /// The voting members that are running but not in `connected`.
+    pub isolated: Members,
 }
 
 impl World {
-    /// How the votes stand.
+    /// Returns the current vote count.
     #[must_use]
-    pub fn votes(&self) -> Votes {
-        let (reach, voters) = (self.reach(), self.placement().voters());
-        let up = reach.up.within(voters);
-        let of = |id| reach.of(id).within(voters);
-        let most = || up.iter().map(of).max_by_key(|votes| votes.len());
-        let together = self.leader().map(of).or_else(most).unwrap_or_default();
-        Votes { all: voters.len(), needed: quorum(voters.len()), together, apart: up.without(together) }
+    pub fn votes(&self) -> VoteCount {
+        let (reach, voters) = (self.reachability(), self.placement().voters());
+        let up = reach.up.intersection(voters);
+        let reachable_voters = |id| reach.reachable_from(id).intersection(voters);
+        let largest_group = || {
+            up.iter()
+                .map(reachable_voters)
+                .max_by_key(|votes| votes.len())
+        };
+        let connected = self
+            .leader()
+            .map(reachable_voters)
+            .or_else(largest_group)
+            .unwrap_or_default();
+        VoteCount {
+            total: voters.len(),
+            needed: quorum(voters.len()),
+            connected,
+            isolated: up.difference(connected),
+        }
     }
 }
 
-impl Reach {
-    /// Those whom a member reaches, itself included; nobody when it is down.
+impl Reachability {
+    /// Returns the members that a member can reach, including itself. The set is empty if it is
+    /// down.
     #[must_use]
-    pub fn of(&self, id: MemberId) -> Members {
+    pub fn reachable_from(&self, id: MemberId) -> Members {
         self.reached[id.index()]
     }
 
-    /// Whether a voter reaches a quorum.
+    /// Returns `true` if the member is a voting member that can reach a quorum.
     #[must_use]
-    pub fn leads(&self, id: MemberId) -> bool {
-        self.voters.has(id) && self.of(id).within(self.voters).len() >= quorum(self.voters.len())
+    pub fn has_quorum(&self, id: MemberId) -> bool {
+        self.voters.contains(id)
+            && self.reachable_from(id).intersection(self.voters).len() >= quorum(self.voters.len())
     }
 
     /// See [`Placement::possible_leaders`].
     #[must_use]
     pub fn possible_leaders(&self) -> Members {
-        self.voters.within(self.up).iter().filter(|&id| self.leads(id)).collect()
-    }
-
-    /// The possible leaders that enough voters would vote for: a voter votes for nobody whose log
-    /// is behind its own. `older(w, v)`: w's log is not ahead of v's.
-    #[must_use]
-    pub fn electable(&self, older: impl Fn(MemberId, MemberId) -> bool) -> Members {
-        let votes =
-            |id: MemberId| self.of(id).within(self.voters).iter().filter(|&voter| older(voter, id)).count();
-        let enough = quorum(self.voters.len());
-        self.possible_leaders().iter().filter(|&id| votes(id) >= enough).collect()
-    }
-
-    /// Whether some possible leader has a quorum of which nobody hears the old leader any more.
-    /// Where not, that one's lease holds the others back until it steps down by itself.
-    #[must_use]
-    pub fn free_of(&self, old: MemberId, electable: Members) -> bool {
-        let held = self.of(old);
-        electable
-            .without(held)
+        self.voters
+            .intersection(self.up)
             .iter()
-            .any(|id| self.of(id).within(self.voters).without(held).len() >= quorum(self.voters.len()))
+            .filter(|&id| self.has_quorum(id))
+            .collect()
+    }
+
+    /// Returns the possible leaders that would win an election. A member never votes for a
+    /// candidate whose log is behind its own. `is_not_ahead(w, v)` returns whether the log of `w`
+    /// is not ahead of that of `v`.
+    #[must_use]
+    pub fn electable(&self, is_not_ahead: impl Fn(MemberId, MemberId) -> bool) -> Members {
+        let votes = |id: MemberId| {
+            self.reachable_from(id)
+                .intersection(self.voters)
+                .iter()
+                .filter(|&voter| is_not_ahead(voter, id))
+                .count()
+        };
+        let needed = quorum(self.voters.len());
+        self.possible_leaders()
+            .iter()
+            .filter(|&id| votes(id) >= needed)
+            .collect()
+    }
+
+    /// Returns `true` if some electable member has a quorum in which nobody still hears from the
+    /// old leader. Otherwise the old leader's lease blocks the election until it steps down.
+    #[must_use]
+    pub fn can_elect_without(&self, old: MemberId, electable: Members) -> bool {
+        let leased = self.reachable_from(old);
+        electable.difference(leased).iter().any(|id| {
+            self.reachable_from(id)
+                .intersection(self.voters)
+                .difference(leased)
+                .len()
+                >= quorum(self.voters.len())
+        })
     }
 }

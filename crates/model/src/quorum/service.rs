@@ -1,132 +1,141 @@
-//! What is still served, where; and what of Kubernetes goes on.
+//! Which requests each member and API server can serve, and which Kubernetes functions keep
+//! working.
 
-use super::placement::{MemberId, Role};
+use super::placement::{Dependencies, MemberId, Role};
 use super::world::World;
-use crate::time::{Millis, Timing};
+use crate::time::Timing;
+use crate::variants::variants;
+use strum::{VariantArray, VariantNames};
 
-/// What one member answers.
+/// The requests that one etcd member can serve.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Endpoint {
-    /// Whether it runs.
+pub struct EndpointStatus {
+    /// Whether the member is running.
     pub up: bool,
-    /// Whether a write through it is confirmed.
+    /// Whether writes through the member are committed.
     pub writes: bool,
-    /// Whether it answers what a quorum agrees on (the default of a read).
+    /// Whether the member serves linearizable reads, which are the default.
     pub linearizable: bool,
-    /// Whether it answers from its own disk.
+    /// Whether the member serves serializable reads from its local data.
     pub serializable: bool,
-    /// Whether that answer may be old, since it does not reach the leader.
+    /// Whether those reads may be stale, because the member cannot reach the leader.
     pub stale: bool,
 }
 
-/// What one API server of Kubernetes answers.
+/// The status of one Kubernetes API server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Api {
-    /// Whether it runs.
+pub struct ApiServerStatus {
+    /// Whether the API server is running.
     pub up: bool,
-    /// Whether it creates, updates and deletes; and gets and lists what is true now.
-    pub serves: bool,
+    /// Whether the API server can serve writes and up-to-date reads.
+    pub serving: bool,
 }
 
-/// How long an API server that lost its etcd still answers reads from its watch cache: etcd ends the
-/// watch after 4 to 5 s, and the cache is tried for 30 s more. It is no mode to rely on. Read from
-/// the code (apiserver `storage/cacher`, client-go `reflector.go`), not measured.
+/// How long an API server that has lost etcd keeps serving reads from its watch cache. etcd ends
+/// the watch after 4 to 5 s, and the cache is used for another 30 s. Do not rely on this.
+///
+/// The values come from reading the code (apiserver `storage/cacher`, client-go `reflector.go`),
+/// not from measurements.
 pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
 
-/// When the kubelet starts such an API server again, which empties the cache: `/livez` holds a check
-/// of etcd, and eight failures 10 s apart are too many. As kubeadm sets its probes.
-pub const API_RESTART: Millis = Millis::secs(80);
-
-/// What people ask of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Work {
-    /// Pods that run go on running.
+/// A function that a Kubernetes cluster provides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
+pub enum ClusterFunction {
+    /// Running pods keep running.
+    #[strum(serialize = "running-pods")]
     RunningPods,
-    /// A container that crashed is started again on its node.
+    /// Crashed containers are restarted on their node.
+    #[strum(serialize = "container-restarts")]
     ContainerRestarts,
-    /// Service addresses and cluster DNS answer, as they last stood.
-    ServicesAsTheyStood,
-    /// New pods, scaling, rollouts.
+    /// Service addresses and cluster DNS keep working with their last known state.
+    #[strum(serialize = "services-as-they-stood")]
+    ExistingServices,
+    /// Creating pods, scaling and rollouts.
+    #[strum(serialize = "new-pods")]
     NewPods,
-    /// Endpoints follow pods that come, go or fail.
+    /// Endpoints are updated as pods start, stop or fail.
+    #[strum(serialize = "endpoint-updates")]
     EndpointUpdates,
-    /// A dead node is noticed and its pods are replaced.
+    /// Failed nodes are detected and their pods are replaced.
+    #[strum(serialize = "node-failures")]
     NodeFailures,
-    /// Volumes are attached, detached, provisioned.
-    Volumes,
+    /// Volumes are attached, detached and provisioned.
+    #[strum(serialize = "volumes")]
+    VolumeOperations,
     /// Certificates and tokens are renewed.
-    Credentials,
+    #[strum(serialize = "credentials")]
+    CredentialRenewal,
 }
 
-impl Work {
-    /// All, from what needs least.
-    pub const ALL: [Work; 8] = [
-        Work::RunningPods,
-        Work::ContainerRestarts,
-        Work::ServicesAsTheyStood,
-        Work::NewPods,
-        Work::EndpointUpdates,
-        Work::NodeFailures,
-        Work::Volumes,
-        Work::Credentials,
-    ];
+impl ClusterFunction {
+    /// All functions, starting with those that depend least on the control plane.
+    pub const ALL: [ClusterFunction; 8] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Work::RunningPods => "running-pods",
-            Work::ContainerRestarts => "container-restarts",
-            Work::ServicesAsTheyStood => "services-as-they-stood",
-            Work::NewPods => "new-pods",
-            Work::EndpointUpdates => "endpoint-updates",
-            Work::NodeFailures => "node-failures",
-            Work::Volumes => "volumes",
-            Work::Credentials => "credentials",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// Whether it goes on while no API server can write. Source: Kubernetes docs, operating etcd
-    /// clusters.
+    /// Returns `true` if the function keeps working while no API server can write. Source: the
+    /// Kubernetes documentation on operating etcd clusters.
     #[must_use]
-    pub const fn without_writes(self) -> bool {
-        matches!(self, Work::RunningPods | Work::ContainerRestarts | Work::ServicesAsTheyStood)
+    pub const fn works_without_writes(self) -> bool {
+        matches!(
+            self,
+            ClusterFunction::RunningPods
+                | ClusterFunction::ContainerRestarts
+                | ClusterFunction::ExistingServices
+        )
     }
 }
 
 impl World {
-    /// What a member answers now, once an election that is due is over.
+    /// Returns which requests a member can serve, after any pending election.
     #[must_use]
-    pub fn endpoint(&self, id: MemberId) -> Endpoint {
-        let reach = self.reach();
-        let role = self.placement.member(id).map_or(Role::Removed, |member| member.role);
-        if !reach.up.has(id) || role == Role::Removed {
-            return Endpoint::default();
+    pub fn endpoint(&self, id: MemberId) -> EndpointStatus {
+        let reach = self.reachability();
+        let role = self
+            .placement
+            .member(id)
+            .map_or(Role::Removed, |member| member.role);
+        if !reach.up.contains(id) || role == Role::Removed {
+            return EndpointStatus::default();
         }
-        let led = self.leader.is_some_and(|leader| reach.of(id).has(leader));
-        let votes = role == Role::Voter;
-        Endpoint {
+        let reaches_leader = self
+            .leader
+            .is_some_and(|leader| reach.reachable_from(id).contains(leader));
+        let is_voter = role == Role::Voter;
+        EndpointStatus {
             up: true,
-            writes: led && votes,
-            linearizable: led && votes,
+            writes: reaches_leader && is_voter,
+            linearizable: reaches_leader && is_voter,
             serializable: true,
-            stale: !led,
+            stale: !reaches_leader,
         }
     }
 
-    /// What an API server answers now, by its place in [`World::api_servers`].
+    /// Returns the status of the API server with this index in [`World::api_servers`].
     #[must_use]
-    pub fn api(&self, server: usize) -> Api {
-        let Some(server) = self.api.get(server) else { return Api::default() };
-        let up = server.needs.met(self.failed);
-        let reaches =
-            |(id, way): &(MemberId, super::Needs)| way.met(self.failed) && self.endpoint(*id).writes;
-        Api { up, serves: up && server.asks.iter().any(reaches) }
+    pub fn api_server_status(&self, server: usize) -> ApiServerStatus {
+        let Some(server) = self.api_servers.get(server) else {
+            return ApiServerStatus::default();
+        };
+        let up = server.dependencies.is_satisfied(self.failed);
+        let reaches = |(id, path): &(MemberId, Dependencies)| {
+            path.is_satisfied(self.failed) && self.endpoint(*id).writes
+        };
+        ApiServerStatus {
+            up,
+            serving: up && server.etcd_endpoints.iter().any(reaches),
+        }
     }
 
-    /// Whether a kind of work goes on: with writes at some API server all does.
+    /// Returns `true` if the function is available. All functions are while some API server can
+    /// write.
     #[must_use]
-    pub fn goes_on(&self, work: Work) -> bool {
-        work.without_writes() || (0..self.api.len()).any(|server| self.api(server).serves)
+    pub fn is_available(&self, function: ClusterFunction) -> bool {
+        function.works_without_writes()
+            || (0..self.api_servers.len()).any(|server| self.api_server_status(server).serving)
     }
 }

@@ -1,135 +1,149 @@
-//! A set of up to 64 numbered things, as bits: a placement is asked thousands of times.
+//! A bit set of up to 64 items. It needs to be fast, because a placement is queried thousands of
+//! times.
 
 use core::fmt;
 use core::marker::PhantomData;
+use serde::{Deserialize, Serialize};
 
-/// Something that a world numbers from 0 and never numbers again.
+/// An ID that is numbered from 0 and never reused.
 pub trait Numbered: Copy {
-    /// Its number.
+    /// Returns the ID's number.
     fn number(self) -> u8;
-    /// The thing of this number.
+    /// Returns the ID with this number.
     fn numbered(number: u8) -> Self;
 }
 
-/// A set of numbered things, in the order of their numbers.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Set<T> {
+/// A set of IDs, ordered by number.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct BitSet<T> {
     bits: u64,
-    of: PhantomData<T>,
+    marker: PhantomData<T>,
 }
 
-impl<T> Set<T> {
-    /// How many things there may be.
-    pub const MOST: usize = 64;
+impl<T> BitSet<T> {
+    /// The maximum number of items.
+    pub const CAPACITY: usize = 64;
 
-    /// Nothing.
-    pub const EMPTY: Set<T> = Set::of_bits(0);
+    /// The empty set.
+    pub const EMPTY: BitSet<T> = BitSet::from_bits(0);
 
-    const fn of_bits(bits: u64) -> Set<T> {
-        Set { bits, of: PhantomData }
+    const fn from_bits(bits: u64) -> BitSet<T> {
+        BitSet {
+            bits,
+            marker: PhantomData,
+        }
     }
 
-    /// The first so many things.
+    /// Returns the set of the first `count` items.
     #[must_use]
-    pub const fn first(count: usize) -> Set<T> {
-        Set::of_bits(if count >= Set::<T>::MOST { u64::MAX } else { (1 << count) - 1 })
+    pub const fn first_n(count: usize) -> BitSet<T> {
+        BitSet::from_bits(if count >= BitSet::<T>::CAPACITY {
+            u64::MAX
+        } else {
+            (1 << count) - 1
+        })
     }
 
-    /// How many are in it.
+    /// Returns the number of items in the set.
     #[must_use]
     pub const fn len(self) -> usize {
         self.bits.count_ones() as usize
     }
 
-    /// Whether nothing is.
+    /// Returns `true` if the set has no items.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.bits == 0
     }
 
-    /// What is in either.
+    /// Returns the items that are in either set.
     #[must_use]
-    pub const fn and(self, other: Set<T>) -> Set<T> {
-        Set::of_bits(self.bits | other.bits)
+    pub const fn union(self, other: BitSet<T>) -> BitSet<T> {
+        BitSet::from_bits(self.bits | other.bits)
     }
 
-    /// What is in both.
+    /// Returns the items that are in both sets.
     #[must_use]
-    pub const fn within(self, other: Set<T>) -> Set<T> {
-        Set::of_bits(self.bits & other.bits)
+    pub const fn intersection(self, other: BitSet<T>) -> BitSet<T> {
+        BitSet::from_bits(self.bits & other.bits)
     }
 
-    /// What is in this and not in the other.
+    /// Returns the items that are in `self` but not in `other`.
     #[must_use]
-    pub const fn without(self, other: Set<T>) -> Set<T> {
-        Set::of_bits(self.bits & !other.bits)
+    pub const fn difference(self, other: BitSet<T>) -> BitSet<T> {
+        BitSet::from_bits(self.bits & !other.bits)
     }
 
-    /// Whether all of this is in the other.
+    /// Returns `true` if all items of `self` are in `other`.
     #[must_use]
-    pub const fn inside(self, other: Set<T>) -> bool {
+    pub const fn is_subset(self, other: BitSet<T>) -> bool {
         self.bits & !other.bits == 0
     }
 }
 
-impl<T: Numbered> Set<T> {
-    /// Only this.
+impl<T: Numbered> BitSet<T> {
+    /// Returns the set that contains only this item.
     #[must_use]
-    pub fn one(thing: T) -> Set<T> {
-        Set::of_bits(1 << (thing.number() & 63))
+    pub fn singleton(item: T) -> BitSet<T> {
+        BitSet::from_bits(1 << (item.number() & 63))
     }
 
-    /// This and one more.
+    /// Returns the set with the item added.
     #[must_use]
-    pub fn with(self, thing: T) -> Set<T> {
-        self.and(Set::one(thing))
+    pub fn with(self, item: T) -> BitSet<T> {
+        self.union(BitSet::singleton(item))
     }
 
-    /// Whether it is in it.
+    /// Returns `true` if the set contains the item.
     #[must_use]
-    pub fn has(self, thing: T) -> bool {
-        Set::one(thing).inside(self)
+    pub fn contains(self, item: T) -> bool {
+        BitSet::singleton(item).is_subset(self)
     }
 
-    /// The same when that thing is gone and those behind it are numbered anew.
+    /// Returns the set without the item, with all higher numbers shifted down by one.
     #[must_use]
-    pub fn closed(self, gone: T) -> Set<T> {
-        let before = Set::first(usize::from(gone.number()));
-        self.within(before).and(Set::of_bits(self.without(before).bits >> 1 & !before.bits))
+    pub fn remove_and_renumber(self, removed: T) -> BitSet<T> {
+        let before = BitSet::first_n(usize::from(removed.number()));
+        self.intersection(before).union(BitSet::from_bits(
+            self.difference(before).bits >> 1 & !before.bits,
+        ))
     }
 
-    /// The first.
+    /// Returns the item with the lowest number.
     #[must_use]
-    pub fn least(self) -> Option<T> {
+    pub fn lowest(self) -> Option<T> {
         (self.bits != 0).then(|| T::numbered(self.bits.trailing_zeros() as u8))
     }
 
-    /// All, in order.
+    /// Returns the items in ascending order.
     pub fn iter(self) -> impl Iterator<Item = T> + Clone {
         let mut rest = self.bits;
         core::iter::from_fn(move || {
-            let next = Set::of_bits(rest).least();
+            let next = BitSet::from_bits(rest).lowest();
             rest &= rest.wrapping_sub(1);
             next
         })
     }
 }
 
-impl<T> Default for Set<T> {
-    fn default() -> Set<T> {
-        Set::EMPTY
+impl<T> Default for BitSet<T> {
+    fn default() -> BitSet<T> {
+        BitSet::EMPTY
     }
 }
 
-impl<T: Numbered> FromIterator<T> for Set<T> {
-    fn from_iter<I: IntoIterator<Item = T>>(things: I) -> Set<T> {
-        things.into_iter().fold(Set::EMPTY, Set::with)
+impl<T: Numbered> FromIterator<T> for BitSet<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(items: I) -> BitSet<T> {
+        items.into_iter().fold(BitSet::EMPTY, BitSet::with)
     }
 }
 
-impl<T: Numbered> fmt::Debug for Set<T> {
+impl<T: Numbered> fmt::Debug for BitSet<T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_set().entries(self.iter().map(Numbered::number)).finish()
+        f.debug_set()
+            .entries(self.iter().map(Numbered::number))
+            .finish()
     }
 }
 
@@ -148,15 +162,27 @@ mod tests {
     }
 
     #[test]
-    fn a_set_has_both_ends() {
-        let ends: Set<u8> = [63, 0, 63].into_iter().collect();
-        assert_eq!((ends.len(), ends.least()), (2, Some(0)));
-        assert_eq!(ends.iter().collect::<Vec<_>>(), [0, 63]);
-        assert_eq!(Set::<u8>::first(64).len(), 64);
-        assert_eq!(Set::<u8>::first(3).without(Set::one(1)).iter().collect::<Vec<_>>(), [0, 2]);
-        assert_eq!(Set::<u8>::EMPTY.iter().next(), None);
-        assert_eq!(ends.closed(0).iter().collect::<Vec<_>>(), [62]);
-        assert_eq!(ends.closed(63).iter().collect::<Vec<_>>(), [0]);
-        assert_eq!(Set::<u8>::first(4).closed(1).iter().collect::<Vec<_>>(), [0, 1, 2]);
+    fn bit_set_handles_first_and_last_index() {
+        let set: BitSet<u8> = [63, 0, 63].into_iter().collect();
+        assert_eq!((set.len(), set.lowest()), (2, Some(0)));
+        assert_eq!(set.iter().collect::<Vec<_>>(), [0, 63]);
+        assert_eq!(BitSet::<u8>::first_n(64).len(), 64);
+        assert_eq!(
+            BitSet::<u8>::first_n(3)
+                .difference(BitSet::singleton(1))
+                .iter()
+                .collect::<Vec<_>>(),
+            [0, 2]
+        );
+        assert_eq!(BitSet::<u8>::EMPTY.iter().next(), None);
+        assert_eq!(set.remove_and_renumber(0).iter().collect::<Vec<_>>(), [62]);
+        assert_eq!(set.remove_and_renumber(63).iter().collect::<Vec<_>>(), [0]);
+        assert_eq!(
+            BitSet::<u8>::first_n(4)
+                .remove_and_renumber(1)
+                .iter()
+                .collect::<Vec<_>>(),
+            [0, 1, 2]
+        );
     }
 }

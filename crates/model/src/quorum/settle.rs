@@ -1,105 +1,136 @@
-//! What follows from a move: who is down, who leads, who catches up.
+//! The consequences of a command: members going down or up, elections and log catch-up.
 
 use super::decide::Draft;
-use super::election::{self, Pause};
+use super::election::{self, WritePause};
 use super::event::Event;
 use super::placement::{MemberId, Members, Role};
-use super::reach::Reach;
+use super::reach::Reachability;
 use super::tally::quorum;
-use super::world::{World, common};
+use super::world::{World, common_prefix};
 use alloc::vec::Vec;
 
 impl Draft {
-    /// What follows from what just happened: who is down, who leads, who catches up.
+    /// Emits the events that follow from the change since `before`.
     pub(super) fn settle(&mut self, before: &World) {
-        let (was, reach) = (before.reach(), self.world.reach());
-        let members = self.world.placement.present();
-        for id in was.up.without(reach.up).within(members).iter() {
-            self.tell(Event::Down(id));
+        let (previous, reach) = (before.reachability(), self.world.reachability());
+        let members = self.world.placement.current_members();
+        for id in previous
+            .up
+            .difference(reach.up)
+            .intersection(members)
+            .iter()
+        {
+            self.emit(Event::MemberDown(id));
         }
-        for id in reach.up.without(was.up).iter() {
-            self.tell(Event::Up(id));
+        for id in reach.up.difference(previous.up).iter() {
+            self.emit(Event::MemberUp(id));
         }
         match self.world.leader {
-            Some(leader) if reach.leads(leader) => self.keep(before, &was, &reach, leader),
-            Some(leader) => self.lose(&reach, leader),
+            Some(leader) if reach.has_quorum(leader) => {
+                self.keep_leader(before, &previous, &reach, leader)
+            }
+            Some(leader) => self.lose_leader(&reach, leader),
             None => {
                 let electable = self.world.electable(&reach);
-                self.elect(&reach, electable, Some(Pause::Returned));
+                self.elect(&reach, electable, Some(WritePause::QuorumRestored));
             }
         }
-        let leaders = self.world.other_history();
-        let new = self.world.left.is_some() && before.other_history().is_empty();
-        if new && !leaders.is_empty() {
-            self.tell(Event::TwoHistories { leaders });
+        let leaders = self.world.split_brain_leaders();
+        let newly_split =
+            self.world.old_cluster.is_some() && before.split_brain_leaders().is_empty();
+        if newly_split && !leaders.is_empty() {
+            self.emit(Event::SplitBrain { leaders });
         }
     }
 
-    fn keep(&mut self, before: &World, was: &Reach, reach: &Reach, leader: MemberId) {
-        // Those who lived without the leader campaigned all the while.
+    fn keep_leader(
+        &mut self,
+        before: &World,
+        previous: &Reachability,
+        reach: &Reachability,
+        leader: MemberId,
+    ) {
+        // Members that were running without a leader have been campaigning the whole time.
         let voters = before.placement.voters();
-        let led = before.leader.map_or(Members::EMPTY, |old| was.of(old));
-        let alone = was.up.within(voters).without(led);
-        let by = alone.within(reach.of(leader)).least().filter(|_| before.leader == Some(leader));
+        let followers = before
+            .leader
+            .map_or(Members::EMPTY, |old| previous.reachable_from(old));
+        let partitioned = previous.up.intersection(voters).difference(followers);
+        let by = partitioned
+            .intersection(reach.reachable_from(leader))
+            .lowest()
+            .filter(|_| before.leader == Some(leader));
         if let Some(by) = by.filter(|_| !self.world.settings.pre_vote) {
-            self.tell(Event::Disturbed { by });
+            self.emit(Event::LeaderDisrupted { by });
             let electable = self.world.electable(reach);
-            return self.elect(reach, electable, Some(Pause::Disturbed));
+            return self.elect(reach, electable, Some(WritePause::Disrupted));
         }
-        for member in reach.of(leader).iter() {
-            let (own, log) = (&self.world.logs[member.index()], &self.world.logs[leader.index()]);
-            if own != log {
-                let dropped = (own.len() - common(own, log).len()) as u32;
-                self.tell(Event::CaughtUp { member, dropped });
+        for member in reach.reachable_from(leader).iter() {
+            let (member_log, log) = (
+                &self.world.logs[member.index()],
+                &self.world.logs[leader.index()],
+            );
+            if member_log != log {
+                let dropped = (member_log.len() - common_prefix(member_log, log).len()) as u32;
+                self.emit(Event::CaughtUp { member, dropped });
             }
         }
     }
 
-    fn lose(&mut self, reach: &Reach, leader: MemberId) {
+    fn lose_leader(&mut self, reach: &Reachability, leader: MemberId) {
         let removed = self.world.placement.members[leader.index()].role == Role::Removed;
         if removed {
-            // Its removal was told.
+            // The leader's removal has already been reported.
             self.world.leader = None;
-        } else if !reach.up.has(leader) {
-            self.tell(Event::LeaderDied(leader));
+        } else if !reach.up.contains(leader) {
+            self.emit(Event::LeaderDown(leader));
         } else {
-            self.tell(Event::LeaderCutOff(leader));
-            if self.world.settings.traffic {
-                self.tell(Event::Appended { holders: reach.of(leader) });
+            self.emit(Event::LeaderPartitioned(leader));
+            if self.world.settings.continuous_writes {
+                self.emit(Event::UncommittedAppended {
+                    replicas: reach.reachable_from(leader),
+                });
             }
         }
         let electable = self.world.electable(reach);
-        let pause = election::pause(reach, leader, electable);
+        let pause = election::classify_pause(reach, leader, electable);
         self.elect(reach, electable, pause);
     }
 
-    fn elect(&mut self, reach: &Reach, electable: Members, pause: Option<Pause>) {
-        let possible = reach.possible_leaders();
-        if let (Some(leader), Some(pause)) = (electable.least(), pause) {
-            let behind: Vec<(MemberId, u32)> = self.behind(reach, leader);
-            self.tell(Event::Elected { leader, pause });
-            for (member, dropped) in behind {
-                self.tell(Event::CaughtUp { member, dropped });
+    fn elect(&mut self, reach: &Reachability, electable: Members, pause: Option<WritePause>) {
+        let candidates = reach.possible_leaders();
+        if let (Some(leader), Some(pause)) = (electable.lowest(), pause) {
+            let lagging: Vec<(MemberId, u32)> = self.lagging_members(reach, leader);
+            self.emit(Event::Elected { leader, pause });
+            for (member, dropped) in lagging {
+                self.emit(Event::CaughtUp { member, dropped });
             }
-        } else if !possible.is_empty() {
-            self.tell(Event::LogsBlock { possible });
+        } else if !candidates.is_empty() {
+            self.emit(Event::ElectionBlockedByLogs { candidates });
         } else {
             let voters = self.world.placement.voters();
-            let (up, quorum) = (reach.up.within(voters).len() as u8, quorum(voters.len()) as u8);
-            self.tell(Event::NoQuorum { up, quorum });
+            let (up, quorum) = (
+                reach.up.intersection(voters).len() as u8,
+                quorum(voters.len()) as u8,
+            );
+            self.emit(Event::NoQuorum { up, quorum });
         }
     }
 
-    /// Those whom a new leader reaches and who do not have its log, and how much each has that it has not.
-    fn behind(&self, reach: &Reach, leader: MemberId) -> Vec<(MemberId, u32)> {
+    /// Returns the members that a new leader reaches and whose logs differ from its own, each with
+    /// the number of entries that it will discard.
+    fn lagging_members(&self, reach: &Reachability, leader: MemberId) -> Vec<(MemberId, u32)> {
         let log = &self.world.logs[leader.index()];
-        let mut behind = Vec::new();
-        for member in reach.of(leader).iter() {
-            let own = &self.world.logs[member.index()];
-            if own != log {
-                behind.push((member, (own.len() - common(own, log).len()) as u32));
+        let mut lagging = Vec::new();
+        for member in reach.reachable_from(leader).iter() {
+            let member_log = &self.world.logs[member.index()];
+            if member_log != log {
+                lagging.push((
+                    member,
+                    (member_log.len() - common_prefix(member_log, log).len()) as u32,
+                ));
             }
         }
-        behind
+        lagging
     }
 }

@@ -1,61 +1,65 @@
-//! Quorum arithmetic: how many votes decide.
+//! Quorum arithmetic.
 //!
-//! Only configured voters count, never the living ones: when members die the quorum does not
-//! shrink. Source: etcd-io/raft `quorum/majority.go` and `quorum/joint.go`.
+//! The quorum size depends on the configured voting members, not the running ones, so it does not
+//! shrink when members fail. Source: etcd-io/raft `quorum/majority.go` and `quorum/joint.go`.
 
 use super::placement::Members;
 
-/// How many of so many voters decide: more than half.
+/// Returns the quorum size for this many voting members: a strict majority.
 #[must_use]
 pub const fn quorum(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// How many may be lost while the others still decide. An even number tolerates no more than the
-/// odd one below it.
+/// Returns how many members can fail without losing quorum. An even cluster size tolerates no more
+/// failures than the odd size below it.
 #[must_use]
-pub const fn tolerance(voters: usize) -> usize {
+pub const fn fault_tolerance(voters: usize) -> usize {
     voters.saturating_sub(quorum(voters))
 }
 
-/// How many, lost, stop all decisions.
+/// Returns the smallest number of failures that loses quorum.
 #[must_use]
-pub const fn blocking(voters: usize) -> usize {
+pub const fn blocking_failures(voters: usize) -> usize {
     voters + 1 - quorum(voters)
 }
 
-/// How a vote stands.
+/// The result of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Tally {
-    /// Enough said yes.
+pub enum VoteResult {
+    /// A quorum voted yes.
     Won,
-    /// Enough said no: the missing cannot change it.
+    /// So many voted no that the missing votes cannot change the result.
     Lost,
-    /// The missing decide.
+    /// The result depends on the missing votes.
     Pending,
 }
 
-/// How a vote of these voters stands. A vote of nobody is won, so that half of a joint
-/// configuration may be empty.
+/// Returns the result of a vote among these members. An empty configuration wins, so that one half
+/// of a joint configuration may be empty.
 #[must_use]
-pub fn tally(voters: Members, yes: Members, no: Members) -> Tally {
-    let (yes, no) = (yes.within(voters).len(), no.within(voters).len());
+pub fn vote_result(voters: Members, yes: Members, no: Members) -> VoteResult {
+    let (yes, no) = (
+        yes.intersection(voters).len(),
+        no.intersection(voters).len(),
+    );
     if voters.is_empty() || yes >= quorum(voters.len()) {
-        Tally::Won
+        VoteResult::Won
     } else if voters.len() - no < quorum(voters.len()) {
-        Tally::Lost
+        VoteResult::Lost
     } else {
-        Tally::Pending
+        VoteResult::Pending
     }
 }
 
-/// A vote under joint consensus, which needs the old voters *and* the new ones. The library has
-/// it; etcd's server changes its members one at a time and does not use it.
+/// Returns the result of a vote under joint consensus, which needs a quorum of both the old and the
+/// new members. The Raft library supports this, but etcd changes one member at a time and does not
+/// use it.
 #[must_use]
-pub fn joint(old: Members, new: Members, yes: Members, no: Members) -> Tally {
-    match (tally(old, yes, no), tally(new, yes, no)) {
-        (Tally::Won, Tally::Won) => Tally::Won,
-        (Tally::Lost, _) | (_, Tally::Lost) => Tally::Lost,
-        _ => Tally::Pending,
+pub fn joint_vote_result(old: Members, new: Members, yes: Members, no: Members) -> VoteResult {
+    match (vote_result(old, yes, no), vote_result(new, yes, no)) {
+        (VoteResult::Won, VoteResult::Won) => VoteResult::Won,
+        (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
+        _ => VoteResult::Pending,
     }
 }

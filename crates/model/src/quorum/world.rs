@@ -1,28 +1,31 @@
-//! The world: a placement, what has failed, who leads, and what each has.
+//! The state of an etcd cluster: its placement, failed domains, leader and logs.
 
 use super::command::Command;
-use super::election::{Pause, Timers};
+use super::election::{Timers, WritePause};
 use super::event::Event;
-use super::placement::{Domains, MemberId, Members, Needs, Placement, Process, Role};
-use super::reach::Reach;
-use super::rule::Refusal;
+use super::placement::{
+    Dependencies, DomainId, Domains, MemberId, Members, Placement, ProcessState, Role,
+};
+use super::reach::Reachability;
+use super::rule::Rejection;
 use crate::Model;
 use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 
-/// How the members are run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// The configuration of the members.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Settings {
     /// `--strict-reconfig-check`, on by default.
     pub strict_reconfig: bool,
     /// `--pre-vote`, on by default since etcd 3.5.
     pub pre_vote: bool,
-    /// Whether clients write all the time, so that a leader that is cut off goes on handing out entries.
-    pub traffic: bool,
+    /// Whether clients write continuously, so that a partitioned leader keeps appending entries.
+    pub continuous_writes: bool,
     /// `--max-learners`, 1 by default.
     pub max_learners: u8,
-    /// The intervals.
+    /// The heartbeat interval and election timeout.
     pub timers: Timers,
 }
 
@@ -31,271 +34,318 @@ impl Default for Settings {
         Settings {
             strict_reconfig: true,
             pre_vote: true,
-            traffic: false,
+            continuous_writes: false,
             max_learners: 1,
             timers: Timers::default(),
         }
     }
 }
 
-/// An entry of a log.
+/// An entry in a Raft log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Entry {
+pub(super) struct LogEntry {
     pub(super) term: u32,
-    /// Whether a client wrote it; else a leader did, when it began.
-    pub(super) write: bool,
+    /// `true` for a client's write, `false` for the entry that a new leader appends.
+    pub(super) is_client_write: bool,
 }
 
-/// An API server of Kubernetes.
+/// A Kubernetes API server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ApiServer {
-    /// Its name.
+    /// The API server's name.
     pub name: Arc<str>,
-    /// What it needs to live.
-    pub needs: Needs,
-    /// The members that it asks, and what the way to each needs. Stacked: the one of its own node.
-    pub asks: Vec<(MemberId, Needs)>,
+    /// The failure domains that the API server depends on.
+    pub dependencies: Dependencies,
+    /// The etcd members that it uses, each with the dependencies of the network path. In a stacked
+    /// topology, this is only the member on the same node.
+    pub etcd_endpoints: Vec<(MemberId, Dependencies)>,
 }
 
-/// A cluster of etcd at one moment.
+/// The state of an etcd cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) placement: Placement,
     pub(super) settings: Settings,
-    pub(super) api: Vec<ApiServer>,
+    pub(super) api_servers: Vec<ApiServer>,
     pub(super) failed: Domains,
     pub(super) leader: Option<MemberId>,
     pub(super) term: u32,
-    /// By member.
-    pub(super) logs: Vec<Vec<Entry>>,
-    /// What a quorum had.
-    pub(super) confirmed: Vec<Entry>,
-    pub(super) snapshot: Option<Vec<Entry>>,
-    /// The cluster that was left behind by force or by a restore, as it was.
-    pub(super) left: Option<Placement>,
-    /// How the last election came about.
-    pub(super) pause: Pause,
+    /// The log of each member.
+    pub(super) logs: Vec<Vec<LogEntry>>,
+    /// The entries that a quorum has stored.
+    pub(super) committed: Vec<LogEntry>,
+    pub(super) snapshot: Option<Vec<LogEntry>>,
+    /// The cluster that was left behind by `--force-new-cluster` or a restore, as it was at that
+    /// time.
+    pub(super) old_cluster: Option<Placement>,
+    /// The write pause caused by the last election.
+    pub(super) pause: WritePause,
 }
 
 impl World {
-    /// A world in which nothing failed, led by a member, or by the first that can lead; with
-    /// API servers as kubeadm stacks them, one on the node of each voter.
+    /// Creates a cluster with no failures, led by `leader` or else by the first member that can
+    /// lead. The API servers use kubeadm's stacked topology, with one on the node of each voting
+    /// member.
     ///
     /// # Errors
-    /// When that member does not exist or cannot lead.
-    pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<World, Refusal> {
-        let reach = placement.reach(Domains::EMPTY);
-        let possible = reach.possible_leaders();
+    /// Fails if the requested leader does not exist or cannot lead.
+    pub fn new(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> Result<World, Rejection> {
+        let reachability = placement.reachability(Domains::EMPTY);
+        let possible = reachability.possible_leaders();
         if let Some(member) = leader {
-            let known = placement.member(member).ok_or(Refusal::UnknownMember { name: None })?;
-            if known.role != Role::Voter || !possible.has(member) {
-                return Err(Refusal::NotAVoter { member });
+            let requested = placement
+                .member(member)
+                .ok_or(Rejection::UnknownMember { name: None })?;
+            if requested.role != Role::Voter || !possible.contains(member) {
+                return Err(Rejection::NotAVoter { member });
             }
         }
-        Ok(World::of(placement, settings, leader))
+        Ok(World::new_unchecked(placement, settings, leader))
     }
 
-    /// A world led by one that can lead.
-    pub(super) fn of(placement: Placement, settings: Settings, leader: Option<MemberId>) -> World {
-        let reach = placement.reach(Domains::EMPTY);
-        let leader = leader.or(reach.possible_leaders().least());
-        let first = Entry { term: 1, write: false };
-        let log = |id: MemberId| if reach.up.has(id) { vec![first] } else { Vec::new() };
-        let logs = Members::first(placement.members.len()).iter().map(log).collect();
-        let api = stacked(&placement);
+    /// Creates a cluster without checking that `leader` can lead.
+    pub(super) fn new_unchecked(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> World {
+        let reachability = placement.reachability(Domains::EMPTY);
+        let leader = leader.or(reachability.possible_leaders().lowest());
+        let first_entry = LogEntry {
+            term: 1,
+            is_client_write: false,
+        };
+        let log = |id: MemberId| {
+            if reachability.up.contains(id) {
+                vec![first_entry]
+            } else {
+                Vec::new()
+            }
+        };
+        let logs = Members::first_n(placement.members.len())
+            .iter()
+            .map(log)
+            .collect();
+        let api_servers = stacked_api_servers(&placement);
         World {
             placement,
             settings,
-            api,
+            api_servers,
             failed: Domains::EMPTY,
             leader,
             term: 1,
             logs,
-            confirmed: vec![first],
+            committed: vec![first_entry],
             snapshot: None,
-            left: None,
-            pause: Pause::Kept,
+            old_cluster: None,
+            pause: WritePause::LeaderKept,
         }
     }
 
-    /// With other API servers: an external etcd is asked by machines of its own.
+    /// Replaces the API servers, for example with separate machines that use an external etcd.
     #[must_use]
-    pub fn with_api(mut self, api: Vec<ApiServer>) -> World {
-        self.api = api;
+    pub fn with_api_servers(mut self, api_servers: Vec<ApiServer>) -> World {
+        self.api_servers = api_servers;
         self
     }
 
-    /// Who is a member, and what each needs.
+    /// Returns the members and their dependencies.
     #[must_use]
     pub fn placement(&self) -> &Placement {
         &self.placement
     }
 
-    /// How the members are run.
+    /// Returns the configuration of the members.
     #[must_use]
     pub fn settings(&self) -> Settings {
         self.settings
     }
 
-    /// The API servers, in order.
+    /// Returns the API servers in order.
     #[must_use]
     pub fn api_servers(&self) -> &[ApiServer] {
-        &self.api
+        &self.api_servers
     }
 
-    /// The domains that have failed.
+    /// Returns the domains that have failed.
     #[must_use]
     pub fn failed(&self) -> Domains {
         self.failed
     }
 
-    /// Who leads, with a quorum.
+    /// Returns the leader, if there is one with a quorum.
     #[must_use]
     pub fn leader(&self) -> Option<MemberId> {
         self.leader
     }
 
-    /// How the last move left the lead, and so how long nobody could write.
+    /// Returns how the last command affected leadership, which determines how long writes were
+    /// unavailable.
     #[must_use]
-    pub fn pause(&self) -> Pause {
+    pub fn pause(&self) -> WritePause {
         self.pause
     }
 
-    /// Who reaches whom now.
+    /// Returns which members can currently reach each other.
     #[must_use]
-    pub fn reach(&self) -> Reach {
-        self.placement.reach(self.failed)
+    pub fn reachability(&self) -> Reachability {
+        self.placement.reachability(self.failed)
     }
 
-    /// Those who reach a quorum and whose log is new enough for it.
+    /// Returns the members that reach a quorum and whose logs are recent enough to win its votes.
     #[must_use]
-    pub fn electable(&self, reach: &Reach) -> Members {
-        let end = |id: MemberId| {
+    pub fn electable(&self, reachability: &Reachability) -> Members {
+        let last_position = |id: MemberId| {
             let log = &self.logs[id.index()];
             (log.last().map_or(0, |entry| entry.term), log.len())
         };
-        reach.electable(|voter, candidate| end(voter) <= end(candidate))
+        reachability.electable(|voter, candidate| last_position(voter) <= last_position(candidate))
     }
 
-    /// How many writes were confirmed to clients.
+    /// Returns the number of writes that were acknowledged to clients.
     #[must_use]
-    pub fn confirmed_writes(&self) -> u32 {
-        writes(&self.confirmed)
+    pub fn committed_writes(&self) -> u32 {
+        count_writes(&self.committed)
     }
 
-    /// How many of the writes confirmed to clients a member has.
+    /// Returns how many of the acknowledged writes a member has.
     #[must_use]
-    pub fn has_writes(&self, id: MemberId) -> u32 {
-        self.logs.get(id.index()).map_or(0, |log| writes(common(log, &self.confirmed)))
+    pub fn committed_writes_on(&self, id: MemberId) -> u32 {
+        self.logs
+            .get(id.index())
+            .map_or(0, |log| count_writes(common_prefix(log, &self.committed)))
     }
 
-    /// How many confirmed writes the snapshot has; `None` without one.
+    /// Returns the number of acknowledged writes in the snapshot, or `None` if there is no
+    /// snapshot.
     #[must_use]
     pub fn snapshot_writes(&self) -> Option<u32> {
-        self.snapshot.as_ref().map(|log| writes(log))
+        self.snapshot.as_ref().map(|log| count_writes(log))
     }
 
-    /// Whether these members have every confirmed write for certain, whichever voters were the
-    /// quick ones: the leader is one of them, or the others are too few for a quorum. Otherwise
-    /// what they lack is how far they lag, which has no bound on a slow link.
+    /// Returns `true` if these members are guaranteed to have every committed write, because they
+    /// include the leader or the other members are too few for a quorum. Otherwise they may lag
+    /// behind, without any bound on a slow link.
     #[must_use]
-    pub fn have_all(&self, survivors: Members) -> bool {
+    pub fn have_all_writes(&self, survivors: Members) -> bool {
         let voters = self.placement.voters();
-        let others = voters.without(survivors).len();
-        self.leader.is_some_and(|leader| survivors.has(leader)) || others < super::tally::quorum(voters.len())
+        let others = voters.difference(survivors).len();
+        self.leader.is_some_and(|leader| survivors.contains(leader))
+            || others < super::tally::quorum(voters.len())
     }
 
-    /// Those who could lead the cluster that was left behind.
+    /// Returns the members that could lead the cluster that was left behind.
     #[must_use]
-    pub fn other_history(&self) -> Members {
-        self.left.as_ref().map_or(Members::EMPTY, |left| left.possible_leaders(self.failed))
+    pub fn split_brain_leaders(&self) -> Members {
+        self.old_cluster
+            .as_ref()
+            .map_or(Members::EMPTY, |old_cluster| {
+                old_cluster.possible_leaders(self.failed)
+            })
     }
 
-    /// The domain of this name.
+    /// Returns the failure domain with the given name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownDomain`].
-    pub fn domain_named(&self, name: &str) -> Result<super::DomainId, Refusal> {
-        let missing = || Refusal::UnknownDomain { name: Some(name.into()) };
+    /// Returns [`Rejection::UnknownDomain`] if there is no such domain.
+    pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
+        let missing = || Rejection::UnknownDomain {
+            name: Some(name.into()),
+        };
         self.placement.domain_named(name).ok_or_else(missing)
     }
 
-    /// The member of this name.
+    /// Returns the member with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownMember`].
-    pub fn member_named(&self, name: &str) -> Result<MemberId, Refusal> {
-        let missing = || Refusal::UnknownMember { name: Some(name.into()) };
+    /// Returns [`Rejection::UnknownMember`] if there is no such member.
+    pub fn member_named(&self, name: &str) -> Result<MemberId, Rejection> {
+        let missing = || Rejection::UnknownMember {
+            name: Some(name.into()),
+        };
         self.placement.member_named(name).ok_or_else(missing)
     }
 
-    fn fault(&self) -> Option<&'static str> {
-        let reach = self.reach();
+    fn check_invariants(&self) -> Option<&'static str> {
+        let reachability = self.reachability();
         match self.leader {
-            Some(leader) if !reach.leads(leader) => return Some("a leader has no quorum"),
-            Some(leader) if common(&self.logs[leader.index()], &self.confirmed) != &self.confirmed[..] => {
-                return Some("a leader lacks what was confirmed");
+            Some(leader) if !reachability.has_quorum(leader) => {
+                return Some("the leader has no quorum");
             }
-            None if !self.electable(&reach).is_empty() => return Some("nobody leads, and somebody could"),
+            Some(leader)
+                if common_prefix(&self.logs[leader.index()], &self.committed)
+                    != &self.committed[..] =>
+            {
+                return Some("the leader is missing committed entries");
+            }
+            None if !self.electable(&reachability).is_empty() => {
+                return Some("there is no leader although a member is electable");
+            }
             _ => {}
         }
         if self.logs.len() != self.placement.members.len() {
             return Some("a member has no log");
         }
-        let unstarted = |id: &MemberId| {
-            self.placement.members[id.index()].process != Process::Started
+        let has_unexpected_log = |id: &MemberId| {
+            self.placement.members[id.index()].process != ProcessState::Started
                 && !self.logs[id.index()].is_empty()
         };
-        let any = Members::first(self.logs.len()).iter().any(|id| unstarted(&id));
-        any.then_some("a member without a disk has a log")
+        let any = Members::first_n(self.logs.len())
+            .iter()
+            .any(|id| has_unexpected_log(&id));
+        any.then_some("a member without data has a log")
     }
 }
 
-/// An API server on the node of each voter, that asks only the member beside it.
-fn stacked(placement: &Placement) -> Vec<ApiServer> {
-    let on = |id: MemberId| {
+/// Returns an API server for the node of each voting member. Each uses only its local member.
+fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
+    let api_server_for = |id: MemberId| {
         let member = &placement.members[id.index()];
-        let (name, needs) = (member.name.clone(), member.needs.clone());
-        ApiServer { name, needs, asks: vec![(id, Needs::default())] }
+        let (name, dependencies) = (member.name.clone(), member.dependencies.clone());
+        ApiServer {
+            name,
+            dependencies,
+            etcd_endpoints: vec![(id, Dependencies::default())],
+        }
     };
-    placement.voters().iter().map(on).collect()
+    placement.voters().iter().map(api_server_for).collect()
 }
 
-/// How many of these were written by clients.
-pub(super) fn writes(log: &[Entry]) -> u32 {
-    log.iter().filter(|entry| entry.write).count() as u32
+/// Returns the number of client writes in a log.
+pub(super) fn count_writes(log: &[LogEntry]) -> u32 {
+    log.iter().filter(|entry| entry.is_client_write).count() as u32
 }
 
-/// How far two logs agree.
-pub(super) fn common<'l>(log: &'l [Entry], other: &[Entry]) -> &'l [Entry] {
-    let same = log.iter().zip(other).take_while(|(one, two)| one == two).count();
-    &log[..same]
+/// Returns the longest common prefix of two logs.
+pub(super) fn common_prefix<'l>(log: &'l [LogEntry], other: &[LogEntry]) -> &'l [LogEntry] {
+    let len = log.iter().zip(other).take_while(|(a, b)| a == b).count();
+    &log[..len]
 }
 
 impl Model for World {
     type Command = Command;
     type Event = Event;
-    type Refusal = Refusal;
+    type Rejection = Rejection;
 
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        self.answer(command).map(|(_, events)| events)
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        self.execute(command).map(|(_, events)| events)
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let (next, events) = self.answer(command)?;
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        let (next, events) = self.execute(command)?;
         *self = next;
         Ok(events)
     }
 
-    fn offers(&self) -> Vec<Command> {
-        self.moves()
+    fn violated_invariant(&self) -> Option<&'static str> {
+        self.check_invariants()
     }
 
-    fn broken(&self) -> Option<&'static str> {
-        self.fault()
-    }
-
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule().as_str()
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule().as_str()
     }
 }

@@ -1,92 +1,93 @@
-//! What can be asked of the world, and who asks it in a real cluster.
+//! The commands of the volume model, and the components that issue them in a real cluster.
 
 use super::persistent::VolumeId;
-use super::terms::{ClaimId, ClaimSpec};
+use super::spec::{ClaimId, ClaimSpec};
 use crate::place::{Name, NodeId};
+use serde::{Deserialize, Serialize};
 
-/// One move. By hand a person makes them all; [`actor`](Command::actor) says who makes them in
-/// a real cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+/// One step of the volume lifecycle. The user performs all of them here, and
+/// [`actor`](Command::actor) returns who does in a real cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
-    /// Write a claim. An `Immediate` class provisions at once.
-    Request(ClaimSpec),
-    /// Attach the claim's volume to a node (`ControllerPublishVolume`). For a claim that waits
-    /// for its first consumer this provisions first, in the node's zone.
+    /// Creates a PVC. With an `Immediate` StorageClass, its volume is provisioned right away.
+    CreateClaim(ClaimSpec),
+    /// Attaches the PVC's volume to a node (`ControllerPublishVolume`). If the PVC is waiting for
+    /// its first consumer, the volume is first provisioned in the node's zone.
     Attach {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
         /// The node.
         node: NodeId,
     },
-    /// Let a pod on a node see the volume (`NodePublishVolume`).
+    /// Mounts the volume into a pod on a node (`NodePublishVolume`).
     Mount {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
         /// The node.
         node: NodeId,
         /// The pod.
         pod: Name,
     },
-    /// End what one pod sees (`NodeUnpublishVolume`). For an unconfirmed pod this is the answer
-    /// that was missing: it has stopped.
+    /// Unmounts the volume from one pod (`NodeUnpublishVolume`). For an unconfirmed pod, this
+    /// confirms that it has stopped.
     Unmount {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
         /// The node.
         node: NodeId,
         /// The pod.
         pod: Name,
     },
-    /// End what all pods see. Unconfirmed pods are not reached: their node does not answer.
+    /// Unmounts the volume from all pods, except unconfirmed ones, whose node is unreachable.
     UnmountAll {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// Detach from a node, or from every node (`ControllerUnpublishVolume`, whose node is
-    /// optional in the same way).
+    /// Detaches the volume from one node or all nodes (`ControllerUnpublishVolume`, whose node is
+    /// also optional).
     Detach {
-        /// The claim; also one that is gone, while the volume that it left is attached.
+        /// The PVC. It may already be deleted, as long as its volume is still attached.
         claim: ClaimId,
-        /// The node; `None` for all.
+        /// The node, or `None` for all nodes.
         node: Option<NodeId>,
     },
-    /// Detach without waiting for the node to confirm that the pods have stopped.
+    /// Detaches the volume without waiting for the node to confirm that the pods have stopped.
     ForceDetach {
-        /// The claim; also one that is gone, while the volume that it left is attached.
+        /// The PVC. It may already be deleted, as long as its volume is still attached.
         claim: ClaimId,
-        /// The node; `None` for all.
+        /// The node, or `None` for all nodes.
         node: Option<NodeId>,
     },
-    /// Delete the claim.
+    /// Deletes the PVC.
     DeleteClaim {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// Give a retained volume free for another claim, by clearing its `spec.claimRef`. Its
-    /// contents are not wiped: the next claim finds them.
+    /// Makes a retained PV available to another PVC by clearing its `spec.claimRef`. The data is
+    /// not wiped, so the next PVC sees it.
     ClearClaimRef {
-        /// The volume.
+        /// The PV.
         volume: VolumeId,
     },
 }
 
-/// Who moves.
+/// The user or component that performs a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
-    /// Somebody with `kubectl`.
-    Person,
+    /// A user with `kubectl`.
+    User,
     /// The attach/detach controller, through the external-attacher.
-    AttachDetach,
+    AttachDetachController,
     /// The node's kubelet.
     Kubelet,
 }
 
 impl Command {
-    /// The claim that it names; `None` for one that is still to be written, and for a volume.
+    /// Returns the existing PVC that the command refers to, if any.
     #[must_use]
     pub const fn claim(&self) -> Option<ClaimId> {
         match self {
-            Command::Request(_) | Command::ClearClaimRef { .. } => None,
+            Command::CreateClaim(_) | Command::ClearClaimRef { .. } => None,
             Command::Attach { claim, .. }
             | Command::Mount { claim, .. }
             | Command::Unmount { claim, .. }
@@ -97,28 +98,29 @@ impl Command {
         }
     }
 
-    /// Who makes this move in a real cluster.
+    /// Returns who performs this command in a real cluster.
     ///
     /// ```
-    /// use tsunagu_model::volume::chapter::{NODE_A, Press, Settings};
-    /// use tsunagu_model::volume::Actor;
+    /// use tsunagu_model::place::NodeId;
+    /// use tsunagu_model::volume::{Actor, ClaimId, Command};
     ///
-    /// let (world, _) = Settings::default().world();
-    /// let actor = |press: Press| press.command(&world).actor();
-    /// assert_eq!(actor(Press::Attach(NODE_A)), Actor::AttachDetach);
-    /// assert_eq!(actor(Press::Mount(NODE_A)), Actor::Kubelet);
-    /// assert_eq!(actor(Press::DeleteClaim), Actor::Person);
+    /// let (claim, node) = (ClaimId::from_index(0), NodeId::from_index(0));
+    /// assert_eq!(Command::Attach { claim, node }.actor(), Actor::AttachDetachController);
+    /// assert_eq!(Command::UnmountAll { claim }.actor(), Actor::Kubelet);
+    /// assert_eq!(Command::DeleteClaim { claim }.actor(), Actor::User);
     /// ```
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::Request(_) | Command::DeleteClaim { .. } | Command::ClearClaimRef { .. } => {
-                Actor::Person
-            }
+            Command::CreateClaim(_)
+            | Command::DeleteClaim { .. }
+            | Command::ClearClaimRef { .. } => Actor::User,
             Command::Attach { .. } | Command::Detach { .. } | Command::ForceDetach { .. } => {
-                Actor::AttachDetach
+                Actor::AttachDetachController
             }
-            Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => Actor::Kubelet,
+            Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => {
+                Actor::Kubelet
+            }
         }
     }
 }

@@ -1,37 +1,68 @@
-//! What the rules answer. Checks stand in the order of [`Rule::ALL`](super::Rule::ALL).
+//! Validates commands and derives their events. Checks run in the order of
+//! [`Rule::ALL`](super::Rule::ALL).
 
 use super::command::Command;
 use super::event::Event;
-use super::persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
-use super::rule::Refusal;
-use super::terms::{AccessMode, Binding, ClaimId, ClaimPhase, ClaimSpec, ClassId, Reclaim};
+use super::invariants::check_invariants;
+use super::persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
+use super::rule::Rejection;
+use super::spec::{
+    AccessMode, ClaimId, ClaimPhase, ClaimSpec, ClassId, ReclaimPolicy, VolumeBindingMode,
+};
 use super::world::World;
+use crate::Model;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
-type Answer = Result<(), Refusal>;
+type CheckResult = Result<(), Rejection>;
 
-/// What is told so far.
+/// The events emitted so far.
 struct Events(Vec<Event>);
 
 impl Events {
-    /// In one place, because to make room is code wherever it stands.
+    /// Not inlined, because each inlined `push` adds its own growth code.
     #[inline(never)]
-    fn tell(&mut self, event: Event) {
+    fn emit(&mut self, event: Event) {
         self.0.push(event);
     }
 }
 
-pub(super) fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
+impl Model for World {
+    type Command = Command;
+    type Event = Event;
+    type Rejection = Rejection;
+
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        decide(self, command)
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        let events = decide(self, command)?;
+        for event in &events {
+            self.evolve(event);
+        }
+        Ok(events)
+    }
+
+    fn violated_invariant(&self) -> Option<&'static str> {
+        check_invariants(self)
+    }
+
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule().as_str()
+    }
+}
+
+fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
     let mut events = Events(Vec::new());
-    world.ask(command, &mut events)?;
+    world.dispatch(command, &mut events)?;
     Ok(events.0)
 }
 
 impl World {
-    fn ask(&self, command: &Command, events: &mut Events) -> Answer {
+    fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
         match command {
-            Command::Request(spec) => self.request(spec, events),
+            Command::CreateClaim(spec) => self.create_claim(spec, events),
             Command::Attach { claim, node } => self.attach(*claim, *node, events),
             Command::Mount { claim, node, pod } => self.mount(*claim, *node, pod, events),
             Command::Unmount { claim, node, pod } => self.unmount(*claim, *node, pod, events),
@@ -43,50 +74,64 @@ impl World {
         }
     }
 
-    fn request(&self, spec: &ClaimSpec, events: &mut Events) -> Answer {
-        let known = self.classes.iter().position(|class| class.name == spec.class);
-        let index = known.ok_or_else(|| Refusal::UnknownClass { class: spec.class.clone() })?;
+    fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
+        let position = self
+            .classes
+            .iter()
+            .position(|class| class.name == spec.class);
+        let index = position.ok_or_else(|| Rejection::UnknownStorageClass {
+            class: spec.class.clone(),
+        })?;
         if spec.size_gib == 0 {
-            return Err(Refusal::InvalidSize { claim: spec.name.clone() });
+            return Err(Rejection::InvalidSize {
+                claim: spec.name.clone(),
+            });
         }
-        if let Some(claim) = self.living(&spec.name) {
-            return Err(Refusal::ClaimExists { claim });
+        if let Some(claim) = self.find_claim(&spec.name) {
+            return Err(Rejection::ClaimExists { claim });
         }
         let class = ClassId(index as u32);
         let claim = ClaimId(self.claims.len() as u32);
-        events.tell(Event::ClaimCreated { claim, spec: spec.clone(), class });
-        match self.classes[index].binding {
-            Binding::WaitForFirstConsumer => events.tell(Event::WaitsForFirstConsumer { claim }),
-            Binding::Immediate => {
-                // Nodes are of no concern yet, and so no free volume is out of reach.
+        events.emit(Event::ClaimCreated {
+            claim,
+            spec: spec.clone(),
+            class,
+        });
+        match self.classes[index].binding_mode {
+            VolumeBindingMode::WaitForFirstConsumer => {
+                events.emit(Event::WaitForFirstConsumer { claim })
+            }
+            VolumeBindingMode::Immediate => {
+                // No node is known yet, so available PVs in any zone are eligible.
                 self.bind(claim, spec, class, [None, spec.zone.as_ref()], events);
             }
         }
         Ok(())
     }
 
-    fn attach(&self, id: ClaimId, node: NodeId, events: &mut Events) -> Answer {
-        let claim = self.living_claim(id)?;
-        let node_zone = self.checked(node)?;
+    fn attach(&self, id: ClaimId, node: NodeId, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        let node_zone = self.require_node_zone(node)?;
         let volume = match claim.phase.volume() {
             Some(volume) => volume,
             None => self.bind(id, &claim.spec, claim.class, [node_zone; 2], events),
         };
-        let Some(found) = self.volume(volume) else {
-            // Provisioned by this very move: no node has it, and it is in this node's zone.
-            events.tell(Event::Attached { volume, node });
+        let Some(pv) = self.volume(volume) else {
+            // This command has just provisioned the volume, so it is unattached and in this node's
+            // zone.
+            events.emit(Event::Attached { volume, node });
             return Ok(());
         };
-        if found.at(node).is_some() {
-            events.tell(Event::AlreadyAttached { volume, node });
+        if pv.attachment_on(node).is_some() {
+            events.emit(Event::AlreadyAttached { volume, node });
             return Ok(());
         }
         if matches!(claim.phase, ClaimPhase::Terminating { .. }) {
-            return Err(Refusal::ClaimTerminating { claim: id });
+            return Err(Rejection::ClaimTerminating { claim: id });
         }
-        match (&found.zone, node_zone) {
+        match (&pv.zone, node_zone) {
             (Some(zone), Some(other)) if zone != other => {
-                return Err(Refusal::ZoneMismatch {
+                return Err(Rejection::ZoneMismatch {
                     volume,
                     zone: zone.clone(),
                     node,
@@ -95,264 +140,373 @@ impl World {
             }
             _ => {}
         }
-        if let Some(held) = found.attachments.first()
-            && !found.mode.many_nodes()
+        if let Some(attachment) = pv.attachments.first()
+            && !pv.mode.is_multi_attach_allowed()
         {
-            return Err(Refusal::AttachedElsewhere { volume, holder: held.node, node });
+            return Err(Rejection::AttachedElsewhere {
+                volume,
+                attached_node: attachment.node,
+                node,
+            });
         }
-        events.tell(Event::Attached { volume, node });
+        events.emit(Event::Attached { volume, node });
         Ok(())
     }
 
-    fn mount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> Answer {
-        let claim = self.living_claim(id)?;
-        self.checked(node)?;
-        let volume = self.bound(id)?;
-        let found = self.at(volume);
-        let attachment = found.at(node);
+    fn mount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        self.require_node_zone(node)?;
+        let volume = self.bound_volume(id)?;
+        let pv = self.volume_at(volume);
+        let attachment = pv.attachment_on(node);
         if attachment.is_some_and(|attachment| attachment.pods.contains(pod)) {
-            events.tell(Event::AlreadyMounted { volume, node, pod: pod.clone() });
+            events.emit(Event::AlreadyMounted {
+                volume,
+                node,
+                pod: pod.clone(),
+            });
             return Ok(());
         }
         if matches!(claim.phase, ClaimPhase::Terminating { .. }) {
-            return Err(Refusal::ClaimTerminating { claim: id });
+            return Err(Rejection::ClaimTerminating { claim: id });
         }
         let Some(attachment) = attachment else {
-            let holder = found.attachments.first().map(|held| held.node);
-            return Err(Refusal::NotAttachedHere { volume, node, holder });
+            let attached_node = pv.attachments.first().map(|attachment| attachment.node);
+            return Err(Rejection::NotAttachedToNode {
+                volume,
+                node,
+                attached_node,
+            });
         };
-        if found.mode == AccessMode::ReadWriteOncePod
+        if pv.mode == AccessMode::ReadWriteOncePod
             && let Some(user) = attachment.pods.first()
         {
-            return Err(Refusal::SinglePodOnly { volume, user: user.clone(), pod: pod.clone() });
+            return Err(Rejection::ReadWriteOncePodConflict {
+                volume,
+                user: user.clone(),
+                pod: pod.clone(),
+            });
         }
-        answered(found, volume, node, pod, events);
-        let beside = attachment.pods.len() as u32;
-        events.tell(Event::Mounted { volume, node, pod: pod.clone(), beside });
-        let itself = |other: &&PodAt| other.node == node && other.pod == *pod;
-        let rivals = found.rivals(node).filter(|other| !itself(other)).count() as u32;
-        if rivals > 0 {
-            events.tell(Event::TwoMayWrite { volume, pod: pod.clone(), rivals });
+        confirm_pod(pv, volume, node, pod, events);
+        let other_pods = attachment.pods.len() as u32;
+        events.emit(Event::Mounted {
+            volume,
+            node,
+            pod: pod.clone(),
+            other_pods,
+        });
+        let is_same_pod = |other: &&PodRef| other.node == node && other.pod == *pod;
+        let conflicts = pv
+            .conflicting_pods(node)
+            .filter(|other| !is_same_pod(other))
+            .count() as u32;
+        if conflicts > 0 {
+            events.emit(Event::ConcurrentWritersPossible {
+                volume,
+                pod: pod.clone(),
+                conflicts,
+            });
         }
         Ok(())
     }
 
-    fn unmount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> Answer {
-        // A pod may outlive its claim: the answer that was missing still comes.
-        let left = self.left_by(id);
-        if left.is_none() {
-            self.living_claim(id)?;
+    fn unmount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> CheckResult {
+        // An unconfirmed pod can outlive its PVC, and can still be confirmed as stopped.
+        let leftover = self.leftover_volume(id);
+        if leftover.is_none() {
+            self.require_claim(id)?;
         }
-        self.checked(node)?;
-        let Some(volume) = left.or_else(|| self.bound(id).ok()) else {
-            events.tell(Event::NothingMounted { claim: id });
+        self.require_node_zone(node)?;
+        let Some(volume) = leftover.or_else(|| self.bound_volume(id).ok()) else {
+            events.emit(Event::NothingMounted { claim: id });
             return Ok(());
         };
-        let found = self.at(volume);
-        let missed = answered(found, volume, node, pod, events);
-        let seen = found.at(node).is_some_and(|attachment| attachment.pods.contains(pod));
-        if !seen && !missed {
-            events.tell(Event::NothingMounted { claim: id });
+        let pv = self.volume_at(volume);
+        let was_unconfirmed = confirm_pod(pv, volume, node, pod, events);
+        let mounted = pv
+            .attachment_on(node)
+            .is_some_and(|attachment| attachment.pods.contains(pod));
+        if !mounted && !was_unconfirmed {
+            events.emit(Event::NothingMounted { claim: id });
             return Ok(());
         }
-        events.tell(Event::Unmounted { volume, node, pod: pod.clone() });
-        if seen && found.mounts() == 1 {
-            self.finish_claim(id, found.attachments.len(), events);
+        events.emit(Event::Unmounted {
+            volume,
+            node,
+            pod: pod.clone(),
+        });
+        if mounted && pv.mount_count() == 1 {
+            self.finish_claim_deletion(id, pv.attachments.len(), events);
         }
         Ok(())
     }
 
-    fn unmount_all(&self, id: ClaimId, events: &mut Events) -> Answer {
-        self.living_claim(id)?;
-        if let Ok(volume) = self.bound(id) {
-            let found = self.at(volume);
-            for Attachment { node, pods } in &found.attachments {
+    fn unmount_all(&self, id: ClaimId, events: &mut Events) -> CheckResult {
+        self.require_claim(id)?;
+        if let Ok(volume) = self.bound_volume(id) {
+            let pv = self.volume_at(volume);
+            for Attachment { node, pods } in &pv.attachments {
                 for pod in pods {
-                    events.tell(Event::Unmounted { volume, node: *node, pod: pod.clone() });
+                    events.emit(Event::Unmounted {
+                        volume,
+                        node: *node,
+                        pod: pod.clone(),
+                    });
                 }
             }
-            if found.mounts() > 0 {
-                self.finish_claim(id, found.attachments.len(), events);
+            if pv.mount_count() > 0 {
+                self.finish_claim_deletion(id, pv.attachments.len(), events);
                 return Ok(());
             }
         }
-        events.tell(Event::NothingMounted { claim: id });
+        events.emit(Event::NothingMounted { claim: id });
         Ok(())
     }
 
-    fn detach(&self, id: ClaimId, node: Option<NodeId>, events: &mut Events) -> Answer {
-        let (volume, letting_go) = self.holders(id, node)?;
-        let pods: usize = letting_go.iter().map(|attachment| attachment.pods.len()).sum();
+    fn detach(&self, id: ClaimId, node: Option<NodeId>, events: &mut Events) -> CheckResult {
+        let (volume, detaching) = self.attachments_to_detach(id, node)?;
+        let pods: usize = detaching
+            .iter()
+            .map(|attachment| attachment.pods.len())
+            .sum();
         if pods > 0 {
-            return Err(Refusal::StillMounted { volume, pods: pods as u32 });
+            return Err(Rejection::StillMounted {
+                volume,
+                pods: pods as u32,
+            });
         }
-        for held in letting_go {
-            events.tell(Event::Detached { volume, node: held.node });
+        for attachment in detaching {
+            events.emit(Event::Detached {
+                volume,
+                node: attachment.node,
+            });
         }
-        self.finish_volume(volume, letting_go.len(), events);
+        self.reclaim_after_detach(volume, detaching.len(), events);
         Ok(())
     }
 
-    fn force_detach(&self, id: ClaimId, node: Option<NodeId>, events: &mut Events) -> Answer {
-        let (volume, letting_go) = self.holders(id, node)?;
-        let found = self.at(volume);
-        let mut left = found.mounts();
-        for Attachment { node, pods } in letting_go {
+    fn force_detach(&self, id: ClaimId, node: Option<NodeId>, events: &mut Events) -> CheckResult {
+        let (volume, detaching) = self.attachments_to_detach(id, node)?;
+        let pv = self.volume_at(volume);
+        let mut remaining = pv.mount_count();
+        for Attachment { node, pods } in detaching {
             for pod in pods {
-                events.tell(Event::LeftUnconfirmed { volume, node: *node, pod: pod.clone() });
-                left -= 1;
+                events.emit(Event::PodUnconfirmed {
+                    volume,
+                    node: *node,
+                    pod: pod.clone(),
+                });
+                remaining -= 1;
             }
         }
-        for held in letting_go {
-            events.tell(Event::ForceDetached { volume, node: held.node });
+        for attachment in detaching {
+            events.emit(Event::ForceDetached {
+                volume,
+                node: attachment.node,
+            });
         }
-        if left == 0 && !letting_go.is_empty() {
-            self.finish_claim(id, found.attachments.len() - letting_go.len(), events);
+        if remaining == 0 && !detaching.is_empty() {
+            self.finish_claim_deletion(id, pv.attachments.len() - detaching.len(), events);
         }
-        self.finish_volume(volume, letting_go.len(), events);
+        self.reclaim_after_detach(volume, detaching.len(), events);
         Ok(())
     }
 
-    fn delete_claim(&self, id: ClaimId, events: &mut Events) -> Answer {
-        let claim = self.living_claim(id)?;
+    fn delete_claim(&self, id: ClaimId, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
         let Some(volume) = claim.phase.volume() else {
-            events.tell(Event::ClaimDeleted { claim: id });
+            events.emit(Event::ClaimDeleted { claim: id });
             return Ok(());
         };
-        let found = self.at(volume);
-        match found.mounts() as u32 {
-            0 => self.end_claim(id, volume, found.attachments.len(), events),
-            pods => events.tell(Event::Terminating { claim: id, pods }),
+        let pv = self.volume_at(volume);
+        match pv.mount_count() as u32 {
+            0 => self.emit_claim_deletion(id, volume, pv.attachments.len(), events),
+            pods => events.emit(Event::ClaimTerminating { claim: id, pods }),
         }
         Ok(())
     }
 
-    fn clear_claim_ref(&self, id: VolumeId, events: &mut Events) -> Answer {
-        let found = self.volume(id).filter(|volume| volume.exists());
-        let Some(found) = found else {
+    fn clear_claim_ref(&self, id: VolumeId, events: &mut Events) -> CheckResult {
+        let pv = self.volume(id).filter(|volume| volume.exists());
+        let Some(pv) = pv else {
             let volume = self.volume(id).map(|volume| volume.name.clone());
-            return Err(Refusal::UnknownVolume { volume });
+            return Err(Rejection::UnknownVolume { volume });
         };
-        if !found.kept() {
-            return Err(Refusal::NotReleased { volume: id });
+        if !pv.is_retained() {
+            return Err(Rejection::NotReleased { volume: id });
         }
-        events.tell(Event::MadeAvailable { volume: id });
+        events.emit(Event::MadeAvailable { volume: id });
         Ok(())
     }
 
-    /// A free volume that fits and can be reached from the first zone, which a node may still
-    /// have, or one that is still to be made in the second.
+    /// Binds an available PV that is accessible from the first zone, or else provisions one in the
+    /// second zone. An available PV may still be attached to a node.
     fn bind(
         &self,
         claim: ClaimId,
         spec: &ClaimSpec,
         class: ClassId,
-        [reach, zone]: [Option<&Zone>; 2],
+        [required_zone, zone]: [Option<&Zone>; 2],
         events: &mut Events,
     ) -> VolumeId {
-        match self.smallest(spec, class, reach) {
+        match self.smallest_available(spec, class, required_zone) {
             Some(volume) => {
-                events.tell(Event::Bound { volume, claim });
+                events.emit(Event::Bound { volume, claim });
                 volume
             }
             None => {
                 let volume = VolumeId(self.volumes.len() as u32);
-                events.tell(Event::Provisioned { volume, claim, zone: zone.cloned() });
+                events.emit(Event::Provisioned {
+                    volume,
+                    claim,
+                    zone: zone.cloned(),
+                });
                 volume
             }
         }
     }
 
-    /// Of the free volumes that fit, the smallest; of several the oldest.
+    /// Returns the smallest available PV that matches. The oldest wins a tie.
     ///
-    /// Source: kubernetes `pkg/controller/volume/persistentvolume/index.go`, which looks at one after
-    /// the other as well. Real volumes and claims list several modes and labels; here a volume fits when
-    /// class and mode are the same, it is large enough, and it can be reached from the zone.
-    fn smallest(&self, spec: &ClaimSpec, class: ClassId, reach: Option<&Zone>) -> Option<VolumeId> {
+    /// Source: Kubernetes `pkg/controller/volume/persistentvolume/index.go`, which also scans
+    /// linearly. Real PVs and PVCs have multiple access modes and labels. Here a PV matches if it
+    /// has the same StorageClass and access mode, is large enough, and is accessible from the zone.
+    fn smallest_available(
+        &self,
+        spec: &ClaimSpec,
+        class: ClassId,
+        required_zone: Option<&Zone>,
+    ) -> Option<VolumeId> {
         let mut best: Option<(u32, VolumeId)> = None;
-        for &id in &self.free {
-            let Volume { zone, size_gib, mode, class: made_by, .. } = self.at(id);
-            let reached = zone.is_none() || reach.is_none() || zone.as_ref() == reach;
-            let fits = *made_by == class && *mode == spec.mode && *size_gib >= spec.size_gib && reached;
-            if fits && best.is_none_or(|(least, _)| *size_gib < least) {
+        for &id in &self.available {
+            let Volume {
+                zone,
+                size_gib,
+                mode,
+                class: volume_class,
+                ..
+            } = self.volume_at(id);
+            let accessible =
+                zone.is_none() || required_zone.is_none() || zone.as_ref() == required_zone;
+            let fits = *volume_class == class
+                && *mode == spec.mode
+                && *size_gib >= spec.size_gib
+                && accessible;
+            if fits && best.is_none_or(|(best_size, _)| *size_gib < best_size) {
                 best = Some((*size_gib, id));
             }
         }
         best.map(|(_, id)| id)
     }
 
-    /// The claim's volume, and the attachments that a detach of `node` concerns. A claim that is
-    /// gone still leads to the volume that it left, while a node has it.
-    fn holders(&self, id: ClaimId, node: Option<NodeId>) -> Result<(VolumeId, &[Attachment]), Refusal> {
-        let gone = self.left_on_a_node(id);
-        if gone.is_none() {
-            self.living_claim(id)?;
+    /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
+    /// PVC still refers to its volume while that is attached.
+    fn attachments_to_detach(
+        &self,
+        id: ClaimId,
+        node: Option<NodeId>,
+    ) -> Result<(VolumeId, &[Attachment]), Rejection> {
+        let leftover = self.attached_leftover_volume(id);
+        if leftover.is_none() {
+            self.require_claim(id)?;
         }
         if let Some(node) = node {
-            self.checked(node)?;
+            self.require_node_zone(node)?;
         }
-        let volume = gone.map_or_else(|| self.bound(id), Ok)?;
-        let attachments = &self.at(volume).attachments[..];
-        let Some(node) = node else { return Ok((volume, attachments)) };
-        let here = attachments.iter().position(|attachment| attachment.node == node);
-        Ok((volume, here.map_or(&[], |at| &attachments[at..=at])))
+        let volume = leftover.map_or_else(|| self.bound_volume(id), Ok)?;
+        let attachments = &self.volume_at(volume).attachments[..];
+        let Some(node) = node else {
+            return Ok((volume, attachments));
+        };
+        let position = attachments
+            .iter()
+            .position(|attachment| attachment.node == node);
+        Ok((
+            volume,
+            position.map_or(&[], |index| &attachments[index..=index]),
+        ))
     }
 
-    /// The volume that a claim which is gone left on a node, while it is no other claim's.
+    /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
+    /// it.
     #[must_use]
-    pub fn left_on_a_node(&self, id: ClaimId) -> Option<VolumeId> {
-        self.left_by(id).filter(|&volume| !self.at(volume).attachments.is_empty())
+    pub fn attached_leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
+        self.leftover_volume(id)
+            .filter(|&volume| !self.volume_at(volume).attachments.is_empty())
     }
 
-    /// The volume that a claim which is gone left, while it is no other claim's.
-    fn left_by(&self, id: ClaimId) -> Option<VolumeId> {
-        let ClaimPhase::Deleted { left } = self.claim(id)?.phase else { return None };
-        left.filter(|&volume| match self.at(volume).phase {
+    /// Returns the volume that a deleted PVC left behind, unless another PVC has bound it.
+    fn leftover_volume(&self, id: ClaimId) -> Option<VolumeId> {
+        let ClaimPhase::Deleted { leftover_volume } = self.claim(id)?.phase else {
+            return None;
+        };
+        leftover_volume.filter(|&volume| match self.volume_at(volume).phase {
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
             VolumePhase::Bound { .. } | VolumePhase::Deleted => false,
         })
     }
 
-    /// The zone of a node that exists.
-    fn checked(&self, node: NodeId) -> Result<Option<&Zone>, Refusal> {
-        self.node(node).map(|node| node.zone.as_ref()).ok_or(Refusal::UnknownNode { node: None })
+    /// Returns the zone of a node, or a rejection if the node does not exist.
+    fn require_node_zone(&self, node: NodeId) -> Result<Option<&Zone>, Rejection> {
+        self.node(node)
+            .map(|node| node.zone.as_ref())
+            .ok_or(Rejection::UnknownNode { node: None })
     }
 
-    /// `kubernetes.io/pvc-protection` ends when the last pod is gone.
-    fn finish_claim(&self, id: ClaimId, attached: usize, events: &mut Events) {
+    /// Removes a Terminating PVC after its last pod is gone (`kubernetes.io/pvc-protection`).
+    fn finish_claim_deletion(&self, id: ClaimId, attached: usize, events: &mut Events) {
         if let Some(ClaimPhase::Terminating { volume }) = self.claim(id).map(|claim| claim.phase) {
-            self.end_claim(id, volume, attached, events);
+            self.emit_claim_deletion(id, volume, attached, events);
         }
     }
 
-    fn end_claim(&self, claim: ClaimId, volume: VolumeId, attached: usize, events: &mut Events) {
-        events.tell(Event::ClaimDeleted { claim });
-        events.tell(Event::Released { volume });
-        if attached == 0 && self.at(volume).reclaim == Reclaim::Delete {
-            events.tell(Event::VolumeDeleted { volume });
+    fn emit_claim_deletion(
+        &self,
+        claim: ClaimId,
+        volume: VolumeId,
+        attached: usize,
+        events: &mut Events,
+    ) {
+        events.emit(Event::ClaimDeleted { claim });
+        events.emit(Event::Released { volume });
+        if attached == 0 && self.volume_at(volume).reclaim == ReclaimPolicy::Delete {
+            events.emit(Event::VolumeDeleted { volume });
         }
     }
 
-    /// The provisioner deletes a released volume when the last of its nodes has let go. When none
-    /// was to, that is told.
-    fn finish_volume(&self, id: VolumeId, letting_go: usize, events: &mut Events) {
-        let volume = self.at(id);
-        if letting_go == 0 {
-            events.tell(Event::NothingAttached { volume: id });
+    /// Deletes a Released volume after its last detach, as the provisioner does. Emits an event if
+    /// there was nothing to detach.
+    fn reclaim_after_detach(&self, id: VolumeId, detaching: usize, events: &mut Events) {
+        let volume = self.volume_at(id);
+        if detaching == 0 {
+            events.emit(Event::NothingAttached { volume: id });
         }
         let released = matches!(volume.phase, VolumePhase::Released { .. });
-        let last = letting_go > 0 && letting_go == volume.attachments.len();
-        if released && last && volume.reclaim == Reclaim::Delete {
-            events.tell(Event::VolumeDeleted { volume: id });
+        let last = detaching > 0 && detaching == volume.attachments.len();
+        if released && last && volume.reclaim == ReclaimPolicy::Delete {
+            events.emit(Event::VolumeDeleted { volume: id });
         }
     }
 }
 
-/// The answer of a node for a pod that was unconfirmed; whether there was one.
-fn answered(found: &Volume, volume: VolumeId, node: NodeId, pod: &Name, events: &mut Events) -> bool {
-    let missed = found.unconfirmed.iter().any(|other| other.node == node && other.pod == *pod);
-    if missed {
-        events.tell(Event::Answered { volume, node, pod: pod.clone() });
+/// Emits the confirmation for an unconfirmed pod. Returns `false` if the pod was not unconfirmed.
+fn confirm_pod(
+    pv: &Volume,
+    volume: VolumeId,
+    node: NodeId,
+    pod: &Name,
+    events: &mut Events,
+) -> bool {
+    let was_unconfirmed = pv
+        .unconfirmed
+        .iter()
+        .any(|other| other.node == node && other.pod == *pod);
+    if was_unconfirmed {
+        events.emit(Event::PodConfirmed {
+            volume,
+            node,
+            pod: pod.clone(),
+        });
     }
-    missed
+    was_unconfirmed
 }

@@ -1,59 +1,61 @@
-//! What happened.
+//! The events of the volume model.
 
 use super::persistent::VolumeId;
-use super::terms::ClassId;
-use super::terms::{ClaimId, ClaimSpec};
+use super::spec::ClassId;
+use super::spec::{ClaimId, ClaimSpec};
 use crate::place::{Name, NodeId, Zone};
 
-/// One thing that happened. The names stand in the world, which keeps what is gone.
+/// Something that happened in the cluster. Look up the names of objects in the state, which also
+/// keeps deleted ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
-    /// A claim was written.
+    /// A PVC was created.
     ClaimCreated {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
-        /// What it says.
+        /// The PVC's spec.
         spec: ClaimSpec,
-        /// Its class.
+        /// The PVC's StorageClass.
         class: ClassId,
     },
-    /// Nothing is provisioned yet. Not told of `Immediate` classes, nor when a free volume fitted.
-    WaitsForFirstConsumer {
-        /// The claim.
+    /// The PVC is waiting for its first consumer, so nothing is provisioned yet. Never emitted for
+    /// an `Immediate` StorageClass.
+    WaitForFirstConsumer {
+        /// The PVC.
         claim: ClaimId,
     },
-    /// A volume was made for a claim and bound to it.
+    /// A volume was provisioned for a PVC and bound to it.
     Provisioned {
         /// The volume.
         volume: VolumeId,
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
-        /// Where; for good.
+        /// The volume's zone, which never changes.
         zone: Option<Zone>,
     },
-    /// A free volume was found for a claim and bound to it, contents and all. Not told of a
-    /// volume that was just provisioned.
+    /// An available PV, with its existing data, was bound to a PVC. Not emitted for a newly
+    /// provisioned volume.
     Bound {
         /// The volume.
         volume: VolumeId,
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// A node has the volume.
+    /// The volume was attached to a node.
     Attached {
         /// The volume.
         volume: VolumeId,
         /// The node.
         node: NodeId,
     },
-    /// The node had it already; nothing was to do.
+    /// The volume was already attached to the node, so nothing changed.
     AlreadyAttached {
         /// The volume.
         volume: VolumeId,
         /// The node.
         node: NodeId,
     },
-    /// A pod sees the volume.
+    /// The volume was mounted into a pod.
     Mounted {
         /// The volume.
         volume: VolumeId,
@@ -61,10 +63,10 @@ pub enum Event {
         node: NodeId,
         /// The pod.
         pod: Name,
-        /// How many other pods of this node see it as well.
-        beside: u32,
+        /// The number of other pods on this node that have it mounted.
+        other_pods: u32,
     },
-    /// The pod saw it already; nothing was to do.
+    /// The volume was already mounted into the pod, so nothing changed.
     AlreadyMounted {
         /// The volume.
         volume: VolumeId,
@@ -73,18 +75,18 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// The mode keeps this pod and an unconfirmed one apart, and yet both may be writing now.
-    /// Never told without a force detach before.
-    TwoMayWrite {
+    /// This pod and an unconfirmed pod may both be writing, although the access mode forbids it.
+    /// This happens only after a force detach.
+    ConcurrentWritersPossible {
         /// The volume.
         volume: VolumeId,
-        /// The pod that was just mounted.
+        /// The pod that just mounted the volume.
         pod: Name,
-        /// How many unconfirmed pods it may be writing beside.
-        rivals: u32,
+        /// The number of unconfirmed pods that may also be writing.
+        conflicts: u32,
     },
-    /// The node of an unconfirmed pod answered for it. It is no longer unconfirmed.
-    Answered {
+    /// The node of an unconfirmed pod reported its state, so the pod is no longer unconfirmed.
+    PodConfirmed {
         /// The volume.
         volume: VolumeId,
         /// The node.
@@ -92,7 +94,7 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// A pod no longer sees the volume.
+    /// The volume was unmounted from a pod.
     Unmounted {
         /// The volume.
         volume: VolumeId,
@@ -101,27 +103,27 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// No pod saw it, or not this pod; nothing was to do.
+    /// The volume was not mounted into this pod, or into any, so nothing changed.
     NothingMounted {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// A node let go of the volume.
+    /// The volume was detached from a node.
     Detached {
         /// The volume.
         volume: VolumeId,
         /// The node.
         node: NodeId,
     },
-    /// The volume was taken from a node that did not confirm it.
+    /// The volume was detached from a node that did not confirm the unmount.
     ForceDetached {
         /// The volume.
         volume: VolumeId,
         /// The node.
         node: NodeId,
     },
-    /// A pod that saw the volume was never seen to stop.
-    LeftUnconfirmed {
+    /// A pod that had the volume mounted was not confirmed to have stopped.
+    PodUnconfirmed {
         /// The volume.
         volume: VolumeId,
         /// The node.
@@ -129,34 +131,35 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// It was attached nowhere, or not there; nothing was to do.
+    /// The volume was not attached to this node, or to any, so nothing changed.
     NothingAttached {
         /// The volume.
         volume: VolumeId,
     },
-    /// The claim is to go, but pods still use it. Told again when asked again.
-    Terminating {
-        /// The claim.
+    /// The PVC was marked for deletion, but pods still use it. Emitted again for each repeated
+    /// request.
+    ClaimTerminating {
+        /// The PVC.
         claim: ClaimId,
-        /// How many pods hold on.
+        /// The number of pods that use it.
         pods: u32,
     },
-    /// The claim is gone.
+    /// The PVC was removed.
     ClaimDeleted {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// The volume's claim is gone. A `Retain` volume stays like this.
+    /// The PV became Released, because its PVC was removed. A `Retain` volume stays in this phase.
     Released {
         /// The volume.
         volume: VolumeId,
     },
-    /// The volume is gone, with its contents. Never told of a `Retain` volume.
+    /// The volume was deleted, along with its data. Never emitted for a `Retain` volume.
     VolumeDeleted {
         /// The volume.
         volume: VolumeId,
     },
-    /// The volume is free for another claim.
+    /// The PV became Available to another PVC.
     MadeAvailable {
         /// The volume.
         volume: VolumeId,

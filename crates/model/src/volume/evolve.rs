@@ -1,8 +1,8 @@
-//! How an event changes the world. Nothing here can fail: `decide` said yes.
+//! Applies events to the state. Nothing here can fail, because `decide` has accepted the command.
 
 use super::event::Event;
-use super::persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
-use super::terms::{Claim, ClaimId, ClaimPhase};
+use super::persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
+use super::spec::{Claim, ClaimId, ClaimPhase};
 use super::world::World;
 use crate::place::Name;
 use alloc::vec::Vec;
@@ -11,10 +11,18 @@ impl World {
     pub(super) fn evolve(&mut self, event: &Event) {
         match event {
             Event::ClaimCreated { claim, spec, class } => {
-                self.claims.push(Claim { spec: spec.clone(), class: *class, phase: ClaimPhase::Pending });
-                self.names.insert(spec.name.clone(), *claim);
+                self.claims.push(Claim {
+                    spec: spec.clone(),
+                    class: *class,
+                    phase: ClaimPhase::Pending,
+                });
+                self.claims_by_name.insert(spec.name.clone(), *claim);
             }
-            Event::Provisioned { volume, claim, zone } => {
+            Event::Provisioned {
+                volume,
+                claim,
+                zone,
+            } => {
                 let Claim { spec, class, phase } = &mut self.claims[claim.0 as usize];
                 *phase = ClaimPhase::Bound { volume: *volume };
                 self.volumes.push(Volume {
@@ -23,7 +31,7 @@ impl World {
                     size_gib: spec.size_gib,
                     mode: spec.mode,
                     zone: zone.clone(),
-                    reclaim: self.classes[class.0 as usize].reclaim,
+                    reclaim: self.classes[class.0 as usize].reclaim_policy,
                     phase: VolumePhase::Bound { claim: *claim },
                     attachments: Vec::new(),
                     unconfirmed: Vec::new(),
@@ -32,51 +40,66 @@ impl World {
             Event::Bound { volume, claim } => {
                 self.claim_mut(*claim).phase = ClaimPhase::Bound { volume: *volume };
                 self.volume_mut(*volume).phase = VolumePhase::Bound { claim: *claim };
-                take(&mut self.free, |other| other == volume);
+                remove_first(&mut self.available, |other| other == volume);
             }
             Event::Attached { volume, node } => {
                 let attachments = &mut self.volume_mut(*volume).attachments;
-                let at = attachments.partition_point(|other| other.node < *node);
-                attachments.insert(at, Attachment { node: *node, pods: Vec::new() });
+                let index = attachments.partition_point(|other| other.node < *node);
+                attachments.insert(
+                    index,
+                    Attachment {
+                        node: *node,
+                        pods: Vec::new(),
+                    },
+                );
             }
-            Event::Mounted { volume, node, pod, .. } => {
+            Event::Mounted {
+                volume, node, pod, ..
+            } => {
                 for attachment in &mut self.volume_mut(*volume).attachments {
                     if attachment.node == *node {
-                        let at = attachment.pods.partition_point(|other| other < pod);
-                        attachment.pods.insert(at, pod.clone());
+                        let index = attachment.pods.partition_point(|other| other < pod);
+                        attachment.pods.insert(index, pod.clone());
                     }
                 }
             }
             Event::Unmounted { volume, node, pod } => {
                 for attachment in &mut self.volume_mut(*volume).attachments {
                     if attachment.node == *node {
-                        take(&mut attachment.pods, |other| other == pod);
+                        remove_first(&mut attachment.pods, |other| other == pod);
                     }
                 }
             }
-            Event::Answered { volume, node, pod } => {
+            Event::PodConfirmed { volume, node, pod } => {
                 let unconfirmed = &mut self.volume_mut(*volume).unconfirmed;
-                take(unconfirmed, |other| other.node == *node && other.pod == *pod);
+                remove_first(unconfirmed, |other| {
+                    other.node == *node && other.pod == *pod
+                });
             }
-            Event::LeftUnconfirmed { volume, node, pod } => {
-                let pod = PodAt { node: *node, pod: pod.clone() };
+            Event::PodUnconfirmed { volume, node, pod } => {
+                let pod = PodRef {
+                    node: *node,
+                    pod: pod.clone(),
+                };
                 let unconfirmed = &mut self.volume_mut(*volume).unconfirmed;
-                let at = unconfirmed.partition_point(|other| *other < pod);
-                unconfirmed.insert(at, pod);
+                let index = unconfirmed.partition_point(|other| *other < pod);
+                unconfirmed.insert(index, pod);
             }
             Event::Detached { volume, node } | Event::ForceDetached { volume, node } => {
-                take(&mut self.volume_mut(*volume).attachments, |other| other.node == *node);
+                remove_first(&mut self.volume_mut(*volume).attachments, |other| {
+                    other.node == *node
+                });
             }
-            Event::Terminating { claim, .. } => {
+            Event::ClaimTerminating { claim, .. } => {
                 let phase = &mut self.claim_mut(*claim).phase;
                 if let ClaimPhase::Bound { volume } = *phase {
                     *phase = ClaimPhase::Terminating { volume };
                 }
             }
             Event::ClaimDeleted { claim } => {
-                let gone = self.claim_mut(*claim);
-                let left = gone.phase.volume();
-                gone.phase = ClaimPhase::Deleted { left };
+                let deleted = self.claim_mut(*claim);
+                let leftover_volume = deleted.phase.volume();
+                deleted.phase = ClaimPhase::Deleted { leftover_volume };
             }
             Event::Released { volume } => {
                 let phase = &mut self.volume_mut(*volume).phase;
@@ -94,19 +117,20 @@ impl World {
                 if let VolumePhase::Released { from } = *phase {
                     *phase = VolumePhase::Available { from };
                 }
-                let at = self.free.partition_point(|other| other < volume);
-                self.free.insert(at, *volume);
+                let index = self.available.partition_point(|other| other < volume);
+                self.available.insert(index, *volume);
             }
-            Event::WaitsForFirstConsumer { .. }
+            Event::WaitForFirstConsumer { .. }
             | Event::AlreadyAttached { .. }
             | Event::AlreadyMounted { .. }
             | Event::NothingMounted { .. }
             | Event::NothingAttached { .. }
-            | Event::TwoMayWrite { .. } => {}
+            | Event::ConcurrentWritersPossible { .. } => {}
         }
     }
 
-    /// In one place, as `volume_mut` is: each look into a list has a way out for an id that is not in it.
+    /// Not inlined, like `volume_mut`, because each inlined index adds its own bounds check and
+    /// panic code.
     #[inline(never)]
     fn claim_mut(&mut self, id: ClaimId) -> &mut Claim {
         &mut self.claims[id.0 as usize]
@@ -118,9 +142,9 @@ impl World {
     }
 }
 
-/// Takes out the one that is meant. (`retain` goes on to the end, and is twice the code.)
-fn take<T>(list: &mut Vec<T>, meant: impl Fn(&T) -> bool) {
-    if let Some(at) = list.iter().position(meant) {
-        list.remove(at);
+/// Removes the first matching item. `retain` would scan the whole list and generate twice the code.
+fn remove_first<T>(list: &mut Vec<T>, predicate: impl Fn(&T) -> bool) {
+    if let Some(index) = list.iter().position(predicate) {
+        list.remove(index);
     }
 }

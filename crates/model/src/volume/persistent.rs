@@ -1,75 +1,78 @@
-//! What there is: volumes, where they are attached, and who sees them.
+//! PersistentVolumes, their attachments and their mounts.
 
-use super::terms::{AccessMode, ClaimId, ClassId, Reclaim};
+use super::spec::{AccessMode, ClaimId, ClassId, ReclaimPolicy};
+use crate::id::ids;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
-/// A volume of one world, never reused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct VolumeId(pub(super) u32);
+ids! {
+    /// The ID of a PV. IDs are never reused.
+    VolumeId;
+}
 
-/// A PersistentVolume. It stays after it is deleted, so that history can still be told.
+/// A PersistentVolume. It stays in the state after it is deleted, so that past events can still
+/// refer to it.
 ///
-/// Its zone never changes: a disk cannot be carried to another zone.
+/// Its zone never changes, because a disk cannot move between zones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Volume {
-    /// Its name: `pv-1`, `pv-2`, … in the order of provisioning.
+    /// The PV's name: `pv-1`, `pv-2` and so on, in provisioning order.
     pub name: Name,
-    /// The class that made it.
+    /// The StorageClass that provisioned it.
     pub class: ClassId,
-    /// Size in GiB.
+    /// The size in GiB.
     pub size_gib: u32,
     /// The access mode.
     pub mode: AccessMode,
-    /// The zone in which it was made; `None` where there are no zones.
+    /// The zone in which it was provisioned, or `None` if the cluster has no zones.
     pub zone: Option<Zone>,
-    /// What becomes of it when its claim is gone.
-    pub reclaim: Reclaim,
-    /// Where it stands.
+    /// What happens to the volume when its PVC is deleted.
+    pub reclaim: ReclaimPolicy,
+    /// The PV's phase.
     pub phase: VolumePhase,
-    /// The nodes that have it, in the order of the nodes.
+    /// The nodes to which the volume is attached, sorted by node.
     pub attachments: Vec<Attachment>,
-    /// Pods that were never seen to stop: their node was forced to let go without an answer.
-    /// They may still be writing. In order of node, then name.
-    pub unconfirmed: Vec<PodAt>,
+    /// The pods that were not confirmed to have stopped before a force detach, and may still be
+    /// writing. Sorted by node and then name.
+    pub unconfirmed: Vec<PodRef>,
 }
 
-/// Where a volume stands.
+/// The phase of a PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VolumePhase {
-    /// Free for a claim that fits. A node may still have it.
+    /// The PV can be bound to a matching PVC. It may still be attached to a node.
     Available {
-        /// The claim that it belonged to last.
+        /// The PVC to which it was last bound.
         from: ClaimId,
     },
-    /// Belongs to a claim.
+    /// The PV is bound to a PVC.
     Bound {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
-    /// Its claim is gone. A `Retain` volume waits here for a person; a `Delete` volume for the
-    /// last node to let go.
+    /// The PVC has been deleted. A `Retain` volume now waits for an administrator, and a `Delete`
+    /// volume for its last detach.
     Released {
-        /// The claim that it belonged to. A new claim of the same name is not this one.
+        /// The PVC to which it was bound. A new PVC with the same name is a different object.
         from: ClaimId,
     },
-    /// Gone, with its contents.
+    /// The volume has been deleted, along with its data.
     Deleted,
 }
 
-/// A volume on a node, as a VolumeAttachment and the kubelet together know it.
+/// The state of a volume on one node, combining the VolumeAttachment and the kubelet's mounts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Attachment {
     /// The node.
     pub node: NodeId,
-    /// The pods of that node that see the volume, in natural order. Here a pod is only a name
-    /// on a node.
+    /// The pods on the node that have the volume mounted, in natural order. In this model, a pod is
+    /// just a name on a node.
     pub pods: Vec<Name>,
 }
 
 /// A pod on a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PodAt {
+pub struct PodRef {
     /// The node.
     pub node: NodeId,
     /// The pod's name.
@@ -77,48 +80,61 @@ pub struct PodAt {
 }
 
 impl Volume {
-    /// Whether it has not been deleted.
+    /// Returns `true` if the volume has not been deleted.
     #[must_use]
     pub fn exists(&self) -> bool {
         self.phase != VolumePhase::Deleted
     }
 
-    /// Whether it outlived its claim and waits for a person.
+    /// Returns `true` if the PV is Released with the `Retain` policy, and waits for an
+    /// administrator.
     #[must_use]
-    pub fn kept(&self) -> bool {
-        self.reclaim == Reclaim::Retain && matches!(self.phase, VolumePhase::Released { .. })
+    pub fn is_retained(&self) -> bool {
+        self.reclaim == ReclaimPolicy::Retain && matches!(self.phase, VolumePhase::Released { .. })
     }
 
-    /// The attachment at a node.
+    /// Returns the attachment to a node.
     #[must_use]
-    pub fn at(&self, node: NodeId) -> Option<&Attachment> {
-        self.attachments.iter().find(|attachment| attachment.node == node)
+    pub fn attachment_on(&self, node: NodeId) -> Option<&Attachment> {
+        self.attachments
+            .iter()
+            .find(|attachment| attachment.node == node)
     }
 
-    /// How many pods see the volume, on all nodes together. Unconfirmed ones do not count.
+    /// Returns the number of pods that have the volume mounted, across all nodes. Unconfirmed pods
+    /// are not counted.
     #[must_use]
-    pub fn mounts(&self) -> usize {
-        self.attachments.iter().map(|attachment| attachment.pods.len()).sum()
+    pub fn mount_count(&self) -> usize {
+        self.attachments
+            .iter()
+            .map(|attachment| attachment.pods.len())
+            .sum()
     }
 
-    /// The unconfirmed pods that a pod on `node` would write beside although the mode forbids it.
+    /// Returns the unconfirmed pods that the access mode forbids from writing at the same time as a
+    /// pod on `node`.
     ///
-    /// Empty for modes of many nodes, where several writers are allowed, and for pods of the
-    /// same node, which may share, except under `ReadWriteOncePod`.
-    pub fn rivals(&self, node: NodeId) -> impl Iterator<Item = &PodAt> {
+    /// Multi-node modes allow multiple writers, so they have no conflicts. Pods on the same node
+    /// conflict only under `ReadWriteOncePod`.
+    pub fn conflicting_pods(&self, node: NodeId) -> impl Iterator<Item = &PodRef> {
         let mode = self.mode;
-        let rival = move |other: &&PodAt| match mode {
+        let conflicts = move |other: &&PodRef| match mode {
             AccessMode::ReadWriteOnce => other.node != node,
             AccessMode::ReadWriteOncePod => true,
             AccessMode::ReadOnlyMany | AccessMode::ReadWriteMany => false,
         };
-        self.unconfirmed.iter().filter(rival)
+        self.unconfirmed.iter().filter(conflicts)
     }
 
-    /// Whether two pods that the mode keeps apart may be writing now.
+    /// Returns `true` if two pods may be writing now, although the access mode forbids it.
     #[must_use]
-    pub fn two_may_write(&self) -> bool {
-        let seen = self.attachments.iter().filter(|attachment| !attachment.pods.is_empty());
-        seen.into_iter().any(|attachment| self.rivals(attachment.node).next().is_some())
+    pub fn may_have_concurrent_writers(&self) -> bool {
+        let mounted = self
+            .attachments
+            .iter()
+            .filter(|attachment| !attachment.pods.is_empty());
+        mounted
+            .into_iter()
+            .any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
 }

@@ -1,130 +1,133 @@
-//! Why a move is refused: each rule with its slug, its place in the order and its source.
+//! The rules that reject a command, with their slugs, precedence and upstream sources.
 
 use super::persistent::VolumeId;
-use super::terms::ClaimId;
-use crate::Source;
+use super::spec::ClaimId;
 use crate::place::{Name, NodeId, Zone};
+use crate::rules;
 
-/// A rule that can refuse. The order is the precedence: where several forbid a move, the first
-/// is told.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Rule {
-    /// A claim asks for a class that nobody provides.
-    UnknownClass,
-    /// A claim asks for no space at all.
-    InvalidSize,
-    /// A claim of this name lives already.
-    ClaimExists,
-    /// There is no such claim, or no longer.
-    UnknownClaim,
-    /// There is no such node.
-    UnknownNode,
-    /// There is no such volume, or no longer.
-    UnknownVolume,
-    /// The claim is being deleted; no new consumer may begin.
-    ClaimTerminating,
-    /// The claim has no volume yet.
-    NotProvisioned,
-    /// The volume is in another zone than the node.
-    ZoneMismatch,
-    /// The mode allows one node, and another node has the volume.
-    AttachedElsewhere,
-    /// A pod can see only what its own node has.
-    NotAttachedHere,
-    /// `ReadWriteOncePod`: another pod uses the claim.
-    SinglePodOnly,
-    /// Pods still see the volume.
-    StillMounted,
-    /// Only a released volume can be given free.
-    NotReleased,
+rules! {
+    /// A rule that can reject a command. The variants are in order of precedence: if several apply,
+    /// the first is reported.
+    ///
+    /// Source paths refer to Kubernetes v1.36.
+    pub enum Rule;
+
+    /// The PVC requests a StorageClass that does not exist.
+    UnknownStorageClass "unknown-class" "kubernetes" "PersistentVolumeClaim spec.storageClassName";
+    /// The PVC requests a size of zero.
+    InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
+    /// A PVC with this name already exists.
+    ClaimExists "claim-exists" "kubernetes API conventions" "409 AlreadyExists";
+    /// The PVC does not exist.
+    UnknownClaim "unknown-claim" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
+    /// The node does not exist.
+    UnknownNode "unknown-node" "CSI" "ControllerPublishVolume, NOT_FOUND";
+    /// The PV does not exist.
+    UnknownVolume "unknown-volume" "kubernetes API conventions" "404 NotFound";
+    /// The PVC is being deleted, so it cannot get new consumers.
+    ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
+    /// The PVC has no volume yet.
+    NotProvisioned "not-provisioned" "CSI" "volume lifecycle: CREATED comes first";
+    /// The volume and the node are in different zones.
+    ZoneMismatch "zone-mismatch" "kubernetes" "PersistentVolume spec.nodeAffinity";
+    /// The access mode allows one node, and the volume is attached to another.
+    AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/volume/util/util.go, IsMultiAttachAllowed";
+    /// The volume is not attached to the pod's node.
+    NotAttachedToNode "not-attached-here" "CSI" "volume lifecycle: NODE_READY comes before PUBLISHED";
+    /// Another pod is using the `ReadWriteOncePod` PVC.
+    ReadWriteOncePodConflict "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
+    /// Pods still have the volume mounted.
+    StillMounted "still-mounted" "CSI" "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume";
+    /// Only a retained, Released PV can be made available.
+    NotReleased "not-released" "kubernetes" "Persistent Volumes, Reclaiming, Retain";
 }
 
-/// A refusal: the rule, with the facts that made it speak.
+/// The reason why a command was rejected, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Refusal {
-    /// See [`Rule::UnknownClass`].
-    UnknownClass {
-        /// What was asked for.
+pub enum Rejection {
+    /// See [`Rule::UnknownStorageClass`].
+    UnknownStorageClass {
+        /// The requested StorageClass.
         class: Name,
     },
     /// See [`Rule::InvalidSize`].
     InvalidSize {
-        /// The claim's name.
+        /// The PVC's name.
         claim: Name,
     },
     /// See [`Rule::ClaimExists`].
     ClaimExists {
-        /// The claim that lives.
+        /// The existing PVC.
         claim: ClaimId,
     },
     /// See [`Rule::UnknownClaim`].
     UnknownClaim {
-        /// Its name, if it ever had one here.
+        /// The PVC's name, if it is known.
         claim: Option<Name>,
     },
     /// See [`Rule::UnknownNode`].
     UnknownNode {
-        /// Its name, if it was asked for by name.
+        /// The node's name, if it was specified by name.
         node: Option<Name>,
     },
     /// See [`Rule::UnknownVolume`].
     UnknownVolume {
-        /// Its name, if it ever had one here.
+        /// The PV's name, if it is known.
         volume: Option<Name>,
     },
     /// See [`Rule::ClaimTerminating`].
     ClaimTerminating {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
     /// See [`Rule::NotProvisioned`].
     NotProvisioned {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
     /// See [`Rule::ZoneMismatch`].
     ZoneMismatch {
         /// The volume.
         volume: VolumeId,
-        /// Where it is.
+        /// The volume's zone.
         zone: Zone,
         /// The node.
         node: NodeId,
-        /// Where that is.
+        /// The node's zone.
         node_zone: Zone,
     },
     /// See [`Rule::AttachedElsewhere`].
     AttachedElsewhere {
         /// The volume.
         volume: VolumeId,
-        /// The node that has it.
-        holder: NodeId,
-        /// The node that wants it.
+        /// The node to which the volume is attached.
+        attached_node: NodeId,
+        /// The node that requested the attach.
         node: NodeId,
     },
-    /// See [`Rule::NotAttachedHere`].
-    NotAttachedHere {
+    /// See [`Rule::NotAttachedToNode`].
+    NotAttachedToNode {
         /// The volume.
         volume: VolumeId,
         /// The pod's node.
         node: NodeId,
-        /// The first node that has it, if any has.
-        holder: Option<NodeId>,
+        /// The first node to which the volume is attached, if any.
+        attached_node: Option<NodeId>,
     },
-    /// See [`Rule::SinglePodOnly`].
-    SinglePodOnly {
+    /// See [`Rule::ReadWriteOncePodConflict`].
+    ReadWriteOncePodConflict {
         /// The volume.
         volume: VolumeId,
-        /// The pod that uses it.
+        /// The pod that is using the volume.
         user: Name,
-        /// The pod that wants to.
+        /// The pod that requested the mount.
         pod: Name,
     },
     /// See [`Rule::StillMounted`].
     StillMounted {
         /// The volume.
         volume: VolumeId,
-        /// How many pods see it on the nodes that were to let go.
+        /// The number of pods that have it mounted on the nodes being detached.
         pods: u32,
     },
     /// See [`Rule::NotReleased`].
@@ -134,95 +137,25 @@ pub enum Refusal {
     },
 }
 
-impl Rule {
-    /// Every rule, by precedence.
-    pub const ALL: &'static [Rule] = &[
-        Rule::UnknownClass,
-        Rule::InvalidSize,
-        Rule::ClaimExists,
-        Rule::UnknownClaim,
-        Rule::UnknownNode,
-        Rule::UnknownVolume,
-        Rule::ClaimTerminating,
-        Rule::NotProvisioned,
-        Rule::ZoneMismatch,
-        Rule::AttachedElsewhere,
-        Rule::NotAttachedHere,
-        Rule::SinglePodOnly,
-        Rule::StillMounted,
-        Rule::NotReleased,
-    ];
-
-    /// The stable name, for tests, anchors and styles.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Rule::UnknownClass => "unknown-class",
-            Rule::InvalidSize => "invalid-size",
-            Rule::ClaimExists => "claim-exists",
-            Rule::UnknownClaim => "unknown-claim",
-            Rule::UnknownNode => "unknown-node",
-            Rule::UnknownVolume => "unknown-volume",
-            Rule::ClaimTerminating => "claim-terminating",
-            Rule::NotProvisioned => "not-provisioned",
-            Rule::ZoneMismatch => "zone-mismatch",
-            Rule::AttachedElsewhere => "attached-elsewhere",
-            Rule::NotAttachedHere => "not-attached-here",
-            Rule::SinglePodOnly => "single-pod-only",
-            Rule::StillMounted => "still-mounted",
-            Rule::NotReleased => "not-released",
-        }
-    }
-
-    /// Where the rule is written down. Files are those of Kubernetes v1.36.
-    #[must_use]
-    pub const fn source(self) -> Source {
-        let (document, place) = match self {
-            Rule::UnknownClass => ("kubernetes", "PersistentVolumeClaim spec.storageClassName"),
-            Rule::InvalidSize => ("kubernetes", "pkg/apis/core/validation/validation.go, storage request"),
-            Rule::ClaimExists => ("kubernetes API conventions", "409 AlreadyExists"),
-            Rule::UnknownClaim => ("kubernetes", "pkg/scheduler/framework/plugins/volumebinding, PreFilter"),
-            Rule::UnknownNode => ("CSI", "ControllerPublishVolume, NOT_FOUND"),
-            Rule::UnknownVolume => ("kubernetes API conventions", "404 NotFound"),
-            Rule::ClaimTerminating => {
-                ("kubernetes", "pkg/scheduler/framework/plugins/volumebinding, PreFilter")
-            }
-            Rule::NotProvisioned => ("CSI", "volume lifecycle: CREATED comes first"),
-            Rule::ZoneMismatch => ("kubernetes", "PersistentVolume spec.nodeAffinity"),
-            Rule::AttachedElsewhere => ("kubernetes", "pkg/volume/util/util.go, IsMultiAttachAllowed"),
-            Rule::NotAttachedHere => ("CSI", "volume lifecycle: NODE_READY comes before PUBLISHED"),
-            Rule::SinglePodOnly => (
-                "kubernetes",
-                "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go",
-            ),
-            Rule::StillMounted => {
-                ("CSI", "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume")
-            }
-            Rule::NotReleased => ("kubernetes", "Persistent Volumes, Reclaiming, Retain"),
-        };
-        Source { document, place }
-    }
-}
-
-impl Refusal {
-    /// The rule behind it.
+impl Rejection {
+    /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {
-            Refusal::UnknownClass { .. } => Rule::UnknownClass,
-            Refusal::InvalidSize { .. } => Rule::InvalidSize,
-            Refusal::ClaimExists { .. } => Rule::ClaimExists,
-            Refusal::UnknownClaim { .. } => Rule::UnknownClaim,
-            Refusal::UnknownNode { .. } => Rule::UnknownNode,
-            Refusal::UnknownVolume { .. } => Rule::UnknownVolume,
-            Refusal::ClaimTerminating { .. } => Rule::ClaimTerminating,
-            Refusal::NotProvisioned { .. } => Rule::NotProvisioned,
-            Refusal::ZoneMismatch { .. } => Rule::ZoneMismatch,
-            Refusal::AttachedElsewhere { .. } => Rule::AttachedElsewhere,
-            Refusal::NotAttachedHere { .. } => Rule::NotAttachedHere,
-            Refusal::SinglePodOnly { .. } => Rule::SinglePodOnly,
-            Refusal::StillMounted { .. } => Rule::StillMounted,
-            Refusal::NotReleased { .. } => Rule::NotReleased,
+            Rejection::UnknownStorageClass { .. } => Rule::UnknownStorageClass,
+            Rejection::InvalidSize { .. } => Rule::InvalidSize,
+            Rejection::ClaimExists { .. } => Rule::ClaimExists,
+            Rejection::UnknownClaim { .. } => Rule::UnknownClaim,
+            Rejection::UnknownNode { .. } => Rule::UnknownNode,
+            Rejection::UnknownVolume { .. } => Rule::UnknownVolume,
+            Rejection::ClaimTerminating { .. } => Rule::ClaimTerminating,
+            Rejection::NotProvisioned { .. } => Rule::NotProvisioned,
+            Rejection::ZoneMismatch { .. } => Rule::ZoneMismatch,
+            Rejection::AttachedElsewhere { .. } => Rule::AttachedElsewhere,
+            Rejection::NotAttachedToNode { .. } => Rule::NotAttachedToNode,
+            Rejection::ReadWriteOncePodConflict { .. } => Rule::ReadWriteOncePodConflict,
+            Rejection::StillMounted { .. } => Rule::StillMounted,
+            Rejection::NotReleased { .. } => Rule::NotReleased,
         }
     }
 }

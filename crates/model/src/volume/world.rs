@@ -1,199 +1,188 @@
-//! The world: what exists, and how to find it.
+//! The state of the volume model, and lookups of its objects.
 
 use super::command::Command;
-use super::decide::decide;
-use super::event::Event;
-use super::invariants::broken;
-use super::offers::offers;
 use super::persistent::{Volume, VolumeId};
-use super::rule::Refusal;
-use super::terms::{Claim, ClaimId, Class, ClassId, Node};
-use crate::Model;
+use super::rule::Rejection;
+use super::spec::{Claim, ClaimId, ClassId, Node, StorageClass};
 use crate::place::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Classes, nodes, claims and volumes.
+/// The state of the StorageClasses, nodes, PVCs and PVs.
 ///
-/// Claims and volumes that are gone stay in their place, so that an id means one thing for
-/// ever and history can be told. Nothing that a command does looks through all of them.
+/// Deleted PVCs and PVs stay in their lists, so that IDs remain stable and past events can still
+/// refer to them. No command scans all of them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
-    pub(super) classes: Vec<Class>,
+    pub(super) classes: Vec<StorageClass>,
     pub(super) nodes: Vec<Node>,
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<Volume>,
-    /// The last claim of each name, living or not.
-    pub(super) names: BTreeMap<Name, ClaimId>,
-    /// The available volumes, in the order of their making. Each was given free by hand.
-    pub(super) free: Vec<VolumeId>,
+    /// The most recent PVC with each name, whether or not it still exists.
+    pub(super) claims_by_name: BTreeMap<Name, ClaimId>,
+    /// The Available PVs, in creation order. Each was made available by clearing its `claimRef`.
+    pub(super) available: Vec<VolumeId>,
 }
 
-/// Two classes or two nodes with one name.
+/// The error for two StorageClasses or two nodes with the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NameTwice(
-    /// The name.
+pub struct DuplicateName(
+    /// The duplicate name.
     pub Name,
 );
 
 impl World {
-    /// A world in which nothing was asked yet.
+    /// Creates a cluster with no PVCs or PVs.
     ///
     /// # Errors
-    /// When two classes or two nodes have the same name.
+    /// Fails if two StorageClasses or two nodes have the same name.
     pub fn new(
-        classes: impl IntoIterator<Item = Class>,
+        classes: impl IntoIterator<Item = StorageClass>,
         nodes: impl IntoIterator<Item = Node>,
-    ) -> Result<World, NameTwice> {
-        let classes: Vec<Class> = classes.into_iter().collect();
+    ) -> Result<World, DuplicateName> {
+        let classes: Vec<StorageClass> = classes.into_iter().collect();
         let nodes: Vec<Node> = nodes.into_iter().collect();
-        differ(&classes, &nodes)?;
-        Ok(World::of(classes, nodes))
+        check_unique_names(&classes, &nodes)?;
+        Ok(World::new_unchecked(classes, nodes))
     }
 
-    /// A world of classes and nodes whose names are known to differ.
-    pub(super) fn of(classes: Vec<Class>, nodes: Vec<Node>) -> World {
+    /// Creates a cluster from StorageClasses and nodes whose names are known to be unique.
+    pub(super) fn new_unchecked(classes: Vec<StorageClass>, nodes: Vec<Node>) -> World {
         World {
             classes,
             nodes,
             claims: Vec::new(),
             volumes: Vec::new(),
-            names: BTreeMap::new(),
-            free: Vec::new(),
+            claims_by_name: BTreeMap::new(),
+            available: Vec::new(),
         }
     }
 
-    /// The living claim of this name. A claim that is gone has no name any more.
+    /// Returns the existing PVC with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownClaim`].
-    pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Refusal> {
-        let missing = || Refusal::UnknownClaim { claim: Some(name.clone()) };
-        self.living(name).ok_or_else(missing)
+    /// Returns [`Rejection::UnknownClaim`] if there is none, or if it has been removed.
+    pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Rejection> {
+        let missing = || Rejection::UnknownClaim {
+            claim: Some(name.clone()),
+        };
+        self.find_claim(name).ok_or_else(missing)
     }
 
-    /// The node of this name.
+    /// Returns the node with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownNode`].
-    pub fn node_named(&self, name: &Name) -> Result<NodeId, Refusal> {
-        let missing = || Refusal::UnknownNode { node: Some(name.clone()) };
-        self.node_ids().find(|&id| self.nodes[id.index()].name == *name).ok_or_else(missing)
+    /// Returns [`Rejection::UnknownNode`] if there is none.
+    pub fn node_named(&self, name: &Name) -> Result<NodeId, Rejection> {
+        let missing = || Rejection::UnknownNode {
+            node: Some(name.clone()),
+        };
+        self.node_ids()
+            .find(|&id| self.nodes[id.index()].name == *name)
+            .ok_or_else(missing)
     }
 
-    /// The volume that a living claim is bound to.
+    /// Returns the PV to which an existing PVC is bound.
     ///
     /// # Errors
-    /// [`Refusal::UnknownClaim`] and [`Refusal::NotProvisioned`].
-    pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Refusal> {
-        self.bound(claim).map(|id| self.at(id))
+    /// Returns [`Rejection::UnknownClaim`] if the PVC does not exist, and
+    /// [`Rejection::NotProvisioned`] if it is unbound.
+    pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Rejection> {
+        self.bound_volume(claim).map(|id| self.volume_at(id))
     }
 
-    /// The claim, gone or not.
+    /// Returns the PVC with this ID, even if it has been deleted.
     #[must_use]
     pub fn claim(&self, id: ClaimId) -> Option<&Claim> {
         self.claims.get(id.0 as usize)
     }
 
-    /// The volume, gone or not.
+    /// Returns the PV with this ID, even if it has been deleted.
     #[must_use]
     pub fn volume(&self, id: VolumeId) -> Option<&Volume> {
         self.volumes.get(id.0 as usize)
     }
 
-    /// The node.
+    /// Returns the node with this ID.
     #[must_use]
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id.index())
     }
 
-    /// The class.
+    /// Returns the StorageClass with this ID.
     #[must_use]
-    pub fn class(&self, id: ClassId) -> Option<&Class> {
+    pub fn class(&self, id: ClassId) -> Option<&StorageClass> {
         self.classes.get(id.0 as usize)
     }
 
-    /// All nodes, in the order in which they were given.
+    /// Returns the IDs of all nodes, in their configured order.
     pub fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.nodes.len(), NodeId)
     }
 
-    /// All claims, gone ones as well, in the order of their making.
+    /// Returns the IDs of all PVCs in creation order, including deleted ones.
     pub fn claim_ids(&self) -> impl Iterator<Item = ClaimId> + use<> {
         ids(self.claims.len(), ClaimId)
     }
 
-    /// All volumes, deleted ones as well, in the order of their making.
+    /// Returns the IDs of all PVs in creation order, including deleted ones.
     pub fn volume_ids(&self) -> impl Iterator<Item = VolumeId> + use<> {
         ids(self.volumes.len(), VolumeId)
     }
 
-    /// The volumes that exist, in natural order of their names.
+    /// Returns the existing PVs, in natural order of their names.
     pub fn volumes(&self) -> impl Iterator<Item = &Volume> {
         self.volumes.iter().filter(|volume| volume.exists())
     }
 
-    /// The move that shows the claim's volume to the next pod of a node: `web-N`, N being one
-    /// more than the pods on that node, unconfirmed ones included.
+    /// Returns the command that mounts the PVC's volume into the next pod on a node. The pod is
+    /// named `web-N`, where N is one more than the number of pods on that node, including
+    /// unconfirmed ones.
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {
-            let unconfirmed = volume.unconfirmed.iter().filter(|other| other.node == node).count();
-            unconfirmed + volume.at(node).map_or(0, |attachment| attachment.pods.len())
+            let unconfirmed = volume
+                .unconfirmed
+                .iter()
+                .filter(|other| other.node == node)
+                .count();
+            unconfirmed
+                + volume
+                    .attachment_on(node)
+                    .map_or(0, |attachment| attachment.pods.len())
         });
-        Command::Mount { claim, node, pod: Name::numbered("web-", pods + 1) }
+        Command::Mount {
+            claim,
+            node,
+            pod: Name::numbered("web-", pods + 1),
+        }
     }
 
-    /// The living claim's volume.
-    pub(super) fn bound(&self, id: ClaimId) -> Result<VolumeId, Refusal> {
-        self.living_claim(id)?.phase.volume().ok_or(Refusal::NotProvisioned { claim: id })
+    /// Returns the ID of the PV to which an existing PVC is bound.
+    pub(super) fn bound_volume(&self, id: ClaimId) -> Result<VolumeId, Rejection> {
+        self.require_claim(id)?
+            .phase
+            .volume()
+            .ok_or(Rejection::NotProvisioned { claim: id })
     }
 
-    pub(super) fn living(&self, name: &Name) -> Option<ClaimId> {
-        let last = self.names.get(name)?;
-        self.claims[last.0 as usize].phase.lives().then_some(*last)
+    pub(super) fn find_claim(&self, name: &Name) -> Option<ClaimId> {
+        let last = self.claims_by_name.get(name)?;
+        self.claims[last.0 as usize].phase.exists().then_some(*last)
     }
 
-    pub(super) fn living_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
+    pub(super) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
         match self.claim(id) {
-            Some(claim) if claim.phase.lives() => Ok(claim),
-            gone => Err(Refusal::UnknownClaim { claim: gone.map(|claim| claim.spec.name.clone()) }),
+            Some(claim) if claim.phase.exists() => Ok(claim),
+            deleted => Err(Rejection::UnknownClaim {
+                claim: deleted.map(|claim| claim.spec.name.clone()),
+            }),
         }
     }
 
-    /// A volume that this world minted itself.
-    pub(super) fn at(&self, id: VolumeId) -> &Volume {
+    /// Returns a PV whose ID is known to come from this cluster.
+    pub(super) fn volume_at(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.0 as usize]
-    }
-}
-
-impl Model for World {
-    type Command = Command;
-    type Event = Event;
-    type Refusal = Refusal;
-
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        decide(self, command)
-    }
-
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let events = decide(self, command)?;
-        for event in &events {
-            self.evolve(event);
-        }
-        Ok(events)
-    }
-
-    fn offers(&self) -> Vec<Command> {
-        offers(self)
-    }
-
-    fn broken(&self) -> Option<&'static str> {
-        broken(self)
-    }
-
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule().as_str()
     }
 }
 
@@ -201,17 +190,20 @@ fn ids<T>(count: usize, id: fn(u32) -> T) -> impl Iterator<Item = T> + use<T> {
     (0..count as u32).map(id)
 }
 
-/// Whether no two classes and no two nodes have one name.
-pub(super) fn differ(classes: &[Class], nodes: &[Node]) -> Result<(), NameTwice> {
-    unique(classes.iter().map(|class| &class.name))?;
-    unique(nodes.iter().map(|node| &node.name))
+/// Checks that the names of the StorageClasses and of the nodes are unique.
+pub(super) fn check_unique_names(
+    classes: &[StorageClass],
+    nodes: &[Node],
+) -> Result<(), DuplicateName> {
+    check_unique(classes.iter().map(|class| &class.name))?;
+    check_unique(nodes.iter().map(|node| &node.name))
 }
 
-/// Compares each with those before it, once in a world's life.
-fn unique<'a>(names: impl Iterator<Item = &'a Name> + Clone) -> Result<(), NameTwice> {
-    for (at, name) in names.clone().enumerate() {
-        if names.clone().take(at).any(|other| other == name) {
-            return Err(NameTwice(name.clone()));
+/// Checks for duplicate names. Quadratic time is fine, because this runs once per cluster.
+fn check_unique<'a>(names: impl Iterator<Item = &'a Name> + Clone) -> Result<(), DuplicateName> {
+    for (index, name) in names.clone().enumerate() {
+        if names.clone().take(index).any(|other| other == name) {
+            return Err(DuplicateName(name.clone()));
         }
     }
     Ok(())

@@ -1,6 +1,6 @@
 title:
-  ja: "already-mounted を飛ばすと: 二度目のバインドは、一度目の上に重なる"
-  en: "Past already-mounted: a second bind lies over the first"
+  ja: already-mounted を無視すると、2 回目のバインドマウントが 1 回目に重なる
+  en: 'Bypassing already-mounted: a second bind mount is stacked on the first'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

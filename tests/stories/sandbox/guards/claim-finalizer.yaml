@@ -1,6 +1,6 @@
 title:
-  ja: "claim-finalizer を飛ばすと: ファイナライザのないクレームを消すと、ファイルが消える"
-  en: "Past claim-finalizer: without the finalizer, deleting the claim is the end of the files"
+  ja: claim-finalizer を無視すると、クレームの削除でファイルが失われる
+  en: 'Bypassing claim-finalizer: deleting the claim deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "finalizer-before-unmount を飛ばすと: 外す前に手放すと、片付けがファイルまで消す"
-  en: "Past finalizer-before-unmount: finalizers cleared before the unmount: the clean-up takes the files"
+  ja: finalizer-before-unmount を無視すると、クリーンアップでファイルが削除される
+  en: 'Bypassing finalizer-before-unmount: the cleanup deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "mount-before-ownership を飛ばすと: まだ誰のものでもないサンドボックスに、利用者のファイルが見える"
-  en: "Past mount-before-ownership: a sandbox that is nobody's yet sees a tenant's files"
+  ja: mount-before-ownership を無視すると、未割り当てのサンドボックスからテナントのファイルが見える
+  en: 'Bypassing mount-before-ownership: an unclaimed sandbox can read a tenant''s files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "mount-on-root を飛ばすと: emptyDir に重ねると見えず、.ready もボリュームに落ちる"
-  en: "Past mount-on-root: over the emptyDir the volume is not seen, and .ready falls into it"
+  ja: mount-on-root を無視すると、ボリュームは見えず、.ready もボリュームに書かれる
+  en: 'Bypassing mount-on-root: the volume is not visible, and .ready is written into it'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "mount-point-outside を飛ばすと: エージェントの置いたリンクが、マウントをノードの別の場所へ導く"
-  en: "Past mount-point-outside: a link of the agent's leads the mount away on the node"
+  ja: mount-point-outside を無視すると、エージェントのシンボリックリンクでマウント先がノードの別の場所になる
+  en: 'Bypassing mount-point-outside: an agent''s symlink redirects the mount on the node'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "node-not-fenced を飛ばすと: 死んだとみなしたノードが戻り、片付けてしまう"
-  en: "Past node-not-fenced: a node that comes back cleans up what was given up for dead"
+  ja: node-not-fenced を無視すると、停止したとみなしたノードが復帰してファイルを削除する
+  en: 'Bypassing node-not-fenced: a node that was presumed down returns and deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

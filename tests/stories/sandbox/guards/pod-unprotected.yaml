@@ -1,6 +1,6 @@
 title:
-  ja: "pod-unprotected を飛ばすと: 消える途中の Pod につないだボリュームは、道連れになる"
-  en: "Past pod-unprotected: a volume bound into a pod that is to go goes with it"
+  ja: pod-unprotected を無視すると、終了中の Pod にバインドしたボリュームの内容も削除される
+  en: 'Bypassing pod-unprotected: a volume bound into a terminating pod is wiped with it'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "ready-on-volume を飛ばすと: ボリュームの中の .ready は、次のセッションにも残る"
-  en: "Past ready-on-volume: .ready in the volume is there for the next session"
+  ja: ready-on-volume を無視すると、ボリューム内の .ready が次のセッションにも残る
+  en: 'Bypassing ready-on-volume: a stale .ready remains for the next session'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: "signal-before-mount を飛ばすと: 早く起きたエージェントは emptyDir で働く"
-  en: "Past signal-before-mount: an agent that wakes too early works in the emptyDir"
+  ja: signal-before-mount を無視すると、エージェントが早く動き出して emptyDir に書き込む
+  en: 'Bypassing signal-before-mount: the agent starts too early and writes to the emptyDir'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

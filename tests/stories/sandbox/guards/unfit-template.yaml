@@ -1,6 +1,6 @@
 title:
-  ja: "unfit-template を飛ばすと: 伝播がないと、エージェントはボリュームの横で働く"
-  en: "Past unfit-template: without propagation the agent works beside its volume"
+  ja: unfit-template を無視すると、マウント伝播がなく、エージェントはボリュームの外に書き込む
+  en: 'Bypassing unfit-template: without propagation, the agent writes outside its volume'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

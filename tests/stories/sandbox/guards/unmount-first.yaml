@@ -1,6 +1,6 @@
 title:
-  ja: "unmount-first を飛ばすと: ノードを空けると、つながったままのファイルが消える"
-  en: "Past unmount-first: a drained node takes the files of what is bound on it"
+  ja: unmount-first を無視すると、ノードの drain でバインド中のボリュームのファイルが削除される
+  en: 'Bypassing unmount-first: draining a node deletes the files of its bound volumes'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

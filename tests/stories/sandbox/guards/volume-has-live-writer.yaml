@@ -1,6 +1,6 @@
 title:
-  ja: "volume-has-live-writer を飛ばすと: 二つの Pod が同じボリュームに書くのを、ほかに止めるものはない"
-  en: "Past volume-has-live-writer: nothing else keeps two pods from one volume"
+  ja: volume-has-live-writer を無視すると、2 つの Pod が同じボリュームに書き込む
+  en: 'Bypassing volume-has-live-writer: two pods write to one volume'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

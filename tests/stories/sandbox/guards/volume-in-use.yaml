@@ -1,6 +1,6 @@
 title:
-  ja: "volume-in-use を飛ばすと: 誰も名指ししないボリュームを、Kubernetes は守らない"
-  en: "Past volume-in-use: nothing in Kubernetes protects a volume that no pod names"
+  ja: volume-in-use を無視すると、どの Pod も参照しないボリュームは Kubernetes に保護されない
+  en: 'Bypassing volume-in-use: Kubernetes does not protect a volume that no pod references'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,4 +1,4 @@
-// A book as its author has it: nothing here knows of Tsunagu.
+// An ordinary VitePress configuration with nothing specific to Tsunagu.
 export default {
   lang: 'ja',
   title: '保存の本',

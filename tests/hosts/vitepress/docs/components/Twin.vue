@@ -1,57 +1,58 @@
 <script setup>
-// The two cards of the lesson, written small in Vue: what a press costs there is the measure of tests/bench.mjs.
+// A minimal Vue version of the lesson's two node cards. tests/bench.mjs uses it as the baseline for
+// click latency.
 import { computed, reactive } from 'vue'
 
 const nodes = ['node-a', 'node-b']
-const world = reactive({ attached: null, pods: {}, outcome: 'ok', log: ['pv-1 を作った'] })
+const state = reactive({ attached: null, pods: {}, outcome: 'ok', log: ['pv-1 を作った'] })
 
 const badge = computed(() => {
-  const seen = Object.values(world.pods).flat().length
-  return `pv-1 ・ ${world.attached ?? '未接続'} ・ ${seen} 個から見えている`
+  const podCount = Object.values(state.pods).flat().length
+  return `pv-1 ・ ${state.attached ?? '未接続'} ・ ${podCount} 個から見えている`
 })
 const verdict = computed(() =>
-  world.outcome === 'ok'
-    ? world.attached
-      ? `pv-1 は ${world.attached} に繋がっている`
+  state.outcome === 'ok'
+    ? state.attached
+      ? `pv-1 は ${state.attached} に繋がっている`
       : 'pv-1 はどのノードにも繋がっていない'
-    : world.log[0],
+    : state.log[0],
 )
 
-function say(outcome, text) {
-  world.outcome = outcome
-  world.log = [text, ...world.log].slice(0, 50)
+function report(outcome, text) {
+  state.outcome = outcome
+  state.log = [text, ...state.log].slice(0, 50)
 }
 function attach(node) {
-  if (world.attached && world.attached !== node)
-    return say('attached-elsewhere', `${node} には繋げない。pv-1 は ${world.attached} にある`)
-  world.attached = node
-  say('ok', `pv-1 を ${node} に繋いだ`)
+  if (state.attached && state.attached !== node)
+    return report('attached-elsewhere', `${node} には繋げない。pv-1 は ${state.attached} にある`)
+  state.attached = node
+  report('ok', `pv-1 を ${node} に繋いだ`)
 }
 function mount(node) {
-  if (world.attached !== node) return say('not-attached-here', `${node} には繋がっていない`)
-  const pods = (world.pods[node] ??= [])
+  if (state.attached !== node) return report('not-attached-here', `${node} には繋がっていない`)
+  const pods = (state.pods[node] ??= [])
   pods.push(`web-${pods.length + 1}`)
-  say('ok', `${pods.at(-1)} に見せた`)
+  report('ok', `${pods.at(-1)} に見せた`)
 }
 function unmountAll() {
-  world.pods = {}
-  say('ok', 'すべて見えなくした')
+  state.pods = {}
+  report('ok', 'すべて見えなくした')
 }
 function detach() {
-  if (Object.values(world.pods).flat().length) return say('still-mounted', 'まだ見ている Pod がある')
-  world.attached = null
-  say('ok', 'ノードから外した')
+  if (Object.values(state.pods).flat().length) return report('still-mounted', 'まだ見ている Pod がある')
+  state.attached = null
+  report('ok', 'ノードから外した')
 }
 </script>
 
 <template>
-  <div class="twin" data-lesson="twin" :data-outcome="world.outcome">
+  <div class="twin" data-lesson="twin" :data-outcome="state.outcome">
     <p data-role="badge">{{ badge }}</p>
     <div class="cards">
-      <section v-for="node in nodes" :key="node" :data-node="node" :data-attached="world.attached === node">
+      <section v-for="node in nodes" :key="node" :data-node="node" :data-attached="state.attached === node">
         <h3>{{ node }}</h3>
-        <p>{{ world.attached === node ? 'pv-1 が繋がっている' : '繋がっていない' }}</p>
-        <ul><li v-for="pod in world.pods[node] ?? []" :key="pod" :data-pod="pod">{{ pod }}</li></ul>
+        <p>{{ state.attached === node ? 'pv-1 が繋がっている' : '繋がっていない' }}</p>
+        <ul><li v-for="pod in state.pods[node] ?? []" :key="pod" :data-pod="pod">{{ pod }}</li></ul>
         <button data-action="attach" @click="attach(node)">繋ぐ</button>
         <button data-action="mount" @click="mount(node)">Pod に見せる</button>
       </section>
@@ -59,7 +60,7 @@ function detach() {
     <button data-action="unmount-all" @click="unmountAll">すべて見えなくする</button>
     <button data-action="detach" @click="detach">ノードから外す</button>
     <p data-role="verdict" role="status">{{ verdict }}</p>
-    <ul data-role="log"><li v-for="(line, at) in world.log" :key="world.log.length - at">{{ line }}</li></ul>
+    <ul data-role="log"><li v-for="(line, index) in state.log" :key="state.log.length - index">{{ line }}</li></ul>
   </div>
 </template>
 

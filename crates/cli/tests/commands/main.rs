@@ -1,0 +1,141 @@
+//! Tests the output streams and the exit code of each command.
+// A failure to start the binary should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+mod readme;
+mod support;
+
+use serde_json::{Value, json};
+use std::io::Write;
+use std::process::{Output, Stdio};
+use support::{cli, code, err, out, run_with_stdin};
+
+const MISSING_PVC: &str = "persistentvolumeclaim \"uploads\" not found\n";
+
+fn run(args: &[&str]) -> Output {
+    cli(args).output().unwrap()
+}
+
+fn as_json(output: &Output) -> Value {
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+#[test]
+fn completions_cover_every_command_in_every_shell() {
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let output = run(&["completions", shell]);
+        assert_eq!((code(&output), err(&output)), (0, ""), "{shell}");
+        for word in ["why", "what-if", "watch", "completions", "json"] {
+            assert!(
+                out(&output).contains(word),
+                "{shell} completions lack {word}"
+            );
+        }
+    }
+}
+
+#[test]
+fn help_goes_to_stdout_and_usage_errors_to_stderr() {
+    for args in [
+        &["--help"][..],
+        &["help", "why"],
+        &["what-if", "--help"],
+        &["watch", "-h"],
+    ] {
+        let output = run(args);
+        assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
+        assert!(
+            out(&output).contains("Examples:\n  tsunagu "),
+            "{args:?}: {}",
+            out(&output)
+        );
+    }
+    for args in [
+        &[][..],
+        &["what-if"],
+        &["watch", "a", "b"],
+        &["nothing"],
+        &["run", "-"],
+        &["why", "--lang", "de"],
+    ] {
+        let output = run(args);
+        assert_eq!((code(&output), out(&output)), (2, ""), "{args:?}");
+        assert!(!err(&output).is_empty(), "{args:?}");
+    }
+}
+
+/// Tests have no terminal, so `CLICOLOR_FORCE` stands in for one. `NO_COLOR` overrides it.
+#[test]
+fn color_needs_a_terminal_and_honors_no_color() {
+    let is_colored = |variables: &[(&str, &str)]| {
+        let output = run_with_stdin(
+            cli(&["why", "-"]).envs(variables.iter().copied()),
+            MISSING_PVC,
+        );
+        out(&output).contains('\u{1b}')
+    };
+    assert!(!is_colored(&[]));
+    assert!(is_colored(&[("CLICOLOR_FORCE", "1")]));
+    assert!(!is_colored(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
+}
+
+/// Standard output is closed before the input is sent, so the first write always fails.
+#[test]
+fn broken_pipe_is_not_an_error() {
+    for (command, input, exit_code) in [("why", MISSING_PVC, 0), ("why", "good morning\n", 1)] {
+        let mut child = cli(&[command, "-"])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
+        drop(child.stdout.take());
+        child
+            .stdin
+            .take()
+            .unwrap()
+            .write_all(input.as_bytes())
+            .unwrap();
+        let output = child.wait_with_output().unwrap();
+        assert_eq!((code(&output), err(&output)), (exit_code, ""), "{command}");
+    }
+}
+
+/// A write error is reported, so that lost output does not look like success.
+#[cfg(target_os = "linux")]
+#[test]
+fn full_disk_is_an_error() {
+    let full = std::fs::OpenOptions::new()
+        .write(true)
+        .open("/dev/full")
+        .unwrap();
+    let output = cli(&["completions", "bash"])
+        .stdout(full)
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap()
+        .wait_with_output()
+        .unwrap();
+    assert_eq!(code(&output), 2);
+    assert!(
+        err(&output).starts_with("error: cannot write to standard output: "),
+        "{}",
+        err(&output)
+    );
+}
+
+#[test]
+fn why_exit_code_reflects_whether_input_was_diagnosed() {
+    let output = run_with_stdin(&mut cli(&["why", "-", "--json"]), MISSING_PVC);
+    let diagnosis = &as_json(&output)["answers"][0];
+    assert_eq!(
+        (code(&output), &diagnosis["ends"], &diagnosis["cause"]),
+        (0, &json!("never"), &json!("claim-missing"))
+    );
+    assert_eq!(diagnosis["because"][0]["lines"], json!([[1, 1]]));
+    assert_eq!(
+        code(&run_with_stdin(&mut cli(&["why", "-"]), "good morning\n")),
+        1
+    );
+    assert_eq!(code(&run(&["why", "no-such-file.txt"])), 2);
+}

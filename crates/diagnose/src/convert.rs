@@ -1,0 +1,234 @@
+//! Converts the observed state into a cluster that the model can simulate.
+//!
+//! A question is about a few pods in a cluster that may have thousands. Only the [`Slice`] that
+//! they depend on is simulated. The rest counts only as load on the nodes.
+
+mod index;
+mod objects;
+mod placement;
+mod replacement;
+mod workloads;
+
+pub(crate) use index::{Index, Slice};
+pub(crate) use objects::{affinity, is_accessible, name, namespace};
+pub(crate) use placement::AffinityScope;
+pub(crate) use workloads::{key as workload_key, ordinal};
+
+use objects::{NOW, driver_name, model_time};
+use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
+use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
+use tsunagu_model::cluster::{
+    ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+
+/// Converts the whole observed state for the model. Returns `None` if a name is empty.
+pub(crate) fn snapshot(observed: &ObservedState) -> Option<ClusterSnapshot> {
+    let slice = Slice {
+        pods: observed.pods.iter().collect(),
+        claims: observed.claims.iter().collect(),
+        volumes: observed.volumes.iter().collect(),
+        nodes: observed.nodes.iter().collect(),
+        ..Slice::default()
+    };
+    Index::new(observed).snapshot(&slice)
+}
+
+impl<'s> Index<'s> {
+    /// Converts a slice for the model. Returns `None` if a name is empty.
+    pub(crate) fn snapshot(&self, slice: &Slice<'s>) -> Option<ClusterSnapshot> {
+        let mut snapshot = ClusterSnapshot::empty_at(NOW);
+        self.storage(slice, &mut snapshot)?;
+        let owners = workloads::add(self, slice, &mut snapshot.workloads)?;
+        for (pod, owner) in slice.pods.iter().zip(owners) {
+            let node_ready = pod
+                .node_name()
+                .and_then(|node| self.observed.nodes.get("", node))
+                .is_some_and(observed::Node::ready);
+            snapshot.pods.push(Pod {
+                owner,
+                ..objects::pod(pod, self.spec(pod)?, node_ready)?
+            });
+        }
+        for attachment in slice
+            .volumes
+            .iter()
+            .flat_map(|volume| self.attachments(&volume.meta.name))
+        {
+            let converted = self.attachment(attachment, &snapshot)?;
+            snapshot.attachments.push(converted);
+        }
+        snapshot.nodes = self.nodes(slice, &snapshot);
+        snapshot.quotas = self.quotas(&snapshot);
+        let pod_nodes = snapshot
+            .pods
+            .iter()
+            .filter_map(|pod| Some(&pod.node.as_ref()?.0));
+        for node in pod_nodes.chain(
+            snapshot
+                .attachments
+                .iter()
+                .map(|attachment| &attachment.node),
+        ) {
+            if !snapshot.nodes.iter().any(|known| known.spec.name == *node) {
+                snapshot
+                    .nodes
+                    .push(Node::removed(node.clone(), NOW - Millis::secs(1)));
+            }
+        }
+        Some(snapshot)
+    }
+
+    /// Converts the drivers, StorageClasses, PVs and PVCs.
+    fn storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
+        self.driver(tsunagu_kubectl::placeholder::DRIVER, snapshot)?;
+        for volume in &slice.volumes {
+            // A complete manifest without `csi` describes NFS, a local volume or similar, which is
+            // not attached.
+            let non_csi =
+                volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
+            let driver = text(&volume.driver).unwrap_or(if non_csi {
+                NO_CSI
+            } else {
+                tsunagu_kubectl::placeholder::DRIVER
+            });
+            let driver = self.driver(driver, snapshot)?;
+            snapshot.volumes.push(objects::volume(volume, driver)?);
+        }
+        for class in self.observed.classes.iter() {
+            if let Some(converted) = objects::class(class) {
+                self.driver(text(&class.provisioner)?, snapshot);
+                snapshot.classes.push(converted);
+            }
+        }
+        for claim in &slice.claims {
+            let volume = self
+                .volume_of(claim)
+                .and_then(|volume| name(&volume.meta.name));
+            let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
+            let owned_by_job = claim.is_owned_by_job();
+            let owners = self.owning_pods(claim);
+            let is_owner = |pod: &&&observed::Pod| {
+                owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
+                    && (!owned_by_job || self.observed.last_attempt(pod).is_some())
+            };
+            if !owners.is_empty()
+                && let Some(pod) = slice.pods.iter().find(is_owner)
+            {
+                converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
+            }
+        }
+        // Add the PVCs that only their PV names.
+        for volume in snapshot
+            .volumes
+            .iter()
+            .filter(|volume| volume.phase == VolumePhase::Bound)
+        {
+            let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else {
+                continue;
+            };
+            if !snapshot
+                .claims
+                .iter()
+                .any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
+            {
+                snapshot
+                    .claims
+                    .push(Claim::bound(namespace, name, volume.spec.name.clone()));
+            }
+        }
+        Some(())
+    }
+
+    /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
+    /// support every request.
+    fn driver(&self, text: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
+        let name = driver_name(text)?;
+        if !snapshot.drivers.iter().any(|known| known.name == name) {
+            snapshot.drivers.push(CsiDriver {
+                attach_required: self
+                    .observed
+                    .drivers
+                    .get("", text)
+                    .and_then(|driver| driver.attach_required)
+                    .unwrap_or(text != NO_CSI),
+                has_provisioner: text != NO_PROVISIONER,
+                multi_node: MultiNodeSupport::Always,
+                topology_key: None,
+                ..CsiDriver::disk(name.clone())
+            });
+        }
+        Some(name)
+    }
+
+    fn attachment(
+        &self,
+        observed: &observed::Attachment,
+        snapshot: &ClusterSnapshot,
+    ) -> Option<Attachment> {
+        let (volume, node) = (name(text(&observed.volume)?)?, name(text(&observed.node)?)?);
+        let mut converted = match &observed.meta.deleted {
+            Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
+            None if observed.is_attached() => Attachment::attached(volume, node),
+            None => {
+                Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp))
+            }
+        };
+        // The API may show a single-node volume as attached to two nodes, but it really is attached
+        // to only one.
+        if snapshot
+            .attachments
+            .iter()
+            .any(|other| other.volume == converted.volume && other.attached)
+        {
+            converted.attached_in_backend = Some(false);
+        }
+        converted.detach_requested_at = unneeded_since(
+            snapshot,
+            &converted,
+            self.released(observed).map(model_time),
+        );
+        Some(converted)
+    }
+}
+
+/// The driver name for volumes without a CSI driver.
+const NO_CSI: &str = "in-tree";
+
+/// Returns the time since which no pod has needed a volume on a node, based on a pod that is being
+/// deleted there or whose deletion was observed.
+fn unneeded_since(
+    snapshot: &ClusterSnapshot,
+    attachment: &Attachment,
+    released: Option<Millis>,
+) -> Option<Millis> {
+    let claim = snapshot
+        .claims
+        .iter()
+        .find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
+    let uses = |pod: &&Pod| {
+        let on_node = pod
+            .node
+            .as_ref()
+            .is_some_and(|(node, _)| *node == attachment.node);
+        on_node
+            && pod.spec.namespace == claim.spec.namespace
+            && pod.spec.claims.contains(&claim.spec.name)
+    };
+    let wants = |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
+    let mut pods = snapshot.pods.iter().filter(uses);
+    match pods.clone().any(wants) {
+        true => None,
+        false => pods
+            .next()
+            .and_then(|pod| pod.deletion_requested_at)
+            .or(released),
+    }
+}
+
+pub(crate) fn pod_id(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
+    forecast
+        .world()
+        .pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
+}

@@ -1,0 +1,358 @@
+//! Indexes the references between observed objects, and finds the part of the cluster that some
+//! pods depend on.
+
+use super::workloads::key;
+use std::collections::{HashMap, HashSet};
+use std::ptr;
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Kind, Node, Observation, ObservedState, Pod, Volume, VolumeStatus, When,
+    Workload, WorkloadKey, text,
+};
+
+/// The observed state, with reverse lookups for its references.
+pub(crate) struct Index<'s> {
+    pub(crate) observed: &'s ObservedState,
+    /// The pods that mount each PVC, by PVC name.
+    consumers: HashMap<&'s str, Vec<&'s Pod>>,
+    replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
+    /// The PVCs that can be garbage-collected when a pod is deleted, each with those pods.
+    pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
+    /// The VolumeAttachments, by PV name.
+    attachments: HashMap<&'s str, Vec<&'s Attachment>>,
+    /// The pods that have not terminated, by node.
+    pods_on: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
+    newest_sets: HashMap<(&'s str, &'s str), &'s Workload>,
+    /// How many volumes are attached, by node and driver.
+    attached: HashMap<(&'s str, &'s str), u32>,
+    /// When an event last reported each node as NotReady.
+    pub(super) not_ready_since: HashMap<&'s str, When>,
+}
+
+/// The part of a cluster that is simulated.
+#[derive(Default)]
+pub(crate) struct Slice<'s> {
+    pub(crate) pods: Vec<&'s Pod>,
+    pub(crate) claims: Vec<&'s Claim>,
+    pub(crate) volumes: Vec<&'s Volume>,
+    pub(crate) nodes: Vec<&'s Node>,
+    /// The workload that is being scaled, which may have no pods yet.
+    pub(crate) scaled: Option<&'s Workload>,
+}
+
+impl Slice<'_> {
+    /// Returns a predicate for whether a pod of the same observed state is in the slice.
+    pub(crate) fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
+        let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
+        move |pod| pods.contains(&ptr::from_ref(pod))
+    }
+}
+
+impl<'s> Index<'s> {
+    pub(crate) fn new(observed: &'s ObservedState) -> Index<'s> {
+        let mut index = Index {
+            observed,
+            consumers: HashMap::new(),
+            replicas: HashMap::new(),
+            owned_claims: owned_claims(observed),
+            attachments: HashMap::new(),
+            newest_sets: HashMap::new(),
+            attached: HashMap::new(),
+            pods_on: HashMap::new(),
+            not_ready_since: HashMap::new(),
+        };
+        for pod in observed.pods.iter() {
+            pod.claim_names()
+                .for_each(|claim| index.consumers.entry(claim).or_default().push(pod));
+            if let Some(key) = key(pod).filter(|_| !pod.finished()) {
+                index.replicas.entry(key).or_default().push(pod);
+            }
+            if let Some(node) = pod.node_name().filter(|_| !pod.finished()) {
+                index.pods_on.entry(node).or_default().push(pod);
+            }
+        }
+        for set in observed
+            .replica_sets
+            .iter()
+            .filter(|set| set.revision.is_some())
+        {
+            if let Some(deployment) = set.deployment() {
+                let newest = index
+                    .newest_sets
+                    .entry((&set.meta.namespace, deployment))
+                    .or_insert(set);
+                *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
+            }
+        }
+        for claim in observed.claims.iter() {
+            let names = claim.used_by.iter().flat_map(|consumers| &consumers.value);
+            let consumers = names.filter_map(|name| observed.pods.get(&claim.meta.namespace, name));
+            for pod in consumers.filter(|pod| !pod.mounts(&claim.meta.name)) {
+                index
+                    .consumers
+                    .entry(&claim.meta.name)
+                    .or_default()
+                    .push(pod);
+            }
+        }
+        for attachment in observed.attachments.iter() {
+            if let Some(volume) = text(&attachment.volume) {
+                index
+                    .attachments
+                    .entry(volume)
+                    .or_default()
+                    .push(attachment);
+            }
+            if let Some(key) = text(&attachment.node).zip(text(&attachment.driver)) {
+                *index.attached.entry(key).or_default() += 1;
+            }
+        }
+        for event in observed
+            .events
+            .iter()
+            .filter(|event| event.message.kind == MessageKind::NodeNotReady)
+        {
+            if let Some(node) = observed
+                .pods
+                .get(&event.namespace, &event.name)
+                .and_then(Pod::node_name)
+            {
+                let last = index.not_ready_since.entry(node).or_insert(event.last_seen);
+                *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.min_age_secs);
+            }
+        }
+        index
+    }
+
+    /// Returns the pods that mount a PVC. An unknown namespace matches any namespace.
+    pub(crate) fn consumers<'a>(
+        &'a self,
+        namespace: &'a str,
+        claim: &str,
+    ) -> impl Iterator<Item = &'s Pod> + use<'a, 's> {
+        let pods = self.consumers.get(claim).into_iter().flatten().copied();
+        pods.filter(move |pod| {
+            namespace.is_empty() || pod.meta.namespace.is_empty() || pod.meta.namespace == namespace
+        })
+    }
+
+    /// Returns the pods on a node that have not terminated.
+    pub(crate) fn pods_on(&self, node: &str) -> &[&'s Pod] {
+        self.pods_on.get(node).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether a pod's requests fit next to the other pods on a node. True if the capacity is
+    /// unknown.
+    pub(crate) fn has_room(&self, node: &Node, pod: &Pod) -> bool {
+        let Some(mut free) = node.allocatable.clone() else {
+            return true;
+        };
+        self.pods_on(&node.meta.name)
+            .iter()
+            .for_each(|other| free.subtract(&other.constraints.scheduling.requests));
+        pod.constraints
+            .scheduling
+            .requests
+            .iter()
+            .all(|(name, amount)| amount <= free.amount(name))
+    }
+
+    /// Returns the ReplicaSet of a Deployment's latest revision, or `None` for other kinds.
+    pub(crate) fn newest_set(
+        &self,
+        (kind, namespace, name): WorkloadKey<'_>,
+    ) -> Option<&'s Workload> {
+        self.newest_sets
+            .get(&(namespace, name))
+            .copied()
+            .filter(|_| kind == Kind::Deployment)
+    }
+
+    /// Returns the PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive
+    /// its pods.
+    fn claims_for(
+        &self,
+        workload: &'s Workload,
+    ) -> impl Iterator<Item = (&'s str, &'s str)> + use<'s> {
+        let namespace = workload.meta.namespace.as_str();
+        let candidates = (!workload.claim_templates.is_empty())
+            .then(|| self.observed.claims.in_namespace(namespace));
+        let own = candidates
+            .into_iter()
+            .flatten()
+            .map(Claim::name)
+            .filter(|name| workload.creates_claim(name));
+        workload
+            .template
+            .claim_names()
+            .chain(own)
+            .map(move |name| (namespace, name))
+    }
+
+    /// Returns how many volumes of a driver are attached to a node.
+    pub(crate) fn attached(&self, node: &str, driver: &str) -> u32 {
+        self.attached.get(&(node, driver)).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn replicas(&self, key: WorkloadKey<'s>) -> &[&'s Pod] {
+        self.replicas.get(&key).map_or(&[], Vec::as_slice)
+    }
+
+    pub(crate) fn attachments(&self, volume: &str) -> &[&'s Attachment] {
+        self.attachments.get(volume).map_or(&[], Vec::as_slice)
+    }
+
+    pub(crate) fn volume_of(&self, claim: &Claim) -> Option<&'s Volume> {
+        self.observed.volumes.get("", text(&claim.volume)?)
+    }
+
+    /// Returns the pods whose deletion can get a PVC garbage-collected.
+    pub(crate) fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
+        self.owned_claims
+            .iter()
+            .find(|(owned, _)| ptr::eq(*owned, claim))
+            .map_or(&[], |(_, pods)| pods)
+    }
+
+    /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
+    pub(crate) fn released(&self, attachment: &Attachment) -> Option<When> {
+        self.observed
+            .released
+            .get(&(
+                text(&attachment.volume)?.into(),
+                text(&attachment.node)?.into(),
+            ))
+            .copied()
+    }
+
+    /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
+    /// with them, their storage, and all nodes.
+    pub(crate) fn slice(
+        &self,
+        mut wanted: Vec<&'s Pod>,
+        scaled: Option<&'s Workload>,
+    ) -> Slice<'s> {
+        let mut slice = Slice {
+            nodes: self.observed.nodes.iter().collect(),
+            scaled,
+            ..Slice::default()
+        };
+        let mut names: Vec<(&str, &str)> = Vec::new();
+        if let Some(workload) = scaled {
+            wanted.extend(self.replicas(workload.key()));
+            names.extend(self.claims_for(workload));
+        }
+        let (mut pods, mut claims, mut workloads) =
+            (HashSet::new(), HashSet::new(), HashSet::new());
+        while !wanted.is_empty() || !names.is_empty() {
+            for pod in std::mem::take(&mut wanted)
+                .into_iter()
+                .filter(|pod| pods.insert(ptr::from_ref(*pod)))
+            {
+                slice.pods.push(pod);
+                names.extend(
+                    pod.claim_names()
+                        .map(|name| (pod.meta.namespace.as_str(), name)),
+                );
+                if let Some(key) = key(pod).filter(|key| workloads.insert(*key)) {
+                    wanted.extend(self.replicas(key));
+                    let templates = self
+                        .newest_set(key)
+                        .into_iter()
+                        .chain(self.observed.controller_of(pod));
+                    names.extend(templates.flat_map(|workload| self.claims_for(workload)));
+                } else if let Some(owner) = self.observed.controller_of(pod) {
+                    names.extend(
+                        owner
+                            .template
+                            .claim_names()
+                            .map(|name| (pod.meta.namespace.as_str(), name)),
+                    );
+                }
+            }
+            let found = names
+                .drain(..)
+                .filter_map(|(namespace, name)| self.observed.claims.get(namespace, name));
+            for claim in found.filter(|claim| claims.insert(ptr::from_ref(*claim))) {
+                slice.claims.push(claim);
+                // A terminated pod still blocks the deletion of a PVC.
+                let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
+                wanted.extend(
+                    consumers.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()),
+                );
+            }
+        }
+        // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
+        for &(claim, ref owners) in &self.owned_claims {
+            if owners.iter().any(|pod| pods.contains(&ptr::from_ref(*pod)))
+                && claims.insert(ptr::from_ref(claim))
+            {
+                slice.claims.push(claim);
+            }
+        }
+        slice.volumes.extend(
+            slice
+                .claims
+                .iter()
+                .filter_map(|claim| self.volume_of(claim)),
+        );
+        if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
+            slice.volumes.extend(
+                self.observed
+                    .volumes
+                    .iter()
+                    .filter(|volume| volume.status.is(VolumeStatus::Available)),
+            );
+        }
+        let mut volumes = HashSet::new();
+        slice
+            .volumes
+            .retain(|volume| volumes.insert(&volume.meta.name));
+        slice
+    }
+}
+
+/// Returns the PVCs that belong to a pod, or to a Job that is deleted after failing, each with that
+/// pod or the Job's pods.
+fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
+    let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
+    let mut by_ephemeral_claim = HashMap::new();
+    for pod in observed.pods.iter() {
+        let namespace = pod.meta.namespace.as_str();
+        by_ephemeral_claim.extend(
+            pod.ephemeral
+                .iter()
+                .map(|claim| ((namespace, claim.as_str()), pod)),
+        );
+        let job = observed
+            .controller_of(pod)
+            .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
+        if let Some(job) = job.filter(|_| !pod.finished()) {
+            by_job
+                .entry((namespace, &job.meta.name))
+                .or_default()
+                .push(pod);
+        }
+    }
+    let owners = |claim: &Claim| {
+        let namespace = claim.meta.namespace.as_str();
+        match claim
+            .owner
+            .value()
+            .map(|owner| (owner.kind, owner.name.as_str()))
+        {
+            None => Some(vec![
+                *by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?,
+            ]),
+            Some((Kind::Pod, pod)) => Some(vec![observed.pods.get(namespace, pod)?]),
+            Some((Kind::Job, job)) => by_job.get(&(namespace, job)).cloned(),
+            Some(_) => None,
+        }
+    };
+    observed
+        .claims
+        .iter()
+        .filter_map(|claim| Some((claim, owners(claim)?)))
+        .collect()
+}

@@ -1,0 +1,295 @@
+//! Converts individual objects to the model's types.
+
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use tsunagu_kubectl::observed::{
+    self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation,
+    ObservedEffect, Owner, Parsed, PodStatus, Size, UNREACHABLE, VolumeMode, VolumeStatus, text,
+};
+use tsunagu_model::cluster::observed::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
+use tsunagu_model::cluster::{
+    AccessModes, ClaimRef, Label, NodeSelectorTerm, Operator, PodPhase, PodSpec, Requirement,
+    ResizeCondition, StorageClass, TaintEffect, VolumePhase, ZONE,
+};
+use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// The model time at which the input was captured, long after everything in it.
+pub(super) const NOW: Millis = Millis::hours(24 * 3650);
+/// The age in seconds that is used for unknown times, and the upper limit for known ones.
+const LONG_AGO: u64 = 30 * 24 * 3600;
+
+pub(super) fn model_time(when: observed::When) -> Millis {
+    NOW - Millis::secs(when.min_age_secs.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
+}
+
+/// Converts a name, or returns `None` if it is empty. The model accepts only valid names, so a
+/// redacted or truncated one is replaced by its hash.
+pub(crate) fn name(text: &str) -> Option<Name> {
+    let hashed = |_| {
+        Name::new(&format!(
+            "x{:x}",
+            BuildHasherDefault::<DefaultHasher>::new().hash_one(text)
+        ))
+    };
+    Name::new(text)
+        .or_else(hashed)
+        .ok()
+        .filter(|_| !text.is_empty())
+}
+
+pub(crate) fn namespace(object: &impl Object) -> Option<Name> {
+    name(object.meta().namespace_or_default())
+}
+
+/// Converts a driver name. Provisioners may have names such as `rancher.io/local-path`.
+pub(super) fn driver_name(text: &str) -> Option<Name> {
+    name(&text.to_ascii_lowercase().replace(['/', '_'], "."))
+}
+
+fn modes(modes: Option<&AccessModeList>) -> AccessModes {
+    modes.map_or(AccessMode::ReadWriteOnce.into(), AccessModeList::to_model)
+}
+
+/// Converts a reclaim or retention policy. One that the input does not show is assumed to be
+/// destructive.
+pub(super) fn policy(policy: Option<&Parsed<ReclaimPolicy>>) -> ReclaimPolicy {
+    if policy == Some(&Parsed::Known(ReclaimPolicy::Retain)) {
+        ReclaimPolicy::Retain
+    } else {
+        ReclaimPolicy::Delete
+    }
+}
+
+pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
+    let name = name(&volume.meta.name)?;
+    let (namespace, claim) = volume.claim_ref().unzip();
+    let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
+        let namespace = self::name(if namespace.is_empty() {
+            "default"
+        } else {
+            namespace
+        })?;
+        Some(ClaimRef {
+            namespace,
+            name: self::name(name)?,
+        })
+    });
+    let phase = match volume.status.value() {
+        Some(VolumeStatus::Available) => VolumePhase::Available,
+        Some(VolumeStatus::Released) => VolumePhase::Released,
+        Some(VolumeStatus::Failed) => VolumePhase::Failed,
+        _ if claim_ref.is_none() => VolumePhase::Available,
+        _ => VolumePhase::Bound,
+    };
+    let mut converted = Volume {
+        phase,
+        ..Volume::bound(name.clone(), driver, name.clone(), name)
+    };
+    converted.deletion_timestamp = volume
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
+    let spec = &mut converted.spec;
+    (spec.claim_ref, spec.access_modes) = (claim_ref, modes(volume.modes.value()));
+    spec.block = volume.volume_mode.is(VolumeMode::Block);
+    spec.reclaim_policy = policy(volume.reclaim.value());
+    if let Some(handle) = text(&volume.handle) {
+        spec.handle = handle.into();
+    }
+    if let Some(size) = volume.capacity.value().and_then(Size::quantity) {
+        spec.size = size.clone();
+    }
+    spec.class = text(&volume.class).and_then(self::name);
+    spec.labels.clone_from(&volume.labels);
+    spec.node_affinity = affinity(volume);
+    Some(converted)
+}
+
+/// Returns the node affinity of a PV. Parsed `describe` output does not say which requirements
+/// belong to which term, so those on the same label are treated as alternatives.
+pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<NodeSelectorTerm>> {
+    volume.affinity.clone().or_else(|| {
+        let mut expressions: Vec<Requirement> = Vec::new();
+        for (key, values) in &volume.topology.as_ref()?.value {
+            let values = values.iter().map(|value| value.as_str().into());
+            match expressions
+                .iter_mut()
+                .find(|requirement| *requirement.key == *key)
+            {
+                Some(requirement) => requirement.values.extend(values),
+                None => expressions.push(Requirement {
+                    key: key.as_str().into(),
+                    operator: Operator::In,
+                    values: values.collect(),
+                }),
+            }
+        }
+        Some(vec![NodeSelectorTerm {
+            expressions,
+            has_match_fields: false,
+        }])
+    })
+}
+
+/// Returns whether a PV is accessible from a node.
+pub(crate) fn is_accessible(volume: &observed::Volume, node: &observed::Node) -> bool {
+    affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.matches(&node.model_labels())))
+}
+
+pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Claim> {
+    let mut converted = match volume {
+        Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
+        None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
+    };
+    if let Some(status @ (ClaimStatus::Pending | ClaimStatus::Lost)) = claim.status.value() {
+        converted.spec.volume_name = text(&claim.volume).and_then(name);
+        converted.phase = if *status == ClaimStatus::Lost && converted.spec.volume_name.is_some() {
+            ClaimPhase::Lost
+        } else {
+            ClaimPhase::Pending
+        };
+    }
+    converted.deletion_timestamp = claim
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
+    converted.spec.access_modes = modes(claim.modes.value());
+    converted.spec.class = text(&claim.class).and_then(name);
+    converted.owner = match claim.owner.value() {
+        Some(Owner {
+            kind: Kind::StatefulSet | Kind::Deployment,
+            name: workload,
+        }) => name(workload).map(ClaimOwner::Workload),
+        _ => None,
+    };
+    converted.spec.explicitly_no_class = claim.classless;
+    converted.spec.block = claim.volume_mode.is(VolumeMode::Block);
+    if converted.spec.volume_name.is_none() {
+        converted.selected_node = text(&claim.selected_node).and_then(name);
+    }
+    let size = |size: &Option<Fact<Size>>| {
+        size.value()?
+            .quantity()
+            .filter(|size| size.sign() > 0)
+            .cloned()
+    };
+    converted.capacity = size(&claim.capacity).filter(|_| converted.phase != ClaimPhase::Pending);
+    converted.spec.size = size(&claim.request)
+        .or(size(&claim.capacity))
+        .unwrap_or(converted.spec.size);
+    converted.spec.selector = claim
+        .selector
+        .iter()
+        .flat_map(|selector| selector.value.clone())
+        .collect();
+    let on_node = claim.conditions.iter().any(|condition| {
+        condition
+            .value
+            .contains(ResizeCondition::FileSystemResizePending.as_str())
+    });
+    converted.fs_resize_pending_since = on_node.then_some(NOW);
+    Some(converted)
+}
+
+pub(super) fn class(class: &observed::StorageClass) -> Option<StorageClass> {
+    let delayed = class.binding.is(VolumeBindingMode::WaitForFirstConsumer);
+    let topology = class.topology.iter().flat_map(|topology| &topology.value);
+    Some(StorageClass {
+        name: name(&class.meta.name)?,
+        driver: driver_name(text(&class.provisioner)?)?,
+        binding_mode: if delayed {
+            VolumeBindingMode::WaitForFirstConsumer
+        } else {
+            VolumeBindingMode::Immediate
+        },
+        reclaim_policy: policy(class.reclaim.value()),
+        allow_volume_expansion: class.allow_expansion == Some(true),
+        is_default: class.default == Some(true),
+        allowed_topologies: topology
+            .flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value)))
+            .collect(),
+    })
+}
+
+/// Converts a node. `not_ready_since` is when an event reported it as NotReady.
+pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Option<Node> {
+    let name = name(&node.meta.name)?;
+    let status = node.status.value()?;
+    let mut converted = match !node.is_not_ready() {
+        true => Node::ready(name),
+        false => Node::unreachable(
+            name,
+            model_time(if node.last_transition.min_age_secs.is_some() {
+                node.last_transition
+            } else {
+                not_ready_since
+            }),
+        ),
+    };
+    converted.cordoned = status.cordoned;
+    let effect = |key: &str| {
+        let taints = node
+            .taints
+            .iter()
+            .flatten()
+            .filter(|taint| taint.value.key == key);
+        let executes = taints
+            .map(|taint| taint.value.effect == ObservedEffect::NoExecute)
+            .max()?;
+        Some(if executes {
+            TaintEffect::NoExecute
+        } else {
+            TaintEffect::NoSchedule
+        })
+    };
+    converted.out_of_service = effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
+    if node.taints.is_some()
+        && ![UNREACHABLE, NOT_READY]
+            .map(effect)
+            .contains(&Some(TaintEffect::NoExecute))
+    {
+        converted.no_execute_since = None;
+    }
+    converted.spec.labels = node.model_labels();
+    converted.spec.zone =
+        Label::find(&converted.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
+    Some(converted)
+}
+
+/// Converts a pod. `node_ready` is whether its node is Ready.
+pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Option<Pod> {
+    let mut converted = Pod::pending(spec);
+    converted.deletion_requested_at = pod
+        .meta
+        .deleted
+        .as_ref()
+        .map(|deleted| model_time(deleted.value));
+    let Some(node) = pod.node_name() else {
+        return Some(converted);
+    };
+    let created = model_time(pod.meta.creation_timestamp);
+    converted.node = Some((name(node)?, created));
+    let ready = pod.ready.as_ref().is_some_and(|ready| ready.value);
+    converted.phase = match pod.status.value() {
+        Some(PodStatus::Completed) => PodPhase::Succeeded,
+        _ if pod.finished() => PodPhase::Failed,
+        status if ready || status == Some(&PodStatus::Running) || pod.running == Some(true) => {
+            PodPhase::Running
+        }
+        _ if node_ready
+            && converted.deletion_requested_at.is_some()
+            && pod.finished_at.is_some() =>
+        {
+            PodPhase::Stopped
+        }
+        _ => PodPhase::Pending,
+    };
+    if converted.phase == PodPhase::Running {
+        converted.started_at = Some(created);
+        converted.ready = ready && node_ready && pod.meta.deleted.is_none();
+    }
+    Some(converted)
+}

@@ -1,0 +1,209 @@
+//! Converts nodes, pod specs and quotas for the simulator. Pods that are not simulated count as a
+//! fixed load on their nodes.
+
+use super::objects::{self, driver_name, name, namespace};
+use super::{Index, Slice};
+use std::sync::Arc;
+use tsunagu_kubectl::observed::{Node, Pod, text};
+use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
+use tsunagu_model::cluster::{
+    Background, BackgroundPod, Label, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
+    VolumeLimit,
+};
+use tsunagu_model::time::Millis;
+
+/// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
+pub(crate) struct AffinityScope<'a> {
+    /// The namespace and constraints of each simulated pod and template.
+    pods: Vec<(&'a str, &'a Scheduling)>,
+    selectors: Vec<&'a PodSelector>,
+}
+
+impl<'a> AffinityScope<'a> {
+    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> AffinityScope<'a> {
+        let mut selectors = std::collections::HashSet::new();
+        for (_, pod) in &pods {
+            selectors.extend(
+                pod.pod_affinity
+                    .iter()
+                    .chain(&pod.pod_anti_affinity)
+                    .map(|term| &term.pods),
+            );
+            selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
+        }
+        AffinityScope {
+            pods,
+            selectors: selectors.into_iter().collect(),
+        }
+    }
+
+    pub(crate) fn includes(&self, pod: &Pod) -> bool {
+        let other = &pod.constraints.scheduling;
+        let conflicts_with = |(namespace, simulated): &(&str, &Scheduling)| {
+            other.has_port_conflict(simulated)
+                || other
+                    .pod_anti_affinity
+                    .iter()
+                    .any(|term| term.pods.matches(namespace, &simulated.labels))
+        };
+        self.selectors
+            .iter()
+            .any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
+            || other.depends_on_other_pods() && self.pods.iter().any(conflicts_with)
+    }
+}
+
+impl<'s> Index<'s> {
+    /// Returns the node's fixed load, including the pods on it that are not `simulated`.
+    pub(crate) fn background(
+        &self,
+        node: &Node,
+        simulated: impl Fn(&Pod) -> bool,
+        scope: &AffinityScope<'_>,
+    ) -> Background {
+        let mut background = node.background.clone();
+        for pod in self
+            .pods_on(&node.meta.name)
+            .iter()
+            .filter(|pod| !simulated(pod))
+        {
+            let scheduling = pod.constraints.scheduling.clone();
+            background.requests.add(&scheduling.requests);
+            if scope.includes(pod)
+                && let Some(namespace) = namespace(*pod)
+            {
+                background.pods.push(BackgroundPod {
+                    namespace,
+                    terminating: pod.meta.deleted.is_some(),
+                    scheduling,
+                });
+            }
+        }
+        background
+    }
+
+    /// Converts the nodes of a slice whose pods and workloads are already in `snapshot`.
+    pub(super) fn nodes(
+        &self,
+        slice: &Slice<'s>,
+        snapshot: &ClusterSnapshot,
+    ) -> Vec<observed::Node> {
+        let templates = snapshot
+            .workloads
+            .iter()
+            .map(|workload| &workload.spec.template);
+        let specs = snapshot.pods.iter().map(|pod| &pod.spec).chain(templates);
+        let scope = AffinityScope::new(
+            specs
+                .map(|spec| (spec.namespace.as_str(), &*spec.scheduling))
+                .collect(),
+        );
+        let simulated = slice.membership();
+        let attachments: Vec<_> = slice
+            .volumes
+            .iter()
+            .flat_map(|volume| self.attachments(&volume.meta.name))
+            .collect();
+        let convert = |node: &&Node| {
+            let node_name = node.meta.name.as_str();
+            let mut converted = objects::node(
+                node,
+                self.not_ready_since
+                    .get(node_name)
+                    .copied()
+                    .unwrap_or_default(),
+            )?;
+            let spec = &mut converted.spec;
+            spec.allocatable.clone_from(&node.allocatable);
+            spec.taints = node.custom_taints().collect();
+            spec.background = self.background(node, &simulated, &scope).into();
+            for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
+                let simulated_attachments = attachments.iter().filter(|attachment| {
+                    text(&attachment.node) == Some(node_name)
+                        && text(&attachment.driver) == Some(driver)
+                });
+                let others = self
+                    .attached(node_name, driver)
+                    .saturating_sub(simulated_attachments.count() as u32);
+                let reported = count.map(|count| count.saturating_sub(others));
+                let limit = driver_name(driver).map(|driver| VolumeLimit {
+                    driver,
+                    advertised: reported,
+                    actual: None,
+                });
+                spec.limits.extend(limit.filter(|_| reported.is_some()));
+            }
+            Some(converted)
+        };
+        slice.nodes.iter().filter_map(convert).collect()
+    }
+
+    /// Converts the quotas for a `snapshot` that already has its pods and PVCs.
+    pub(super) fn quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
+        let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
+            let mut converted = ResourceQuota {
+                namespace: namespace(quota)?,
+                name: name(&quota.meta.name)?,
+                scopes: quota.scopes.clone(),
+                hard: quota.hard.clone(),
+                background: quota.used.clone(),
+            };
+            let pods = snapshot
+                .pods
+                .iter()
+                .filter(|pod| !matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed));
+            let simulated = converted.usage(
+                pods.map(|pod| &pod.spec),
+                snapshot.claims.iter().map(|claim| &claim.spec),
+            );
+            converted.background.subtract(&simulated);
+            Some(converted)
+        };
+        self.observed.quotas.iter().filter_map(convert).collect()
+    }
+
+    /// Converts the spec of an existing pod.
+    pub(super) fn spec(&self, pod: &Pod) -> Option<PodSpec> {
+        let constraints = &pod.constraints;
+        let mut spec = PodSpec {
+            namespace: namespace(pod)?,
+            node_selector: pod
+                .selector
+                .iter()
+                .map(|fact| Label::new(&fact.value.0, &fact.value.1))
+                .collect(),
+            priority: constraints.priority,
+            unreachable_toleration: constraints.unreachable_toleration(),
+            termination_grace: Millis::secs(constraints.grace_period_seconds.into()),
+            scheduling: constraints.scheduling.clone(),
+            quota_usage: constraints.quota_usage().into(),
+            ..PodSpec::new(
+                name(&pod.meta.name)?,
+                pod.claim_names().map(name).collect::<Option<_>>()?,
+            )
+        };
+        self.exclude_nodes(&mut spec, |node| node.filtered_out);
+        Some(spec)
+    }
+
+    /// Converts the spec of a pod that has yet to be created. It cannot start on a node that lacks
+    /// one of `drivers`.
+    pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
+        let mut spec = PodSpec {
+            node_name: pod.node_name().and_then(name),
+            ..self.spec(pod)?
+        };
+        self.exclude_nodes(&mut spec, |node| {
+            drivers.iter().any(|driver| node.lacks_driver(driver))
+        });
+        Some(spec)
+    }
+
+    fn exclude_nodes(&self, spec: &mut PodSpec, excluded: impl Fn(&Node) -> bool) {
+        for node in self.observed.nodes.iter().filter(|node| excluded(node)) {
+            Arc::make_mut(&mut spec.scheduling)
+                .excluded_nodes
+                .extend(name(&node.meta.name));
+        }
+    }
+}

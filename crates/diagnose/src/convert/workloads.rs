@@ -1,0 +1,370 @@
+//! Converts the controllers of a slice's pods, from their manifests or else from what the pods
+//! reveal.
+
+use super::objects::{self, name};
+use super::{Index, Slice};
+use std::cmp::Reverse;
+use std::collections::HashMap;
+use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
+use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
+use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::ReclaimPolicy;
+
+/// Larger workloads are not simulated.
+const MAX_REPLICAS: u32 = 5000;
+
+pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
+    match pod.controller()? {
+        // A ReplicaSet is named after its Deployment, plus a hash.
+        (Kind::ReplicaSet, set) => Some((
+            Kind::Deployment,
+            &pod.meta.namespace,
+            set.rsplit_once('-')?.0,
+        )),
+        (Kind::StatefulSet, name) => Some((Kind::StatefulSet, &pod.meta.namespace, name)),
+        _ => None,
+    }
+}
+
+impl<'s> Index<'s> {
+    fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s observed::Workload> {
+        self.observed
+            .workloads(kind)
+            .get(namespace, name)
+            .filter(|item| item.strategy.is_some())
+    }
+
+    /// Whether a Deployment has pods of more than one revision, or none of its latest.
+    pub(crate) fn is_rolling_out(&self, key: WorkloadKey<'s>) -> bool {
+        key.0 == Kind::Deployment && self.revisions(key).len() > 1
+    }
+
+    /// Whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an
+    /// operator, or a ReplicaSet that no Deployment is resizing. It is simulated as a workload with
+    /// one replica.
+    fn is_independent(&self, pod: &'s Pod) -> bool {
+        let Some(key) = key(pod) else {
+            return pod.controller().is_some();
+        };
+        let standalone =
+            |set: &observed::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
+        self.observed.controller_of(pod).is_some_and(standalone)
+            || self
+                .workload(key)
+                .is_some_and(|item| item.partial || item.paused && self.is_rolling_out(key))
+    }
+
+    fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
+        let waits_for_termination = match pod.controller()?.0 {
+            Kind::ReplicaSet => false,
+            _ => self
+                .observed
+                .controller_of(pod)
+                .and_then(|owner| owner.job)
+                .is_none_or(|job| job.waits_for_termination),
+        };
+        let kind = if waits_for_termination {
+            WorkloadKind::StatefulSet
+        } else {
+            WorkloadKind::RollingUpdate {
+                max_surge: 1,
+                max_unavailable: 0,
+            }
+        };
+        let template = self.template(
+            &self.replacement(pod),
+            &Vec::from_iter(self.drivers_of(pod)),
+        )?;
+        Some(new_workload(kind, 1, template, Vec::new()))
+    }
+
+    /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is
+    /// known.
+    fn revision(&self, pod: &'s Pod) -> &'s str {
+        let latest = self
+            .observed
+            .controller_of(pod)
+            .and_then(|owner| owner.update_revision.as_deref());
+        latest
+            .map(|latest| pod.revision_hash().unwrap_or(latest))
+            .or(pod.controller().unzip().1)
+            .unwrap_or_default()
+    }
+
+    /// Returns the revisions that have pods, plus the latest, oldest first. Without manifests, the
+    /// latest is the youngest that still has an active pod.
+    pub(crate) fn revisions(&self, key: WorkloadKey<'s>) -> Vec<&'s str> {
+        let (pods, manifest) = (self.replicas(key), self.workload(key));
+        let latest = self
+            .newest_set(key)
+            .map(|set| set.meta.name.as_str())
+            .or_else(|| manifest?.update_revision.as_deref());
+        let base = manifest.and_then(|item| item.current_revision.as_deref());
+        let mut all: Vec<&str> = pods
+            .iter()
+            .map(|pod| self.revision(pod))
+            .chain(latest)
+            .collect();
+        all.sort_unstable();
+        all.dedup();
+        all.sort_by_cached_key(|&revision| {
+            let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
+            let (active, age) = (
+                pods().any(|pod| pod.meta.deleted.is_none()),
+                pods()
+                    .map(|pod| pod.meta.creation_timestamp.min_age_secs)
+                    .max(),
+            );
+            (
+                Some(revision) == latest,
+                Some(revision) != base,
+                active,
+                Reverse(age),
+            )
+        });
+        all
+    }
+
+    /// Builds a new pod of a workload's latest revision.
+    pub(crate) fn latest_pod(&self, key: WorkloadKey<'s>) -> Option<Pod> {
+        self.pod_of_revision(
+            key,
+            self.revisions(key).last().copied().unwrap_or_default(),
+            true,
+        )
+    }
+
+    fn pod_of_revision(&self, key: WorkloadKey<'s>, revision: &str, latest: bool) -> Option<Pod> {
+        let (kind, namespace, name) = key;
+        let existing = self
+            .replicas(key)
+            .iter()
+            .copied()
+            .find(|pod| self.revision(pod) == revision);
+        let manifest = self
+            .observed
+            .manifest(kind, namespace, name)
+            .filter(|_| latest);
+        let owner = match kind {
+            Kind::StatefulSet => manifest,
+            _ => self
+                .observed
+                .manifest(Kind::ReplicaSet, namespace, revision)
+                .or(manifest.filter(|_| existing.is_none())),
+        };
+        if let Some(owner) = owner {
+            return Some(self.new_pod(owner, existing.or(self.replicas(key).first().copied())));
+        }
+        let mut copy = self.copy_of(existing?);
+        copy.node = manifest.and_then(|item| item.template.node.clone());
+        let suffix = format!("-{}", copy.meta.name);
+        copy.claims
+            .get_or_insert_default()
+            .retain(|claim| kind != Kind::StatefulSet || !claim.value.ends_with(&suffix));
+        Some(copy)
+    }
+
+    /// Returns the `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named
+    /// after a pod.
+    fn claim_templates(&self, key: WorkloadKey<'s>) -> Vec<ClaimSpec> {
+        if let Some(manifest) = self.observed.manifest(key.0, key.1, key.2) {
+            return manifest
+                .claim_templates
+                .iter()
+                .filter_map(|item| Some(objects::claim(item, None)?.spec))
+                .collect();
+        }
+        let Some(&pod) = self
+            .replicas(key)
+            .first()
+            .filter(|_| key.0 == Kind::StatefulSet)
+        else {
+            return Vec::new();
+        };
+        let suffix = format!("-{}", pod.meta.name);
+        let infer = |claim: &str| {
+            Some(
+                Claim::pending(
+                    objects::namespace(pod)?,
+                    name(claim.strip_suffix(&suffix)?)?,
+                )
+                .spec,
+            )
+        };
+        pod.claim_names().filter_map(infer).collect()
+    }
+
+    /// Returns the strategy and replica count. Without a manifest, they are inferred from the pods.
+    fn strategy(&self, key: WorkloadKey<'s>, revisions: &[&str]) -> Option<(WorkloadKind, u32)> {
+        let pods = self.replicas(key);
+        Some(match self.workload(key) {
+            Some(manifest) => (manifest.strategy?, manifest.replicas),
+            None if key.0 == Kind::StatefulSet => (
+                WorkloadKind::StatefulSet,
+                pods.iter()
+                    .filter_map(|pod| ordinal(pod))
+                    .max()
+                    .unwrap_or(0)
+                    + 1,
+            ),
+            None => {
+                let count = |revision: &&str| {
+                    pods.iter()
+                        .filter(|pod| self.revision(pod) == *revision && pod.meta.deleted.is_none())
+                        .count()
+                };
+                let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
+                (
+                    WorkloadKind::RollingUpdate {
+                        max_surge: replicas.div_ceil(4),
+                        max_unavailable: replicas / 4,
+                    },
+                    replicas,
+                )
+            }
+        })
+    }
+
+    /// Converts a Deployment or StatefulSet, which the model will know as `model_name`.
+    fn convert(
+        &self,
+        key: WorkloadKey<'s>,
+        revisions: &[&str],
+        model_name: &Name,
+    ) -> Option<Workload> {
+        let drivers = Vec::from_iter(
+            self.replicas(key)
+                .iter()
+                .take(1)
+                .flat_map(|pod| self.drivers_of(pod)),
+        );
+        let template = |revision: &str, latest| {
+            Some(PodSpec {
+                name: model_name.clone(),
+                ..self.template(&self.pod_of_revision(key, revision, latest)?, &drivers)?
+            })
+        };
+        let (latest, older) = revisions.split_last().unwrap_or((&"", &[]));
+        let (kind, replicas) = self
+            .strategy(key, revisions)
+            .filter(|(_, replicas)| *replicas <= MAX_REPLICAS)?;
+        let mut workload = new_workload(
+            kind,
+            replicas,
+            template(latest, true)?,
+            self.claim_templates(key),
+        );
+        workload.revision = older.len() as u32;
+        for (number, revision) in (0..).zip(older) {
+            workload
+                .old_templates
+                .push((number, template(revision, false)?.into()));
+        }
+        let manifest = self.workload(key);
+        workload.spec.stateful_set_policy = manifest.map(|item| item.stateful).unwrap_or_default();
+        workload.spec.when_scaled =
+            objects::policy(manifest.and_then(|item| item.when_scaled.value()));
+        workload.spec.when_deleted =
+            objects::policy(manifest.and_then(|item| item.when_deleted.value()));
+        Some(workload)
+    }
+}
+
+/// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its
+/// pods.
+pub(super) fn add<'s>(
+    index: &Index<'s>,
+    slice: &Slice<'s>,
+    workloads: &mut Vec<Workload>,
+) -> Option<Vec<Option<Owner>>> {
+    let mut added = HashMap::new();
+    let managed = slice
+        .pods
+        .iter()
+        .filter(|pod| !index.is_independent(pod) && !pod.finished());
+    for key in slice
+        .scaled
+        .map(observed::Workload::key)
+        .into_iter()
+        .chain(managed.filter_map(|pod| key(pod)))
+    {
+        if added.contains_key(&key) {
+            continue;
+        }
+        // In the model a Deployment and a StatefulSet cannot share a name.
+        let taken = key.0 == Kind::Deployment
+            && (index.workload((Kind::StatefulSet, key.1, key.2)).is_some()
+                || !index.replicas((Kind::StatefulSet, key.1, key.2)).is_empty());
+        let model_name = if taken {
+            name(&format!("{}.deployment", key.2))
+        } else {
+            name(key.2)
+        }?;
+        let revisions = index.revisions(key);
+        workloads.push(index.convert(key, &revisions, &model_name)?);
+        added.insert(key, (model_name, revisions));
+    }
+    let owner = |&pod: &&'s Pod| {
+        if pod.finished() || index.observed.last_attempt(pod).is_some() {
+            return None;
+        }
+        if index.is_independent(pod) {
+            let workload = workloads.push_mut(index.independent_workload(pod)?);
+            return Some(Owner {
+                workload: workload.spec.template.name.clone(),
+                revision: 0,
+                ordinal: 0,
+            });
+        }
+        let key = key(pod)?;
+        let (workload, revisions) = added.get(&key)?;
+        let revision = revisions
+            .iter()
+            .position(|item| *item == index.revision(pod))? as u32;
+        let ordinal = ordinal(pod)
+            .filter(|_| key.0 == Kind::StatefulSet)
+            .unwrap_or(0);
+        Some(Owner {
+            workload: workload.clone(),
+            revision,
+            ordinal,
+        })
+    };
+    Some(slice.pods.iter().map(owner).collect())
+}
+
+fn new_workload(
+    kind: WorkloadKind,
+    replicas: u32,
+    template: PodSpec,
+    claims: Vec<ClaimSpec>,
+) -> Workload {
+    let spec = WorkloadSpec {
+        kind,
+        replicas,
+        template,
+        claim_templates: claims,
+        when_scaled: ReclaimPolicy::Retain,
+        when_deleted: ReclaimPolicy::Retain,
+        stateful_set_policy: Default::default(),
+    };
+    Workload {
+        spec,
+        revision: 0,
+        replica_sets: None,
+        old_templates: Vec::new(),
+        pods_created: 0,
+    }
+}
+
+/// Returns the ordinal at the end of a pod's name.
+pub(crate) fn ordinal(pod: &observed::Pod) -> Option<u32> {
+    pod.meta
+        .name
+        .rsplit('-')
+        .next()?
+        .parse::<u16>()
+        .ok()
+        .map(u32::from)
+}

@@ -1,0 +1,375 @@
+//! The diagnostics that are reported to the user.
+
+pub(crate) mod action;
+
+use crate::shell::is_safe;
+use crate::simulation::Resolution;
+use crate::text::{Text, format_time_range, localized};
+use action::Action;
+use serde::{Deserialize, Serialize};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::{Lines, placeholder};
+
+/// The root cause of a problem. The serialized names are a stable interface.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+#[allow(missing_docs)]
+pub enum Cause {
+    HeldByRunningPod,
+    #[serde(rename = "node-dead")]
+    NodeUnreachable,
+    ForceDetachWait,
+    WaitsForFirstConsumer,
+    ZoneConflict,
+    #[serde(rename = "no-class")]
+    NoStorageClass,
+    #[serde(rename = "class-unknown")]
+    StorageClassNotFound,
+    #[serde(rename = "provisioner-silent")]
+    ProvisionerUnresponsive,
+    ProvisioningFailed,
+    NoMatchingVolume,
+    ReleasedPv,
+    InUseProtection,
+    #[serde(rename = "rwop")]
+    ReadWriteOncePodInUse,
+    AttachFailed,
+    DetachFailed,
+    MountFailed,
+    DriverMissing,
+    TooManyVolumes,
+    ClaimMissing,
+    ClaimLost,
+    Resize,
+    Finalizer,
+    NodeNameSet,
+    SlowButNormal,
+    NotStorage,
+    QuorumLost,
+    QuorumAtRisk,
+    MemberMismatch,
+    Healthy,
+    /// The input does not show a cause.
+    Unknown,
+}
+
+/// One step in the causal chain of a diagnostic.
+#[derive(Clone, Debug)]
+pub(crate) struct Reason {
+    /// The explanation of this step.
+    pub(crate) sentence: Text,
+    /// The objects involved, as `kind/name`.
+    pub(crate) objects: Vec<String>,
+    /// The input lines that support it.
+    pub(crate) lines: Vec<Lines>,
+}
+
+/// A suggested fix.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fix {
+    /// The description of the fix.
+    pub(crate) sentence: Text,
+    /// The commands to run. Empty if the fix cannot be expressed as commands.
+    pub(crate) commands: Vec<String>,
+    /// The earliest and latest time until the pod runs, in seconds.
+    pub(crate) after: Option<[u64; 2]>,
+    /// The side effects of the fix, and when it must not be applied.
+    pub(crate) risk: Option<Text>,
+    /// See [`LocalizedFix::deletes`].
+    pub(crate) deletes: Vec<String>,
+    /// Whether it loses data, or stops a running pod without recovering the workload.
+    pub(crate) harmful: bool,
+    /// See [`LocalizedFix::manual`].
+    pub(crate) manual: bool,
+    /// See [`LocalizedFix::manual_steps`].
+    pub(crate) manual_steps: Vec<ManualStep>,
+    /// The steps from which the commands and the simulation are derived.
+    pub(crate) actions: Vec<Action>,
+}
+
+/// A command whose output answers a question that the input leaves open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NextStep {
+    /// The command to run.
+    pub(crate) command: String,
+    /// What its output shows.
+    pub(crate) shows: Text,
+}
+
+impl NextStep {
+    /// Returns `None` if the command is not safe to run.
+    pub(crate) fn new(command: &str, shows: Text) -> Option<NextStep> {
+        // Drop placeholder names. Without a name, kubectl lists all objects.
+        let command = command
+            .split(' ')
+            .filter(|word| !placeholder::is_placeholder(word))
+            .collect::<Vec<_>>()
+            .join(" ");
+        is_safe(&command).then_some(NextStep { command, shows })
+    }
+}
+
+/// The diagnostic for one object, in both languages.
+#[derive(Clone, Debug)]
+pub(crate) struct Diagnostic {
+    /// The object as `kind/name`, or `pod/?` if the input does not name it.
+    pub(crate) object: String,
+    /// The namespace of the object. Empty if it is cluster-scoped or the namespace is unknown.
+    pub(crate) namespace: String,
+    /// Whether the problem resolves if no action is taken.
+    pub(crate) resolution: Resolution,
+    /// The earliest and latest time at which it resolves on its own, in seconds after the input was
+    /// captured.
+    pub(crate) within: Option<[u64; 2]>,
+    /// The root cause.
+    pub(crate) cause: Cause,
+    /// The headline, which says what is blocked and by what.
+    pub(crate) sentence: Text,
+    /// A sentence that says whether and when the problem resolves.
+    pub(crate) outlook: Text,
+    /// The causal chain, from the object to the root cause.
+    pub(crate) because: Vec<Reason>,
+    /// See [`LocalizedDiagnostic::deletes`].
+    pub(crate) deletes: Vec<String>,
+    /// The suggested fixes, least harmful first.
+    pub(crate) fixes: Vec<Fix>,
+    /// The commands that would answer the open questions.
+    pub(crate) next_steps: Vec<NextStep>,
+}
+
+/// All diagnostics in one language, in the format of `tsunagu why --json`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Diagnostics {
+    /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
+    /// blocked.
+    #[serde(rename = "answers")]
+    pub items: Vec<LocalizedDiagnostic>,
+    /// The commands that would supply the missing information.
+    #[serde(rename = "ask")]
+    pub next_steps: Vec<LocalizedNextStep>,
+    /// The input lines that could not be parsed.
+    #[serde(rename = "unread")]
+    pub unparsed_lines: Vec<Lines>,
+}
+
+/// A diagnostic in one language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub struct LocalizedDiagnostic {
+    pub object: String,
+    pub namespace: String,
+    #[serde(rename = "ends")]
+    pub resolution: Resolution,
+    pub within: Option<[u64; 2]>,
+    pub cause: Cause,
+    pub sentence: String,
+    pub outlook: String,
+    pub because: Vec<LocalizedReason>,
+    /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
+    pub deletes: Vec<String>,
+    #[serde(rename = "ways")]
+    pub fixes: Vec<LocalizedFix>,
+}
+
+/// One step of the causal chain, in one language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub struct LocalizedReason {
+    pub sentence: String,
+    pub objects: Vec<String>,
+    pub lines: Vec<Lines>,
+}
+
+/// A fix in one language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LocalizedFix {
+    /// What to do.
+    pub sentence: String,
+    /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry,
+    /// joined with `&&`.
+    pub commands: Vec<String>,
+    /// Earliest and latest recovery, in seconds. `None` if it depends on human work or cannot be
+    /// predicted.
+    pub after: Option<[u64; 2]>,
+    /// Data loss, preconditions and side effects. Must be shown above the commands.
+    pub risk: Option<String>,
+    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
+    /// name one).
+    pub deletes: Vec<String>,
+    /// Whether recovery needs human work beyond the commands.
+    pub manual: bool,
+    /// That work, in order, as far as it is known.
+    pub manual_steps: Vec<ManualStep>,
+}
+
+/// A kind of human work in a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ManualStep {
+    /// Restart a node or its kubelet.
+    StartNode,
+    /// Remove the cause of a failing volume operation.
+    RepairDriver,
+    /// Add a node on which the pod can run.
+    AddNode,
+    /// Raise a ResourceQuota.
+    RaiseQuota,
+    /// Create a missing PVC.
+    CreateClaim,
+    /// Anything else, such as editing a manifest.
+    Other,
+}
+
+impl ManualStep {
+    /// Whether it only restores something that has failed, and needs no decision.
+    pub(crate) fn is_repair(self) -> bool {
+        matches!(self, ManualStep::StartNode | ManualStep::RepairDriver)
+    }
+}
+
+/// A next step and its command, in one language.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub struct LocalizedNextStep {
+    pub command: String,
+    #[serde(rename = "settles")]
+    pub shows: String,
+}
+
+impl Diagnostic {
+    pub(crate) fn localized(&self, lang: Lang) -> LocalizedDiagnostic {
+        let because = self.because.iter().map(|reason| LocalizedReason {
+            sentence: reason.sentence.get(lang).into(),
+            objects: reason.objects.clone(),
+            lines: reason
+                .lines
+                .iter()
+                .copied()
+                .filter(|lines| lines.0 > 0)
+                .collect(),
+        });
+        let fixes = self.fixes.iter().map(|fix| LocalizedFix {
+            sentence: fix.sentence.get(lang).into(),
+            commands: fix.commands.clone(),
+            after: fix.after,
+            deletes: fix.deletes.clone(),
+            manual: fix.manual,
+            manual_steps: fix.manual_steps.clone(),
+            risk: fix.risk.as_ref().map(|risk| risk.get(lang).into()),
+        });
+        LocalizedDiagnostic {
+            object: self.object.clone(),
+            namespace: self.namespace.clone(),
+            resolution: self.resolution,
+            within: self.within,
+            cause: self.cause,
+            sentence: self.sentence.get(lang).into(),
+            outlook: self.outlook.get(lang).into(),
+            because: because.collect(),
+            deletes: self.deletes.clone(),
+            fixes: fixes.collect(),
+        }
+    }
+
+    /// Creates a diagnostic with the default outlook and no reasons or fixes.
+    pub(crate) fn new(
+        object: String,
+        resolution: Resolution,
+        cause: Cause,
+        sentence: Text,
+    ) -> Diagnostic {
+        let outlook = Diagnostic::default_outlook(resolution);
+        Diagnostic {
+            object,
+            namespace: String::new(),
+            resolution,
+            within: None,
+            cause,
+            sentence,
+            outlook,
+            because: Vec::new(),
+            deletes: Vec::new(),
+            fixes: Vec::new(),
+            next_steps: Vec::new(),
+        }
+    }
+
+    pub(crate) fn default_outlook(resolution: Resolution) -> Text {
+        match resolution {
+            Resolution::Never => localized!(
+                "対処しない限り復旧しません。",
+                "This will not recover without action."
+            ),
+            Resolution::Automatic => localized!(
+                "待てば自動的に解消します。",
+                "This will resolve on its own."
+            ),
+            Resolution::Healthy => Text::default(),
+            Resolution::Unknown => {
+                localized!(
+                    "自動的に解消するかどうかは、この入力からは判断できません。",
+                    "The input does not show whether this will resolve on its own."
+                )
+            }
+        }
+    }
+
+    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
+        self.within = Some([earliest, latest]);
+        let (ja, en) = (
+            format_time_range(earliest, latest, Lang::Ja),
+            format_time_range(earliest, latest, Lang::En),
+        );
+        self.outlook = localized!(
+            "待てば{ja}自動的に解消します。",
+            "This will resolve on its own {en}."
+        );
+        self
+    }
+
+    pub(crate) fn outlook(mut self, outlook: Text) -> Diagnostic {
+        self.outlook = outlook;
+        self
+    }
+
+    pub(crate) fn because(
+        mut self,
+        sentence: Text,
+        objects: &[String],
+        lines: &[Lines],
+    ) -> Diagnostic {
+        self.because.push(Reason {
+            sentence,
+            objects: objects.to_vec(),
+            lines: lines.to_vec(),
+        });
+        self
+    }
+
+    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
+    pub(crate) fn advice(
+        mut self,
+        sentence: Text,
+        commands: &[String],
+        risk: Option<Text>,
+    ) -> Diagnostic {
+        let commands = if commands.iter().all(|command| is_safe(command)) {
+            commands.into()
+        } else {
+            Vec::new()
+        };
+        self.fixes.push(Fix {
+            sentence,
+            commands,
+            risk,
+            manual: true,
+            ..Fix::default()
+        });
+        self
+    }
+
+    pub(crate) fn next_steps(mut self, command: String, shows: Text) -> Diagnostic {
+        self.next_steps.extend(NextStep::new(&command, shows));
+        self
+    }
+}

@@ -1,0 +1,357 @@
+//! Derives the current state of objects from the parsed input: the latest event of an object, the
+//! lifecycle state of a pod, whether a node is reachable. Nothing here is a prediction.
+
+mod claim;
+mod node;
+mod pod;
+
+pub(crate) use claim::{ClaimState, Expansion};
+pub(crate) use node::NodeHealth;
+pub(crate) use pod::{PodLifecycle, may_finish, owner, workload_of};
+
+use crate::convert::Index;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use tsunagu_kubectl::message::{Message, MessageKind};
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, Pod, REPEAT_INTERVAL,
+    Volume, VolumeStatus, When, Workload, is_multi_node, text,
+};
+use tsunagu_kubectl::placeholder;
+
+/// The maximum number of events of one message kind that are considered per object.
+const MAX_SIMILAR_EVENTS: usize = 16;
+
+/// The object that a diagnostic is about.
+#[derive(Clone, Copy)]
+pub(crate) enum Subject<'s> {
+    Pod(&'s Pod),
+    Claim(&'s Claim),
+    Volume(&'s Volume),
+}
+
+impl<'s> Subject<'s> {
+    /// Looks up an object such as `pod/web-0` or `pvc/?`.
+    pub(crate) fn find(
+        observed: &'s ObservedState,
+        namespace: &str,
+        object: &str,
+    ) -> Option<Subject<'s>> {
+        let (kind, name) = object
+            .trim_end_matches('?')
+            .split_once('/')
+            .unwrap_or(("pod", object));
+        match Kind::from_name(kind) {
+            Kind::Pod => observed.pods.get(namespace, name).map(Subject::Pod),
+            Kind::Pvc => observed.claims.get(namespace, name).map(Subject::Claim),
+            Kind::Pv => observed.volumes.get("", name).map(Subject::Volume),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn meta(self) -> &'s Meta {
+        match self {
+            Subject::Pod(pod) => &pod.meta,
+            Subject::Claim(claim) => &claim.meta,
+            Subject::Volume(volume) => &volume.meta,
+        }
+    }
+
+    pub(crate) fn kind(self) -> Kind {
+        match self {
+            Subject::Pod(_) => Kind::Pod,
+            Subject::Claim(_) => Kind::Pvc,
+            Subject::Volume(_) => Kind::Pv,
+        }
+    }
+}
+
+/// The observed state, with indexes for frequent lookups.
+pub(crate) struct Evidence<'s> {
+    pub(crate) observed: &'s ObservedState,
+    pub(crate) index: Index<'s>,
+    /// The events, keyed by the kind, name and namespace of their object.
+    pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
+    /// The workloads whose replica counts are in the input, keyed by kind, namespace and name.
+    pub(crate) workloads: BTreeMap<(Kind, &'s str, &'s str), &'s Workload>,
+}
+
+impl<'s> Evidence<'s> {
+    pub(crate) fn new(observed: &'s ObservedState) -> Evidence<'s> {
+        let manifests = [Kind::Deployment, Kind::StatefulSet]
+            .into_iter()
+            .flat_map(|kind| {
+                observed
+                    .workloads(kind)
+                    .iter()
+                    .map(move |item| (kind, item))
+            });
+        let workloads = manifests
+            .chain(
+                observed
+                    .workload_rows
+                    .iter()
+                    .map(|(kind, item)| (*kind, item)),
+            )
+            .filter(|(_, item)| item.ready_replicas.is_some())
+            .map(|(kind, item)| {
+                (
+                    (kind, item.meta.namespace.as_str(), item.meta.name.as_str()),
+                    item,
+                )
+            })
+            .collect();
+        let mut evidence = Evidence {
+            observed,
+            workloads,
+            index: Index::new(observed),
+            events: BTreeMap::new(),
+        };
+        for event in &observed.events {
+            evidence
+                .events
+                .entry((event.kind, &event.name, &event.namespace))
+                .or_default()
+                .push(event);
+        }
+        // A log can repeat a message thousands of times. Keep only its first and most recent
+        // occurrences.
+        for events in evidence
+            .events
+            .values_mut()
+            .filter(|events| events.len() > MAX_SIMILAR_EVENTS)
+        {
+            events.sort_by_key(|event| {
+                (
+                    event.message.kind as u8,
+                    Reverse(event.last_seen.min_age_secs),
+                )
+            });
+            let groups = events.chunk_by(|item, other| item.message.kind == other.message.kind);
+            *events = groups
+                .flat_map(|group| {
+                    group[..1]
+                        .iter()
+                        .chain(&group[group.len().saturating_sub(MAX_SIMILAR_EVENTS).max(1)..])
+                })
+                .copied()
+                .collect();
+        }
+        evidence
+    }
+
+    /// Returns whether an object is, or may be, in an unhealthy state.
+    pub(crate) fn is_blocked(&self, subject: Subject<'_>) -> bool {
+        match subject {
+            Subject::Pod(pod) => match self.lifecycle(pod) {
+                PodLifecycle::Running => match self.node_of(pod).1 {
+                    NodeHealth::NotReady | NodeHealth::OutOfService => true,
+                    NodeHealth::Deleted if pod.claim_names().next().is_some() => true,
+                    NodeHealth::Unknown | NodeHealth::Deleted => {
+                        self.node_lost_evidence(pod).is_some()
+                    }
+                    NodeHealth::Ready => false,
+                },
+                state => !matches!(
+                    state,
+                    PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Unknown
+                ),
+            },
+            Subject::Claim(claim) => !matches!(self.claim_state(claim), ClaimState::Bound),
+            Subject::Volume(volume) => {
+                volume.status.is(VolumeStatus::Terminating)
+                    || self.stale_attachment(volume).is_some()
+                    || self
+                        .latest_event(volume, &[MessageKind::DeleteFailed])
+                        .is_some()
+            }
+        }
+    }
+
+    /// Returns when the object became Pending or Terminating.
+    pub(crate) fn blocked_since(&self, subject: Subject<'_>) -> Option<When> {
+        match subject {
+            Subject::Pod(pod)
+                if matches!(
+                    self.lifecycle(pod),
+                    PodLifecycle::Unscheduled | PodLifecycle::Scheduled
+                ) =>
+            {
+                let scheduled = self
+                    .latest_event(pod, &[MessageKind::Scheduled])
+                    .map(|event| event.last_seen);
+                scheduled.or_else(|| self.first_observed(pod))
+            }
+            Subject::Claim(claim) if matches!(self.claim_state(claim), ClaimState::Pending) => {
+                self.first_observed(claim)
+            }
+            _ => Some(subject.meta().deleted.as_ref()?.value),
+        }
+    }
+
+    fn first_observed(&self, object: &impl Object) -> Option<When> {
+        self.events_of(object)
+            .map(|event| event.first_seen)
+            .chain([object.meta().creation_timestamp])
+            .max_by_key(|when| when.min_age_secs)
+    }
+
+    /// Returns the events of an object.
+    pub(crate) fn events_of<'a, T: Object>(
+        &'a self,
+        object: &'a T,
+    ) -> impl Iterator<Item = &'s Event> {
+        let Meta {
+            namespace, name, ..
+        } = object.meta();
+        let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) {
+            ""
+        } else {
+            name
+        };
+        // An unknown namespace matches any namespace.
+        let named = self.events.range((T::KIND, name, "")..).take_while(
+            move |((kind, event_name, event_namespace), _)| {
+                (*kind, *event_name) == (T::KIND, name)
+                    && (namespace.is_empty() || event_namespace.is_empty())
+            },
+        );
+        let own = self
+            .events
+            .get(&(T::KIND, name, namespace))
+            .filter(|_| !namespace.is_empty());
+
+        named
+            .map(|(_, events)| events)
+            .chain(own)
+            .flatten()
+            .copied()
+    }
+
+    /// Returns the newest event of an object that matches `predicate`.
+    pub(crate) fn newest(
+        &self,
+        object: &impl Object,
+        predicate: impl Fn(&Event) -> bool,
+    ) -> Option<&'s Event> {
+        newest(self.events_of(object).filter(|event| predicate(event)))
+    }
+
+    /// Returns the newest event of an object whose message is one of `kinds`.
+    pub(crate) fn latest_event(
+        &self,
+        object: &impl Object,
+        kinds: &[MessageKind],
+    ) -> Option<&'s Event> {
+        self.newest(object, |event| kinds.contains(&event.message.kind))
+    }
+
+    /// Returns an event and its other occurrences on the same object. Messages that differ only in
+    /// a request ID are separate events, and one event may appear in several outputs.
+    pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
+        let Event {
+            namespace,
+            name,
+            message,
+            ..
+        } = event;
+        let pod = self
+            .observed
+            .pods
+            .get(namespace, name)
+            .filter(|_| event.kind == Kind::Pod);
+        let claim = self
+            .observed
+            .claims
+            .get(namespace, name)
+            .filter(|_| event.kind == Kind::Pvc);
+        let all = pod
+            .into_iter()
+            .flat_map(|pod| self.events_of(pod))
+            .chain(claim.into_iter().flat_map(|claim| self.events_of(claim)));
+        let same = |other: &Message| {
+            (other.kind, other.fault, other.get("volume"))
+                == (message.kind, message.fault, message.get("volume"))
+        };
+        let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
+        // Occurrences before a longer gap belong to a separate incident.
+        found.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
+        let mut began = event.first_seen.min_age_secs;
+        found.retain(|occurrence| {
+            let continuous = began.is_none_or(|began| {
+                occurrence.last_seen.min_age_secs <= Some(began.saturating_add(REPEAT_INTERVAL))
+            });
+            began = began.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));
+            continuous
+        });
+        found.push(event);
+        found
+    }
+
+    /// Returns whether a PV may need a VolumeAttachment. A complete manifest without `csi`
+    /// describes NFS, a local volume or similar.
+    pub(crate) fn attachable(&self, volume: &Volume) -> bool {
+        match text(&volume.driver) {
+            Some(driver) => self
+                .observed
+                .drivers
+                .get("", driver)
+                .is_none_or(|driver| driver.attach_required != Some(false)),
+            None => volume.provisioned.is_none(),
+        }
+    }
+
+    pub(crate) fn attachment(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
+        self.index
+            .attachments(volume)
+            .iter()
+            .copied()
+            .find(|attachment| text(&attachment.node) == Some(node))
+    }
+
+    /// Returns the VolumeAttachment of a PV to a node other than `node`.
+    pub(crate) fn attached_elsewhere(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
+        let all = self.index.attachments(volume).iter().copied();
+        all.filter(|attachment| {
+            text(&attachment.node) != Some(node)
+                && (attachment.attached.is_none() || attachment.is_attached())
+        })
+        .max_by_key(|attachment| attachment.detach_error.is_some())
+    }
+
+    /// Returns a VolumeAttachment whose detach has failed. That is the only way for a single-node
+    /// volume to be attached to a second node.
+    pub(crate) fn stale_attachment(&self, volume: &Volume) -> Option<&'s Attachment> {
+        let all = || self.index.attachments(&volume.meta.name).iter().copied();
+        all()
+            .find(|attachment| attachment.detach_error.is_some())
+            .or_else(|| {
+                let attached = all().filter(|attachment| attachment.is_attached());
+                let multi_attached = volume.modes.value().is_some_and(|modes| !modes.is_empty())
+                    && !is_multi_node(&volume.modes)
+                    && attached.clone().count() > 1;
+                let claim = volume.claim_ref();
+                let used = |attachment: &Attachment| {
+                    claim.is_some_and(|(namespace, name)| {
+                        self.index
+                            .consumers(namespace, name)
+                            .any(|pod| pod.node_name() == text(&attachment.node))
+                    })
+                };
+                attached
+                    .filter(|attachment| multi_attached && !used(attachment))
+                    .max_by_key(|attachment| attachment.meta.creation_timestamp.min_age_secs)
+            })
+    }
+}
+
+/// Returns the newest event. Ties go to the one that appears last in the input.
+pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
+    events.reduce(|best, event| {
+        if event.is_older_than(best) || !best.is_older_than(event) && event.lines < best.lines {
+            best
+        } else {
+            event
+        }
+    })
+}

@@ -1,0 +1,184 @@
+//! Determines the lifecycle state of a PVC.
+
+use super::Evidence;
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text,
+};
+use tsunagu_model::cluster::ResizeCondition;
+
+/// How long after its last event on a PVC the PV controller is assumed to be done with it, in
+/// seconds.
+const BINDER_QUIET_SECS: u64 = 45;
+/// After 25 occurrences, an event is recorded only once every five minutes (client-go
+/// `EventCorrelator`).
+const THROTTLED_INTERVAL_SECS: u64 = 330;
+
+pub(crate) enum ClaimState<'s> {
+    Pending,
+    Bound,
+    Expanding(Expansion<'s>),
+    Lost,
+    Terminating,
+}
+
+/// The progress of a PVC that requests more than its current capacity.
+pub(crate) struct Expansion<'s> {
+    /// Whether only the file system resize remains.
+    pub(crate) controller_expanded: bool,
+    pub(crate) failed: Option<&'s Event>,
+    /// A PVC condition that reports a resize error.
+    pub(crate) error_condition: Option<&'s Fact<String>>,
+    /// Seconds since an event first reported the expansion.
+    pub(crate) since: Option<u64>,
+    pub(crate) line: u32,
+}
+
+impl Evidence<'_> {
+    pub(crate) fn claim_state<'a>(&'a self, claim: &'a Claim) -> ClaimState<'a> {
+        match claim.status.value() {
+            Some(ClaimStatus::Terminating) => ClaimState::Terminating,
+            Some(ClaimStatus::Lost) => ClaimState::Lost,
+            None if self
+                .latest_event(claim, &[MessageKind::ClaimLost])
+                .is_some() =>
+            {
+                ClaimState::Lost
+            }
+            _ if self.is_pending(claim) => ClaimState::Pending,
+            _ => self
+                .expansion(claim)
+                .map_or(ClaimState::Bound, ClaimState::Expanding),
+        }
+    }
+
+    /// Returns whether a PVC is unbound, according to its status or else its events.
+    pub(crate) fn is_pending(&self, claim: &Claim) -> bool {
+        use MessageKind::*;
+        if let Some(status) = claim.status.value() {
+            return *status != ClaimStatus::Bound;
+        }
+        let failures = [
+            ClassMissing,
+            NoClass,
+            ProvisioningFailed,
+            VolumeTaken,
+            VolumeMismatch,
+        ];
+        let bound = [
+            Provisioned,
+            ResizeFailed,
+            ResizeOnNode,
+            Resized,
+            Resizing,
+            ResizeRejected,
+        ];
+        if let Some(last) = self.latest_event(claim, &[&failures[..], &bound].concat()) {
+            return failures.contains(&last.message.kind);
+        }
+        // The PV controller repeats this event every 15 s while it waits. If it has stopped, the
+        // volume was provisioned.
+        self.latest_event(claim, &[ExternalProvisioning])
+            .is_none_or(|request_event| {
+                request_event.last_seen.min_age_secs.is_none_or(|ago| {
+                    ago < BINDER_QUIET_SECS
+                        || ago < THROTTLED_INTERVAL_SECS
+                            && request_event.first_seen.min_age_secs > Some(ago + 60)
+                })
+            })
+    }
+
+    fn expansion<'a>(&'a self, claim: &'a Claim) -> Option<Expansion<'a>> {
+        let done = self.latest_event(claim, &[MessageKind::Resized]);
+        let event = |kind| {
+            self.latest_event(claim, &[kind])
+                .filter(|event| done.is_none_or(|done| done.is_older_than(event)))
+        };
+        let condition = |name| {
+            claim
+                .conditions
+                .iter()
+                .find(|fact| fact.value.contains(name))
+        };
+        let larger = |size: &&Fact<Size>| {
+            let capacity = claim.capacity.value().and_then(Size::quantity);
+            capacity
+                .zip(size.value.quantity())
+                .is_some_and(|(capacity, size)| size > capacity)
+        };
+        let volume = self
+            .index
+            .volume_of(claim)
+            .filter(|volume| volume.provisioned != Some(false));
+        let expanded = (condition(ResizeCondition::FileSystemResizePending.as_str())
+            .map(|fact| fact.line))
+        .or(event(MessageKind::ResizeOnNode).map(|event| event.lines.0))
+        .or(volume
+            .and_then(|volume| volume.capacity.as_ref())
+            .filter(larger)
+            .map(|size| size.line));
+        let (failed, error_condition) =
+            (event(MessageKind::ResizeFailed), condition("ResizeError"));
+        let requested = claim.request.as_ref().filter(larger).map(|size| size.line);
+        let requested = requested.or(error_condition
+            .or(condition(ResizeCondition::Resizing.as_str()))
+            .map(|fact| fact.line));
+        let reported = failed.or(event(MessageKind::Resizing));
+        let line = expanded
+            .or(requested)
+            .or(reported.map(|event| event.lines.0))?;
+        // Events remain for an hour after the expansion has finished.
+        if requested.is_none()
+            && claim.request.is_some()
+            && claim.capacity.value().is_some_and(|size| !size.is_blank())
+        {
+            return None;
+        }
+        let since = event(MessageKind::ResizeOnNode)
+            .or(event(MessageKind::Resizing))
+            .and_then(|event| event.first_seen.min_age_secs);
+        Some(Expansion {
+            controller_expanded: expanded.is_some(),
+            failed,
+            error_condition,
+            since,
+            line,
+        })
+    }
+
+    /// Returns whether the input has every pod of a namespace, with its PVCs.
+    pub(crate) fn all_consumers_known(&self, namespace: &str) -> bool {
+        self.observed.lists(Kind::Pod)
+            && self
+                .observed
+                .pods
+                .iter()
+                .all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
+    }
+
+    /// Given a PVC with no consumer in the input, returns whether the input would have shown one.
+    pub(crate) fn is_known_unused(&self, claim: &Claim) -> bool {
+        claim.used_by.is_some() || self.all_consumers_known(&claim.meta.namespace)
+    }
+
+    /// Like `is_known_unused`, but for running consumers, which a node's `volumesInUse` also
+    /// reveals.
+    pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
+        let uses = |handle: &str, node: &Node| {
+            node.volumes_in_use.as_ref().is_none_or(|in_use| {
+                in_use
+                    .iter()
+                    .any(|fact| fact.value.ends_with(&format!("^{handle}")))
+            })
+        };
+        let handle = self
+            .index
+            .volume_of(claim)
+            .and_then(|volume| text(&volume.handle));
+        self.is_known_unused(claim)
+            || handle.is_some_and(|handle| {
+                !self.observed.nodes.is_empty()
+                    && !self.observed.nodes.iter().any(|node| uses(handle, node))
+            })
+    }
+}

@@ -1,0 +1,142 @@
+//! Determines the health of a node.
+
+use super::{Evidence, PodLifecycle};
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
+use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_model::cluster::NoExecuteToleration;
+
+/// The health of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NodeHealth {
+    Ready,
+    /// The node is NotReady or unreachable.
+    NotReady,
+    /// The node has the out-of-service taint.
+    OutOfService,
+    /// The Node object no longer exists.
+    Deleted,
+    Unknown,
+}
+
+impl Evidence<'_> {
+    pub(crate) fn node_health(&self, name: &str) -> NodeHealth {
+        match self
+            .observed
+            .nodes
+            .get("", name)
+            .filter(|node| node.status.is_some())
+        {
+            _ if placeholder::observed_name(name).is_empty() => NodeHealth::Unknown,
+            Some(node) if node.out_of_service().is_some() => NodeHealth::OutOfService,
+            Some(node) if node.is_not_ready() => NodeHealth::NotReady,
+            Some(node) if node.ready() => NodeHealth::Ready,
+            None if self.observed.would_list(Kind::Node, name) => NodeHealth::Deleted,
+            _ => NodeHealth::Unknown,
+        }
+    }
+
+    /// Returns the node of a pod and its health. If the input does not name the node, the pod is
+    /// Terminating and exactly one node is NotReady, that node is assumed.
+    pub(crate) fn node_of(&self, pod: &Pod) -> (String, NodeHealth) {
+        if let Some(name) = pod.node_name() {
+            let health = self.node_health(name);
+            // The pod's own conditions and events show that its node is unreachable.
+            let unreachable = pod.status.is(PodStatus::Running)
+                && pod.node_unreachable.is_some()
+                && self
+                    .latest_event(pod, &[MessageKind::NodeNotReady])
+                    .is_some();
+            return (
+                name.into(),
+                if health == NodeHealth::Unknown && unreachable {
+                    NodeHealth::NotReady
+                } else {
+                    health
+                },
+            );
+        }
+        let may_hold = |node: &str| {
+            let mut volumes = self
+                .observed
+                .events
+                .iter()
+                .filter_map(|event| event.message.get("volume"));
+            let shown = self.observed.lists(Kind::VolumeAttachment)
+                && !self.observed.attachments.is_empty()
+                || volumes.any(|volume| !self.index.attachments(volume).is_empty());
+            !shown
+                || self
+                    .observed
+                    .attachments
+                    .iter()
+                    .any(|attachment| text(&attachment.node) == Some(node))
+        };
+        if pod.status.is(PodStatus::Terminating)
+            && let [node] = self
+                .observed
+                .nodes
+                .iter()
+                .filter(|node| node.is_not_ready())
+                .collect::<Vec<_>>()[..]
+            && may_hold(&node.meta.name)
+        {
+            return (node.meta.name.clone(), NodeHealth::NotReady);
+        }
+        (String::new(), NodeHealth::Unknown)
+    }
+
+    /// Returns the lines about a pod that show that its node was unreachable at some point.
+    pub(crate) fn node_lost_evidence(&self, pod: &Pod) -> Option<Lines> {
+        match pod.status.value() {
+            Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
+            _ if pod.node_unreachable.is_some() => Some(
+                self.latest_event(pod, &[MessageKind::NodeNotReady])
+                    .map_or(lines(&pod.node_unreachable), |event| event.lines),
+            ),
+            None | Some(PodStatus::Terminating) => {
+                let not_ready =
+                    self.latest_event(pod, &[MessageKind::NodeNotReady, MessageKind::Evicting])?;
+                self.latest_event(pod, &[MessageKind::Started])
+                    .is_none_or(|started| !not_ready.is_older_than(started))
+                    .then_some(not_ready.lines)
+            }
+            Some(_) => None,
+        }
+    }
+
+    /// Returns whether a pod on an unreachable node was just deleted for a reason other than its
+    /// toleration expiring, which means that someone is intervening. `replaced` is the age in
+    /// seconds of its replacement, if there is one.
+    pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
+        let marked = self
+            .latest_event(pod, &[MessageKind::Evicting])
+            .and_then(|event| event.last_seen.min_age_secs);
+        let deleted = marked
+            .or(pod
+                .meta
+                .deleted
+                .as_ref()
+                .and_then(|deleted| deleted.value.min_age_secs))
+            .or(replaced);
+        let Some(deleted) =
+            deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating)
+        else {
+            return false;
+        };
+        let NoExecuteToleration::For(tolerated) = pod.constraints.unreachable_toleration() else {
+            return true;
+        };
+        // The toleration period starts when the node is marked NotReady, and restarts with each new
+        // controller.
+        let starts = self.events_of(pod).filter(|event| {
+            matches!(
+                event.message.kind,
+                MessageKind::NodeNotReady | MessageKind::EvictionCancelled
+            )
+        });
+        !starts
+            .filter_map(|event| event.last_seen.min_age_secs?.checked_sub(deleted))
+            .any(|stayed| stayed.abs_diff(tolerated.as_secs_ceil()) <= 30)
+    }
+}

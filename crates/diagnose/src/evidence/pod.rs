@@ -1,0 +1,389 @@
+//! Determines the lifecycle state of a pod and its latest messages.
+
+use super::{Evidence, NodeHealth};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use tsunagu_kubectl::Lines;
+use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
+use tsunagu_kubectl::observed::{
+    Claim, Event, Fact, Kind, Observation, ObservedState, Owner, Pod, PodStatus, non_empty, text,
+};
+
+/// The lifecycle state of a pod.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PodLifecycle {
+    /// The pod has not been scheduled.
+    Unscheduled,
+    /// The pod is scheduled but not yet running.
+    Scheduled,
+    Running,
+    /// The pod is being deleted.
+    Terminating,
+    /// Its containers have terminated and will not be restarted.
+    Finished,
+    /// Something other than storage prevents its containers from running.
+    Failing,
+    /// Events show that its containers were killed.
+    Stopped,
+    Unknown,
+}
+
+/// How long the cluster-autoscaler waits for a node, in seconds (`--max-node-provision-time`).
+const NODE_PROVISION_SECS: u64 = 900;
+
+impl<'s> Evidence<'s> {
+    pub(crate) fn lifecycle(&self, pod: &Pod) -> PodLifecycle {
+        let node = text(&pod.node);
+        let Some(status) = pod.status.value() else {
+            return self.lifecycle_from_events(pod);
+        };
+        match status {
+            PodStatus::Running => PodLifecycle::Running,
+            PodStatus::Terminating => PodLifecycle::Terminating,
+            _ if pod.finished() => PodLifecycle::Finished,
+            PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => {
+                PodLifecycle::Scheduled
+            }
+            PodStatus::Pending | PodStatus::SchedulingGated => PodLifecycle::Unscheduled,
+            PodStatus::ContainerCreating | PodStatus::PodInitializing => PodLifecycle::Scheduled,
+            PodStatus::Unknown | PodStatus::NodeLost => PodLifecycle::Running,
+            status if status.is_init_progress() => PodLifecycle::Scheduled,
+            status if status.is_container_failure() => PodLifecycle::Failing,
+            _ => PodLifecycle::Unknown,
+        }
+    }
+
+    fn lifecycle_from_events(&self, pod: &Pod) -> PodLifecycle {
+        let last = self.newest(pod, |event| {
+            matches!(
+                event.message.kind,
+                MessageKind::Started
+                    | MessageKind::Killing
+                    | MessageKind::ImageFailed
+                    | MessageKind::CrashLoop
+                    | MessageKind::ConfigMissing
+                    | MessageKind::Evicting
+                    | MessageKind::Unschedulable
+                    | MessageKind::BindingFailed
+            )
+        });
+        let scheduled = self.latest_event(pod, &[MessageKind::Scheduled]);
+        match (last.map(|event| event.message.kind), scheduled) {
+            (Some(MessageKind::Started), _) => PodLifecycle::Running,
+            (Some(MessageKind::Killing), _) => PodLifecycle::Stopped,
+            (Some(MessageKind::Evicting), _) => PodLifecycle::Terminating,
+            // The pod was recreated with the same name.
+            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), None) => {
+                PodLifecycle::Unscheduled
+            }
+            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), Some(scheduled)) => {
+                let last = last.filter(|last| scheduled.is_older_than(last));
+                if last.is_some() {
+                    PodLifecycle::Unscheduled
+                } else {
+                    PodLifecycle::Scheduled
+                }
+            }
+            (Some(_), _) => PodLifecycle::Failing,
+            (None, Some(_)) => PodLifecycle::Scheduled,
+            (None, None) => {
+                let is_claim_error = |event: &Event| {
+                    matches!(
+                        event.message.kind,
+                        MessageKind::ClaimMissing
+                            | MessageKind::ClaimDeleted
+                            | MessageKind::ClaimLost
+                    )
+                };
+                let mounts = |event: &Event| {
+                    !is_claim_error(event)
+                        && !matches!(
+                            event.message.kind,
+                            MessageKind::Other
+                                | MessageKind::CreateFailed
+                                | MessageKind::PodCreated
+                        )
+                };
+                match (self.newest(pod, is_claim_error), self.newest(pod, mounts)) {
+                    (_, Some(_)) => PodLifecycle::Scheduled,
+                    (Some(_), None) => PodLifecycle::Unscheduled,
+                    (None, None) => PodLifecycle::Unknown,
+                }
+            }
+        }
+    }
+
+    /// Returns the state of a scheduled pod if it is known to be current. A pod that appears only
+    /// in events may no longer exist.
+    pub(crate) fn confirmed_lifecycle(&self, pod: &Pod) -> Option<PodLifecycle> {
+        if pod.status.is_none() && pod.listed_by_node && self.node_of(pod).1 != NodeHealth::Ready {
+            return Some(PodLifecycle::Running);
+        }
+        let confirmed = pod.status.is_some()
+            || self.observed.has_all_events(Kind::Pod, &pod.meta.name)
+                && self.node_lost_evidence(pod).is_none();
+        Some(self.lifecycle(pod)).filter(|state| {
+            confirmed && !matches!(state, PodLifecycle::Unscheduled | PodLifecycle::Unknown)
+        })
+    }
+
+    /// Returns the scheduler's latest message about a pod. The PodScheduled condition is preferred:
+    /// a repeated FailedScheduling event keeps its first message even when the reason has changed.
+    pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
+        use MessageKind::{
+            BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable,
+        };
+        // The scheduler keeps reporting failures while a new node starts.
+        let scaling = self
+            .latest_event(pod, &[ScaleUp])
+            .filter(|event| event.first_seen.min_age_secs <= Some(NODE_PROVISION_SECS));
+        let from_event = |event: &Event| (event.message.clone(), event.lines);
+        let event = self.latest_event(
+            pod,
+            &[
+                BindingFailed,
+                ClaimDeleted,
+                ClaimLost,
+                ClaimMissing,
+                Unschedulable,
+            ],
+        );
+        let condition = pod
+            .message
+            .as_ref()
+            .map(|fact| (Message::parse(&fact.value), (fact.line, fact.line)));
+        let condition = condition.filter(|(message, _)| message.kind != MessageKind::Other);
+        scaling
+            .map(from_event)
+            .or(condition)
+            .or(event.map(from_event))
+    }
+
+    /// Returns an event that shows that a pod's volumes are mounted. The sandbox is created and
+    /// images are pulled only after that.
+    pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
+        self.newest(pod, |event| {
+            matches!(event.reason.as_str(), "Pulling" | "Pulled")
+                || event.message.kind == MessageKind::SandboxFailed
+        })
+    }
+
+    /// Returns the latest unresolved error for each volume of a scheduled pod, newest first.
+    pub(crate) fn volume_errors(&self, pod: &Pod) -> Vec<&'s Event> {
+        let mounted = self.mounted(pod);
+        let mut last: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
+        for event in self.events_of(pod) {
+            let kind = event.message.kind;
+            let about_volume = kind.is_multi_attach()
+                || matches!(
+                    kind,
+                    MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
+                );
+            if kind == MessageKind::ConfigMissing
+                || about_volume && mounted.is_none_or(|mounted| !event.is_older_than(mounted))
+            {
+                // On a tie, prefer the event of the later step.
+                let step = |event: &Event| {
+                    [MessageKind::Attached, MessageKind::MountFailed]
+                        .iter()
+                        .position(|kind| *kind == event.message.kind)
+                };
+                let known = last.entry(event.message.get("volume")).or_insert(event);
+                if known.is_older_than(event)
+                    || !event.is_older_than(known) && step(event) >= step(known)
+                {
+                    *known = event;
+                }
+            }
+        }
+        last.retain(|volume, event| {
+            let attachment = volume
+                .zip(pod.node_name())
+                .and_then(|(volume, node)| self.attachment(volume, node));
+            let attached = event.message.kind.is_multi_attach()
+                && attachment.is_some_and(|attachment| {
+                    attachment.is_attached() && attachment.meta.deleted.is_none()
+                });
+            event.message.kind != MessageKind::Attached && !attached
+        });
+        let mut errors: Vec<&Event> = last.into_values().collect();
+        if errors.iter().any(|event| !event.is_outdated()) {
+            // Multi-Attach is reported only once, whereas other errors repeat while they last.
+            errors.retain(|event| !event.is_outdated() || event.message.kind.is_multi_attach());
+        }
+        errors.sort_by_key(|event| (event.last_seen.min_age_secs, Reverse(event.lines)));
+        errors
+    }
+
+    /// Returns a file system error in the logs of a pod. Logs without a command line may belong to
+    /// any pod.
+    pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
+        self.observed
+            .io_errors
+            .get(&pod.meta.name)
+            .or(self.observed.io_errors.get(""))
+    }
+
+    /// Returns another pod that uses this PVC on a different node.
+    pub(crate) fn consumer_on_other_node(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
+        let users = self.index.consumers(&pod.meta.namespace, claim);
+        let others = users.filter(|user| {
+            user.meta.name != pod.meta.name
+                && user.node_name().is_some()
+                && user.node_name() != pod.node_name()
+        });
+        let order = [
+            PodLifecycle::Running,
+            PodLifecycle::Failing,
+            PodLifecycle::Terminating,
+            PodLifecycle::Scheduled,
+            PodLifecycle::Finished,
+        ];
+        let ranked = others.filter_map(|user| {
+            Some((
+                order
+                    .iter()
+                    .position(|state| *state == self.lifecycle(user))?,
+                user,
+            ))
+        });
+        ranked.min_by_key(|(rank, _)| *rank).map(|(_, user)| user)
+    }
+
+    /// Returns the PVCs that a pod mounts, according to its spec or to the PVCs, or inferred
+    /// because it is the only pod in the input.
+    pub(crate) fn claims_of(&self, pod: &Pod) -> Vec<&'s Claim> {
+        if pod.claims.is_some() {
+            return pod
+                .claim_names()
+                .filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name))
+                .collect();
+        }
+        let all = || {
+            self.observed
+                .claims
+                .iter()
+                .filter(|claim| claim.meta.may_be_in(&pod.meta.namespace))
+        };
+        let uses = |claim: &&Claim| {
+            claim
+                .used_by
+                .as_ref()
+                .is_some_and(|users| users.value.contains(&pod.meta.name))
+                || self
+                    .newest(*claim, |event| {
+                        event.message.get("pod") == Some(&pod.meta.name)
+                    })
+                    .is_some()
+        };
+        let using: Vec<&Claim> = all().filter(uses).collect();
+        if !using.is_empty() || self.observed.pods.get("", &pod.meta.name).is_none() {
+            return using;
+        }
+        let mut others = self
+            .observed
+            .pods
+            .iter()
+            .filter(|other| {
+                other.meta.name != pod.meta.name && other.meta.may_be_in(&pod.meta.namespace)
+            })
+            .peekable();
+        if others.peek().is_none() {
+            let attaching = self.newest(pod, |event| {
+                event.message.kind.is_multi_attach()
+                    || event.message.kind == MessageKind::AttachFailed
+            });
+            let volume = attaching.and_then(|event| event.message.get("volume"));
+            let fits = |claim: &&Claim| match (volume, non_empty(&claim.volume)) {
+                (Some(wanted), Some(bound)) => wanted == bound,
+                // Fixes would act on its PV, so its namespace must not be a guess as well.
+                (None, Some(_)) => {
+                    claim.meta.namespace.is_empty() || !pod.meta.namespace.is_empty()
+                }
+                (_, None) => true,
+            };
+            return all().filter(fits).take(2).collect();
+        }
+        // A pod that has started does not use a pending PVC.
+        let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
+            reasons(&message.text)
+                .iter()
+                .any(|(reason, ..)| *reason == FilterReason::Unbound)
+        });
+        if unbound
+            && self.lifecycle(pod) == PodLifecycle::Unscheduled
+            && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)
+        {
+            return all()
+                .filter(|claim| claim.used_by.is_none() && self.is_pending(claim))
+                .take(2)
+                .collect();
+        }
+        Vec::new()
+    }
+}
+
+/// Returns whether a pod runs to completion: it is owned by a Job, or is named like the pod of a
+/// Job.
+pub(crate) fn may_finish(pod: &Pod) -> bool {
+    match pod.owner.value() {
+        Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
+        None => {
+            owner(&pod.meta.name).is_none()
+                && pod
+                    .meta
+                    .name
+                    .rsplit_once('-')
+                    .is_some_and(|(_, suffix)| suffix.len() == 5 && is_generated(suffix))
+        }
+    }
+}
+
+/// Returns whether `part` has only the characters of generated name suffixes (apimachinery
+/// `rand.SafeEncodeString`).
+fn is_generated(part: &str) -> bool {
+    part.bytes()
+        .all(|byte| b"bcdfghjklmnpqrstvwxz2456789".contains(&byte))
+}
+
+/// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
+pub(crate) fn owner(pod: &str) -> Option<Owner> {
+    let (rest, suffix) = pod.rsplit_once('-')?;
+    if suffix.len() < 4 && suffix.parse::<u16>().is_ok() {
+        return Some(Owner::new(Kind::StatefulSet, rest));
+    }
+    let (_, hash) = rest.rsplit_once('-')?;
+    // The pods of a CronJob have the minutes since 1970 where those of a Deployment have a hash.
+    let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
+    (!minutes
+        && suffix.len() == 5
+        && is_generated(suffix)
+        && (8..=10).contains(&hash.len())
+        && is_generated(hash))
+    .then(|| Owner::new(Kind::ReplicaSet, rest))
+}
+
+/// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or
+/// `replicaset/web-5d7`. For a pod whose owner is not in the input, this is inferred from its name.
+pub(crate) fn workload_of(
+    observed: &ObservedState,
+    namespace: &str,
+    object: &str,
+) -> Option<(Kind, String)> {
+    let controller = match object.strip_prefix("pod/") {
+        Some(name) => match observed
+            .pods
+            .get(namespace, name)
+            .and_then(|pod| pod.owner.value())
+        {
+            Some(observed) => observed.clone()?,
+            None => owner(name)?,
+        },
+        None => Owner::parse(object)?,
+    };
+    match controller.kind {
+        Kind::ReplicaSet => Some((Kind::Deployment, controller.name.rsplit_once('-')?.0.into())),
+        Kind::StatefulSet => Some((Kind::StatefulSet, controller.name)),
+        _ => None,
+    }
+}

@@ -1,0 +1,460 @@
+//! Explains blockers that involve a pod's node, or the node that a volume is attached to.
+
+use super::DiagnosticBuilder;
+use crate::convert::workload_key;
+use crate::diagnostic::Cause;
+use crate::simulation::{Objects, Resolution};
+use crate::text::localized;
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{Blocker, Rule};
+
+impl DiagnosticBuilder<'_> {
+    /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.
+    pub(super) fn attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let (name, other, node, volume) = (
+            self.name,
+            objects.pod.name(),
+            objects.node.meta.name.as_str(),
+            objects.volume.meta.name.as_str(),
+        );
+        let involved = [(Kind::Pod, other), (Kind::Node, node)];
+        let awaiting_detach = matches!(
+            self.diagnostic.cause,
+            Cause::ForceDetachWait | Cause::HeldByRunningPod
+        );
+        match blocker.rule {
+            Rule::NotAttached => {}
+            Rule::AttachedElsewhere => self.attached_elsewhere(blocker, objects),
+            Rule::StillDesired if objects.pod.meta.deleted.is_some() => {
+                self.still_terminating(objects)
+            }
+            Rule::StillDesired if blocker.refs.volume.is_none() => self.single_pod(objects),
+            Rule::StillDesired => {
+                let sentence = match placeholder::is_placeholder(node) {
+                    true => localized!(
+                        "{name} は、{other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other}."
+                    ),
+                    false => localized!(
+                        "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other} on {node}."
+                    ),
+                };
+                self.set_cause(Cause::HeldByRunningPod, sentence);
+                let reason = match objects.pod.running {
+                    Some(true) => localized!(
+                        "{other} が実行中のため、ボリュームはアタッチされたままです。",
+                        "{other} is still running, so the volume stays attached."
+                    ),
+                    _ => localized!(
+                        "{other} は実行中ではありませんが、存在する間はボリュームがアタッチされたままです。",
+                        "{other} is not running, but the volume stays attached as long as that pod exists."
+                    ),
+                };
+                self.add_reason(reason, &involved, &[objects.pod.lines()]);
+            }
+            Rule::RolloutWaiting => {
+                let old = self.outcome.other_objects(blocker).pod;
+                let deployment =
+                    Vec::from_iter(workload_key(&old).map(|(kind, _, name)| (kind, name)));
+                self.add_reason(
+                    localized!(
+                        "ローリングアップデートは、新しい Pod が Ready になるまで古い Pod を残します。",
+                        "A rolling update keeps the old pod until the new one is Ready."
+                    ),
+                    &deployment,
+                    &[old.lines(), lines(&old.owner)],
+                );
+            }
+            Rule::TerminationUnconfirmed | Rule::StillInUse | Rule::OperationPending
+                if awaiting_detach =>
+            {
+                self.set_cause(
+                    Cause::SlowButNormal,
+                    localized!(
+                        "{name} は、ボリュームが {node} からデタッチされるのを待っています。",
+                        "{name} is waiting for its volume to be detached from {node}."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "{node} は到達可能で、ボリュームを解放している途中です。",
+                        "{node} is reachable and is releasing the volume."
+                    ),
+                    &involved[1..],
+                    &[lines(&objects.node.status)],
+                );
+            }
+            Rule::TerminationUnconfirmed => {
+                if other == name {
+                    self.set_cause(
+                        Cause::SlowButNormal,
+                        localized!(
+                            "{name} は {node} で終了処理中です。",
+                            "{name} is terminating on {node}."
+                        ),
+                    );
+                }
+                self.add_reason(
+                    localized!(
+                        "{other} は削除され、{node} で終了処理中です。",
+                        "{other} was deleted and is terminating on {node}."
+                    ),
+                    &involved,
+                    &[objects.pod.lines()],
+                );
+            }
+            Rule::OperationPending
+            | Rule::ContainerCreating
+            | Rule::NotReportedInUse
+            | Rule::BackOff => {
+                let attachment = self.evidence.attachment(volume, node);
+                if attachment.is_some_and(|attachment| !attachment.is_attached()) {
+                    self.set_cause(
+                        Cause::SlowButNormal,
+                        localized!(
+                            "{name} のボリュームを {node} にアタッチしています。",
+                            "The volume for {name} is being attached to {node}."
+                        ),
+                    );
+                }
+                let source_lines = attachment.map_or_else(
+                    || self.pod_lines(),
+                    |attachment| lines(&attachment.attached),
+                );
+                self.add_reason(
+                    localized!(
+                        "エラーは報告されていません。",
+                        "No errors have been reported."
+                    ),
+                    &involved[1..],
+                    &[source_lines],
+                );
+            }
+            Rule::MountNodeAffinityMismatch => {
+                self.set_cause(
+                    Cause::ZoneConflict,
+                    localized!(
+                        "{name} の PV は、ノードアフィニティが競合するため {node} からは利用できません。",
+                        "{name} has a volume node affinity conflict: its PV is not accessible from {node}."
+                    ),
+                );
+                let source_lines = [
+                    lines(&objects.volume.topology),
+                    lines(&objects.pod.node),
+                    self.message_lines(Kind::Pod, name),
+                ];
+                self.add_reason(
+                    localized!(
+                        "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
+                        "{name} was assigned to a node outside the zone or node that its PV requires."
+                    ),
+                    &[involved[1], (Kind::Pv, volume)],
+                    &source_lines,
+                );
+            }
+            Rule::VolumeMarkedForDeletion => {
+                self.set_cause(
+                    Cause::AttachFailed,
+                    localized!(
+                        "{name} が使う {volume} は削除中のため、アタッチできません。",
+                        "The volume {volume} used by {name} is marked for deletion, so it can no longer be attached."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "PV は削除されましたが、Terminating のまま残っています。",
+                        "The PV was deleted and is still Terminating."
+                    ),
+                    &[(Kind::Pv, volume)],
+                    &[
+                        lines(&objects.volume.meta.deleted),
+                        (objects.volume.meta.line, objects.volume.meta.line),
+                    ],
+                );
+            }
+            Rule::StillAttached => {
+                self.set_cause(
+                    Cause::InUseProtection,
+                    localized!(
+                        "{name} は、{node} からデタッチされるまで削除されません。",
+                        "{name} cannot be deleted until it is detached from {node}."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "まだノードにアタッチされています。",
+                        "It is still attached to a node."
+                    ),
+                    &involved[1..],
+                    &[self.attachment_lines(volume, node)],
+                );
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn pod_lines(&self) -> tsunagu_kubectl::Lines {
+        self.outcome
+            .hypothesis
+            .cluster
+            .pods
+            .iter()
+            .next()
+            .map_or((0, 0), |pod| pod.lines())
+    }
+
+    pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> tsunagu_kubectl::Lines {
+        let mut attachments = self.outcome.hypothesis.cluster.attachments.iter();
+        attachments
+            .find(|attachment| {
+                text(&attachment.volume) == Some(volume) && text(&attachment.node) == Some(node)
+            })
+            .map_or((0, 0), |attachment| {
+                (attachment.meta.line, attachment.meta.line)
+            })
+    }
+
+    fn attached_elsewhere(&mut self, blocker: &Blocker, objects: &Objects) {
+        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        let attached_node = blocker
+            .refs
+            .other_node
+            .map(|id| self.outcome.node(id).meta.name)
+            .unwrap_or_default();
+        let message = self
+            .outcome
+            .hypothesis
+            .message(Kind::Pod, name)
+            .map(|(message, _)| message);
+        match message.map(|message| (message.kind, message.pods().first().copied())) {
+            Some((_, Some(other)))
+                if self
+                    .evidence
+                    .observed
+                    .pods
+                    .get("", other)
+                    .is_some_and(|pod| pod.status.is(PodStatus::Running)) =>
+            {
+                self.set_cause(
+                    Cause::HeldByRunningPod,
+                    localized!(
+                        "{name} は、{other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other}."
+                    ),
+                )
+            }
+            Some((_, Some(holder))) => self.set_cause(
+                Cause::HeldByRunningPod,
+                localized!(
+                    "{name} は、{holder} が使用していたボリュームを待っています。",
+                    "{name} is waiting for a volume that was in use by {holder}."
+                ),
+            ),
+            Some((MessageKind::UsedByOthers, _)) => self.set_cause(
+                Cause::HeldByRunningPod,
+                localized!(
+                    "{name} は、別の Namespace の Pod が使用していたボリュームを待っています。",
+                    "{name} is waiting for a volume that was in use by a pod in another namespace."
+                ),
+            ),
+            _ => self.set_cause(
+                Cause::ForceDetachWait,
+                localized!(
+                    "{name} は、別のノードにアタッチされたままのボリュームを待っています。",
+                    "{name} is waiting for a volume that is still attached to another node."
+                ),
+            ),
+        }
+        let sentence = match (
+            placeholder::is_placeholder(node),
+            placeholder::is_placeholder(&attached_node),
+        ) {
+            (true, true) => {
+                localized!(
+                    "ボリュームは別のノードにアタッチされています。",
+                    "The volume is attached to another node."
+                )
+            }
+            (true, false) => {
+                localized!(
+                    "ボリュームは {attached_node} にアタッチされています。",
+                    "The volume is attached to {attached_node}."
+                )
+            }
+            (false, true) => localized!(
+                "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
+                "{name} is scheduled on {node}, but its volume is attached to another node."
+            ),
+            (false, false) => localized!(
+                "{name} は {node} にスケジュールされていますが、ボリュームは {attached_node} にアタッチされています。",
+                "{name} is scheduled on {node}, but its volume is attached to {attached_node}."
+            ),
+        };
+        let node_lines = self
+            .outcome
+            .hypothesis
+            .cluster
+            .pods
+            .get("", name)
+            .map_or((0, 0), |pod| lines(&pod.node));
+        let source_lines = [
+            Some(self.message_lines(Kind::Pod, name))
+                .filter(|source_lines| source_lines.0 > 0)
+                .unwrap_or(node_lines),
+            self.attachment_lines(&objects.volume.meta.name, &attached_node),
+        ];
+        self.add_reason(
+            sentence,
+            &[
+                (Kind::Pod, name),
+                (Kind::Node, node),
+                (Kind::Pv, &objects.volume.meta.name),
+                (Kind::Node, &attached_node),
+            ],
+            &source_lines,
+        );
+    }
+
+    fn still_terminating(&mut self, objects: &Objects) {
+        let other = objects.pod.name();
+        self.add_reason(
+            localized!(
+                "{other} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
+                "{other} is still Terminating, so Kubernetes considers its volume to be in use."
+            ),
+            &[(Kind::Pod, other)],
+            &[objects.pod.lines()],
+        );
+    }
+
+    /// Appends the explanation of a blocker whose node is NotReady, out of service or deleted.
+    /// Returns `false` if `blocker` is not one.
+    pub(super) fn unavailable_node(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        if self.outcome.unavailable_node(blocker).is_none() {
+            return false;
+        }
+        let (name, other, node) = (
+            self.name,
+            objects.pod.name(),
+            objects.node.meta.name.as_str(),
+        );
+        let (involved, status) = (
+            [(Kind::Node, node), (Kind::Pod, other)],
+            lines(&objects.node.status),
+        );
+        let (is_subject, terminating) = (other == name, objects.pod.meta.deleted.is_some());
+        let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
+        if terminating && !has_no_claims && self.kind == Kind::Pod {
+            self.still_terminating(objects);
+        }
+        if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
+            self.set_cause(
+                Cause::NodeUnreachable,
+                localized!(
+                    "{name} は、{node} から削除されるのを待っています。",
+                    "{name} is waiting to be removed from {node}."
+                ),
+            );
+        } else if self.diagnostic.resolution == Resolution::Automatic
+            || blocker.rule == Rule::StillInUse
+        {
+            self.set_cause(
+                Cause::ForceDetachWait,
+                localized!(
+                    "{name} は、ボリュームが {node} から強制デタッチされるのを待っています。",
+                    "{name} is waiting for its volume to be force-detached from {node}."
+                ),
+            );
+        } else if self.kind == Kind::Pod {
+            // A node that was deleted or tainted out-of-service need not be NotReady.
+            let (ja_state, en_state) = if objects.node.is_not_ready() {
+                ("NotReady の", "NotReady")
+            } else {
+                ("利用できない", "unavailable")
+            };
+            let sentence = match (is_subject, terminating) {
+                (true, _) if objects.node.status.is_none() => localized!(
+                    "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
+                    "{name} was on {node}, which no longer exists, and no controller will recreate the pod."
+                ),
+                (true, true) => localized!(
+                    "{name} は、{ja_state} {node} で Terminating のままになっています。",
+                    "{name} is stuck Terminating on {node}, which is {en_state}."
+                ),
+                (true, false) => localized!(
+                    "{name} は、{ja_state} {node} 上にあります。",
+                    "{name} is on {node}, which is {en_state}."
+                ),
+                (false, _) => localized!(
+                    "{name} は、{ja_state} {node} にアタッチされたままのボリュームを待っています。",
+                    "{name} is waiting for a volume that is still attached to {node}, which is {en_state}."
+                ),
+            };
+            self.set_cause(Cause::NodeUnreachable, sentence);
+        }
+        self.set_stuck_outlook(localized!(
+            "{node} が復帰しない場合、対処しない限り復旧しません。",
+            "This will not recover without action, unless {node} comes back."
+        ));
+        match objects.node.out_of_service() {
+            _ if objects.node.status.is_none() => {
+                let source_lines = [
+                    lines(&objects.pod.node),
+                    self.attachment_lines(&objects.volume.meta.name, node),
+                ];
+                self.add_reason(
+                    localized!(
+                        "{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。",
+                        "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."
+                    ),
+                    &involved,
+                    &source_lines,
+                );
+            }
+            Some(taint) if self.diagnostic.resolution == Resolution::Automatic => {
+                self.add_reason(
+                    localized!(
+                        "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",
+                        "{node} has the out-of-service taint, so the volume is detached without the 6-minute wait."
+                    ),
+                    &involved,
+                    &[(taint.line, taint.line)],
+                );
+            }
+            _ if blocker.refs.pod.is_none() => self.add_reason(
+                localized!(
+                    "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
+                    "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
+                ),
+                &involved,
+                &[status],
+            ),
+            _ => self.add_reason(
+                localized!(
+                    "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
+                    "{node} is unreachable, so its kubelet cannot confirm that {other} has terminated."
+                ),
+                &involved,
+                &[status],
+            ),
+        }
+        if let Some((Kind::Deployment, _, owner)) = workload_key(&objects.pod)
+            && is_subject
+            && self
+                .outcome
+                .volumes(blocker)
+                .iter()
+                .all(|volume| volume.spec.access_modes.is_multi_attach_allowed())
+        {
+            self.set_stuck_outlook(localized!(
+                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
+                "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."
+            ));
+        }
+        true
+    }
+}

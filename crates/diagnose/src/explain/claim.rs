@@ -1,0 +1,565 @@
+//! Explains why a PVC is not bound, not expanded or not deleted.
+
+use super::{DiagnosticBuilder, displayed};
+use crate::diagnostic::Cause;
+use crate::simulation::{Objects, Resolution};
+use crate::text::{Text, format_list, localized};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
+    text,
+};
+use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_model::cluster::{Blocker, Rule};
+
+impl DiagnosticBuilder<'_> {
+    /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
+    pub(super) fn claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let (claim, name) = (&objects.claim, objects.claim.name());
+        let source_lines = [
+            self.message_lines(Kind::Pvc, name),
+            (claim.meta.line, claim.meta.line),
+        ];
+        if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) {
+            self.volume_mismatch(claim, volume, rule, &source_lines);
+            return true;
+        }
+        match blocker.rule {
+            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner => {
+                self.not_provisioned(blocker.rule, claim, &source_lines)
+            }
+            Rule::WaitForFirstConsumer => self.first_consumer(claim, &source_lines),
+            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => {
+                self.lost(claim, source_lines[0])
+            }
+            Rule::VolumeLost => {
+                let wanted = text(&claim.volume).unwrap_or_default();
+                self.set_claim_cause(
+                    name,
+                    Cause::NoMatchingVolume,
+                    localized!(
+                        "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
+                        "PVC {name} requests PV {wanted} in volumeName, but that PV does not exist."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
+                        "A PVC that sets volumeName cannot bind to any other PV."
+                    ),
+                    &[],
+                    &[lines(&claim.volume)],
+                );
+            }
+            Rule::VolumesPending => {
+                self.set_claim_cause(
+                    name,
+                    Cause::SlowButNormal,
+                    localized!(
+                        "PVC {name} のボリュームはプロビジョニング中です。",
+                        "The volume for PVC {name} is being provisioned."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "エラーは報告されていません。",
+                        "No errors have been reported."
+                    ),
+                    &[],
+                    &source_lines,
+                );
+            }
+            Rule::SelectorUnsupported => {
+                self.set_claim_cause(
+                    name,
+                    Cause::ProvisioningFailed,
+                    localized!(
+                        "PVC {name} のボリュームのプロビジョニングに失敗しています。",
+                        "Provisioning failed for PVC {name}."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "selector を指定した PVC は、動的プロビジョニングできません。",
+                        "Dynamic provisioning does not support a PVC with a selector."
+                    ),
+                    &[],
+                    &[source_lines[0], lines(&claim.selector)],
+                );
+            }
+            Rule::ClaimInUse => self.in_use(claim, &source_lines),
+            Rule::FileSystemResizePending if blocker.resolution.is_never() => {
+                self.set_cause(
+                    Cause::Resize,
+                    localized!(
+                        "PVC {name} のファイルシステムは、Pod がマウントするまで拡張されません。",
+                        "The file system of PVC {name} will not be resized until a pod mounts it."
+                    ),
+                );
+                self.set_stuck_outlook(localized!(
+                    "PVC {name} を使う Pod が起動すれば、すぐに完了します。",
+                    "The resize completes as soon as a pod that uses PVC {name} starts."
+                ));
+                self.add_reason(
+                    localized!(
+                        "ボリューム自体は拡張済みです。残りはノード上でのファイルシステムの拡張です。",
+                        "The volume has already been expanded, but its file system still has to be resized on a node."
+                    ),
+                    &[],
+                    &[lines(&claim.request)],
+                );
+            }
+            Rule::FileSystemResizePending | Rule::Resizing => {
+                self.set_cause(
+                    Cause::Resize,
+                    localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
+                );
+                self.add_reason(
+                    localized!(
+                        "容量がまだ要求サイズに達していません。",
+                        "Its capacity has not yet reached the requested size."
+                    ),
+                    &[],
+                    &[lines(&claim.request)],
+                );
+            }
+            Rule::VolumeBound => {
+                let (name, claim) = (self.name, owner(&objects.volume));
+                self.set_cause(
+                    Cause::InUseProtection,
+                    localized!(
+                        "PV {name} は、PVC {claim} にバインドされている間は削除されません。",
+                        "PV {name} cannot be deleted while it is bound to PVC {claim}."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
+                        "The pv-protection finalizer prevents a PV from being removed while it is bound to a PVC. Pods that are already running continue to run."
+                    ),
+                    &[],
+                    &[lines(&objects.volume.status)],
+                );
+                self.add_reason(
+                    localized!(
+                        "PVC {claim} にバインドされています。",
+                        "It is bound to PVC {claim}."
+                    ),
+                    &[(Kind::Pvc, claim)],
+                    &[lines(&objects.volume.claim)],
+                );
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    fn not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
+        let (observed, name, class) = (
+            self.evidence.observed,
+            claim.name(),
+            text(&claim.class).unwrap_or_default(),
+        );
+        let named = [(Kind::StorageClass, class)];
+        match rule {
+            Rule::StorageClassNotFound => {
+                self.set_claim_cause(
+                    name,
+                    Cause::StorageClassNotFound,
+                    localized!(
+                        "PVC {name} が指定している StorageClass {class} は存在しません。",
+                        "PVC {name} requests StorageClass {class}, which does not exist."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "StorageClass {class} が見つかりません。",
+                        "StorageClass {class} was not found."
+                    ),
+                    &named,
+                    source_lines,
+                );
+                let missing = |class: &&str| {
+                    observed.would_list(Kind::StorageClass, class)
+                        && observed.classes.get("", class).is_none()
+                };
+                let others = observed.claims.iter().filter(|other| {
+                    other.meta.name != name && other.status.is(ClaimStatus::Pending)
+                });
+                let others = others.filter_map(|other| {
+                    Some((
+                        format!(
+                            "{} ({})",
+                            other.meta.name,
+                            non_empty(&other.class).filter(missing)?
+                        ),
+                        lines(&other.class),
+                    ))
+                });
+                let (names, source_lines): (Vec<_>, Vec<_>) = others.take(5).unzip();
+                if !names.is_empty() {
+                    let names = names.join(", ");
+                    self.add_reason(
+                        localized!(
+                            "同じ理由で Pending の PVC: {names}",
+                            "Other PVCs are Pending for the same reason: {names}"
+                        ),
+                        &[],
+                        &source_lines,
+                    );
+                }
+            }
+            Rule::NoStorageClass => {
+                let sentence = match observed.default_class() {
+                    _ if claim.classless => localized!(
+                        "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
+                        "PVC {name} can bind only to a PV with no StorageClass, and none matches."
+                    ),
+                    Some(_) => localized!(
+                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",
+                        "PVC {name} has no storageClassName and was not assigned the default StorageClass."
+                    ),
+                    None => localized!(
+                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
+                        "PVC {name} has no storageClassName, and there is no default StorageClass."
+                    ),
+                };
+                self.set_claim_cause(name, Cause::NoStorageClass, sentence);
+                self.add_reason(
+                    localized!(
+                        "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
+                        "No existing PV matches the PVC, and there is no StorageClass to provision a new one."
+                    ),
+                    &[],
+                    source_lines,
+                );
+            }
+            _ => {
+                let class_name = class;
+                self.set_claim_cause(
+                    name,
+                    Cause::NoMatchingVolume,
+                    localized!(
+                        "PVC {name} に一致する PV がありません。",
+                        "No available PV matches PVC {name}."
+                    ),
+                );
+                self.add_reason(
+                    localized!(
+                        "StorageClass {class_name} は動的プロビジョニングを行いません。",
+                        "StorageClass {class_name} does not provision volumes dynamically."
+                    ),
+                    &named,
+                    source_lines,
+                );
+            }
+        }
+        let other_class = observed.volumes.iter().find(|volume| {
+            volume.status.is(VolumeStatus::Available)
+                && non_empty(&volume.claim).is_none()
+                && text(&volume.class).is_some_and(|other| other != class)
+        });
+        if let Some(volume) = other_class {
+            let (pv, other) = (&volume.meta.name, text(&volume.class).unwrap_or_default());
+            self.add_reason(
+                localized!(
+                    "PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
+                    "PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."
+                ),
+                &[(Kind::Pv, pv)],
+                &[lines(&volume.class)],
+            );
+        }
+        if !observed.lists(Kind::Pv) {
+            self.set_next_step(
+                format!("kubectl get pvc,pv,storageclass{}", self.namespace_flag),
+                localized!(
+                    "どの StorageClass があるか、静的にプロビジョニングされた PV があるか",
+                    "which StorageClasses exist, and whether there is a statically provisioned PV"
+                ),
+            );
+        }
+    }
+
+    pub(super) fn volume_mismatch(
+        &mut self,
+        claim: &Claim,
+        volume: &Volume,
+        rule: Rule,
+        source_lines: &[Lines],
+    ) {
+        let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
+        let released = volume.status.is(VolumeStatus::Released);
+        let compared = |actual: TextFact, requested: TextFact, Text { ja, en }| {
+            let value_of = |fact: &TextFact| {
+                (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())
+            };
+            match value_of(&actual).zip(value_of(&requested)) {
+                Some((actual, requested)) => {
+                    localized!(
+                        "{ja}(PV は {actual}、PVC は {requested})",
+                        "{en} (the PV has {actual}, the PVC requests {requested})"
+                    )
+                }
+                None => Text { ja, en },
+            }
+        };
+        let Text { ja, en } = match rule {
+            Rule::VolumeAlreadyBound if released => localized!(
+                "削除済みの {owner} を claimRef で参照したままです",
+                "still has a claimRef to {owner}, which was deleted"
+            ),
+            Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
+                localized!(
+                    "claimRef で {owner} 用に予約されています",
+                    "is reserved for {owner} by its claimRef"
+                )
+            }
+            Rule::VolumeAlreadyBound => localized!(
+                "すでに {owner} にバインドされています",
+                "is already bound to {owner}"
+            ),
+            Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
+            Rule::VolumeTooSmall => compared(
+                displayed(&volume.capacity),
+                displayed(&claim.request),
+                localized!("容量が足りません", "is too small"),
+            ),
+            Rule::StorageClassMismatch => compared(
+                displayed(&volume.class),
+                displayed(&claim.class),
+                localized!("StorageClass が異なります", "has a different StorageClass"),
+            ),
+            Rule::VolumeModeMismatch => compared(
+                displayed(&volume.volume_mode),
+                displayed(&claim.volume_mode),
+                localized!("volumeMode が異なります", "has a different volumeMode"),
+            ),
+            Rule::AccessModesMismatch => compared(
+                displayed(&volume.modes),
+                displayed(&claim.modes),
+                localized!(
+                    "要求されたアクセスモードに対応していません",
+                    "does not support the requested access mode"
+                ),
+            ),
+            _ if lines(&claim.selector).0 > 0 => {
+                localized!(
+                    "ラベルが PVC の selector に一致しません",
+                    "has labels that do not match the PVC's selector"
+                )
+            }
+            _ => {
+                self.set_next_step(
+                    format!("kubectl get pvc,pv{} -o yaml", self.namespace_flag),
+                    localized!("どの条件が一致しないか", "which requirement does not match"),
+                );
+                localized!(
+                    "容量、アクセスモード、ラベルのいずれかが一致しません",
+                    "does not match the requested capacity, access modes or labels"
+                )
+            }
+        };
+        let sentence = match non_empty(&claim.volume) {
+            Some(wanted) => localized!(
+                "PVC {name} が volumeName で指定している PV {wanted} は、{ja}。",
+                "PV {wanted}, which PVC {name} requests in volumeName, {en}."
+            ),
+            None => localized!(
+                "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
+                "No available PV matches PVC {name}. The closest match, {other}, {en}."
+            ),
+        };
+        self.set_claim_cause(
+            name,
+            if released {
+                Cause::ReleasedPv
+            } else {
+                Cause::NoMatchingVolume
+            },
+            sentence,
+        );
+        self.add_reason(
+            localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
+            &[],
+            source_lines,
+        );
+        let wanted = other;
+        let sentence = if released {
+            localized!(
+                "PV {wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
+                "PV {wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
+            )
+        } else {
+            localized!(
+                "PV {wanted} は PVC {name} の要求に一致しません。",
+                "PV {wanted} does not match PVC {name}."
+            )
+        };
+        self.add_reason(
+            sentence,
+            &[(Kind::Pv, other)],
+            &[if lines(&volume.status).0 > 0 {
+                lines(&volume.status)
+            } else {
+                source_lines[0]
+            }],
+        );
+    }
+
+    fn first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
+        let (name, class) = (
+            claim.name(),
+            non_empty(&claim.class).unwrap_or(placeholder::CLASS),
+        );
+        let consumer = self
+            .outcome
+            .hypothesis
+            .cluster
+            .pods
+            .iter()
+            .find(|pod| pod.mounts(name));
+        if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
+            let (claim_name, name) = (name, pod.name());
+            let event_lines = self.message_lines(Kind::Pod, name);
+            let source_lines = &[source_lines, &[event_lines]].concat();
+            self.set_cause(
+                Cause::NodeNameSet,
+                localized!(
+                    "{name} は PVC {claim_name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
+                    "{name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
+                ),
+            );
+            self.add_reason(
+                localized!(
+                    "{name} は nodeName で {node} を指定しているため、スケジューラーを経由しません。",
+                    "{name} sets nodeName to {node}, so the scheduler never sees it."
+                ),
+                &[(Kind::Node, node)],
+                &[lines(&pod.node), event_lines],
+            );
+            return self.add_reason(
+                localized!(
+                    "PVC {claim_name} のノードを選択できるのはスケジューラーだけです。",
+                    "Only the scheduler can select a node for PVC {claim_name}."
+                ),
+                &[(Kind::Pvc, claim_name)],
+                source_lines,
+            );
+        }
+        let pod = consumer.map_or("", Pod::name);
+        let sentence = if pod.is_empty() {
+            localized!(
+                "PVC {name} は、それを使う Pod を待っています。",
+                "PVC {name} is waiting for a pod that uses it."
+            )
+        } else {
+            localized!(
+                "PVC {name} は、{pod} がスケジュールされるのを待っています。",
+                "PVC {name} is waiting for {pod} to be scheduled."
+            )
+        };
+        self.set_cause(Cause::WaitsForFirstConsumer, sentence);
+        self.add_reason(
+            localized!(
+                "StorageClass {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
+                "StorageClass {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
+            ),
+            &[(Kind::StorageClass, class), (Kind::Pod, pod)],
+            source_lines,
+        );
+        if consumer.is_none() {
+            self.set_stuck_outlook(localized!(
+                "この PVC を使う Pod を作成すると、数秒で Bound になります。",
+                "The PVC will be bound within seconds after you create a pod that uses it."
+            ));
+            // No pod is blocked by it.
+            if self.diagnostic.resolution == Resolution::Never
+                && self.evidence.is_known_unused(claim)
+            {
+                self.diagnostic.resolution = Resolution::Healthy;
+                self.diagnostic.sentence = self
+                    .diagnostic
+                    .sentence
+                    .clone()
+                    .and(&localized!("問題はありません。", "Nothing is wrong."));
+            }
+        }
+    }
+
+    pub(super) fn lost(&mut self, claim: &Claim, event_lines: Lines) {
+        let (name, volume) = (
+            claim.name(),
+            text(&claim.volume).unwrap_or(placeholder::VOLUME),
+        );
+        self.set_claim_cause(
+            name,
+            Cause::ClaimLost,
+            localized!(
+                "PVC {name} にバインドされていた {volume} が存在しません。",
+                "The volume {volume} that was bound to PVC {name} no longer exists."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "PVC {name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
+                "PVC {name} is Lost. Running pods may keep working, but new pods will not start."
+            ),
+            &[(Kind::Pvc, name), (Kind::Pv, volume)],
+            &[event_lines, (claim.meta.line, claim.meta.line)],
+        );
+    }
+
+    fn in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
+        let name = claim.name();
+        let consumers = || {
+            self.outcome
+                .hypothesis
+                .cluster
+                .pods
+                .iter()
+                .filter(|pod| pod.mounts(name))
+        };
+        let names = format_list(&consumers().map(Pod::name).collect::<Vec<_>>());
+        let (objects, pod_lines): (Vec<_>, Vec<_>) = consumers()
+            .map(|pod| ((Kind::Pod, pod.name()), pod.lines()))
+            .unzip();
+        let finished = consumers().find(|pod| pod.finished());
+        self.set_cause(
+            Cause::InUseProtection,
+            localized!(
+                "PVC {name} は、{names} が使用しているため Terminating のままです。",
+                "PVC {name} remains Terminating because it is still used by {names}."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
+                "PVC {name} is marked for deletion, but the pvc-protection finalizer prevents its removal while a pod uses it."
+            ),
+            &[],
+            source_lines,
+        );
+        self.add_reason(
+            localized!("{names} が使用しています。", "It is used by {names}."),
+            &objects,
+            &pod_lines,
+        );
+        if let Some((finished_name, source_lines)) = finished.map(|pod| (pod.name(), pod.lines())) {
+            self.add_reason(
+                localized!(
+                    "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
+                    "{finished_name} has terminated, but a terminated pod still counts as using the PVC."
+                ),
+                &[],
+                &[source_lines],
+            );
+        }
+    }
+}
+
+/// Returns the name of the PVC in the `claimRef` of a PV.
+fn owner(volume: &Volume) -> &str {
+    non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
+        claim.trim_start_matches('/')
+    })
+}

@@ -1,0 +1,721 @@
+//! Explains a failing operation. The model only knows which operation fails; the reason comes from
+//! the message that reported it.
+
+use super::DiagnosticBuilder;
+use crate::diagnostic::Cause;
+use crate::hypothesis::Symptom;
+use crate::simulation::Objects;
+use crate::text::{Text, localized};
+use tsunagu_kubectl::message::{
+    Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
+};
+use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
+use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_model::cluster::{Blocker, Operation};
+
+impl DiagnosticBuilder<'_> {
+    /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
+    pub(super) fn failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let Some(failure) = blocker
+            .refs
+            .operation
+            .and_then(|operation| self.outcome.hypothesis.failure(operation))
+        else {
+            return false;
+        };
+        match (&failure.symptom, failure.operation) {
+            (Symptom::Message(message, source_lines), Operation::Provision(_)) => {
+                self.provisioner(message, *source_lines, objects)
+            }
+            (Symptom::Message(message, _), _) if message.kind == MessageKind::Unschedulable => {
+                self.filtered_out(message, objects.pod.name())
+            }
+            (Symptom::Message(message, source_lines), operation) => {
+                self.error(operation, message, *source_lines, objects)
+            }
+            (_, Operation::Schedule(_)) => self.not_scheduled(&objects.pod),
+            (_, Operation::FinalizePod(_)) => self.finalizer(&objects.pod.meta),
+            (_, Operation::FinalizeClaim(_)) => self.finalizer(&objects.claim.meta),
+            (_, Operation::FinalizeVolume(_)) => self.finalizer(&objects.volume.meta),
+            (_, Operation::Start(_)) => self.container_failure(&objects.pod),
+            (_, Operation::Unmount(_))
+                if self.kind == Kind::Pod && objects.pod.name() == self.name =>
+            {
+                self.unmount_stuck(objects)
+            }
+            _ => self.detach_overdue(objects),
+        }
+        true
+    }
+
+    /// Explains a failing container. A full, read-only or unwritable volume can also crash a
+    /// container, so only some statuses rule out storage.
+    fn container_failure(&mut self, pod: &Pod) {
+        let (name, namespace_flag) = (pod.name(), &self.namespace_flag);
+        let status = pod
+            .status
+            .value()
+            .cloned()
+            .unwrap_or_else(|| PodStatus::Other("BackOff".into()));
+        // Only a container that has run has a log.
+        let command = match status {
+            PodStatus::CrashLoopBackOff => {
+                format!("kubectl logs {name}{namespace_flag} --previous")
+            }
+            PodStatus::InitCrashLoopBackOff | PodStatus::InitError | PodStatus::Error => {
+                format!("kubectl logs {name}{namespace_flag} --all-containers")
+            }
+            _ => format!("kubectl describe pod {name}{namespace_flag}"),
+        };
+        self.set_next_step(
+            command,
+            localized!("コンテナが失敗する理由", "why the container is failing"),
+        );
+        self.add_reason(
+            localized!("ステータスは {status} です。", "Its status is {status}."),
+            &[],
+            &[pod.lines()],
+        );
+        let (cause, verdict) = if status.is_image_or_memory_failure() {
+            (
+                Cause::NotStorage,
+                localized!(
+                    "ストレージの問題ではありません。",
+                    "Storage is not the problem."
+                ),
+            )
+        } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
+            self.add_reason(
+                localized!(
+                    "ログに I/O エラーがあります: {error}",
+                    "The logs show an I/O error: {error}"
+                ),
+                &[],
+                &[(line, line)],
+            );
+            (
+                Cause::Unknown,
+                localized!(
+                    "ボリュームが原因の可能性があります。",
+                    "A volume may be the cause."
+                ),
+            )
+        } else {
+            (
+                Cause::Unknown,
+                localized!(
+                    "ストレージが関係しているかは、このステータスだけでは分かりません。",
+                    "The status alone does not show whether storage is involved."
+                ),
+            )
+        };
+        self.set_cause(
+            cause,
+            localized!(
+                "{name} のコンテナが失敗しています({status})。",
+                "A container of {name} is failing ({status})."
+            )
+            .and(&verdict),
+        );
+    }
+
+    fn unmount_stuck(&mut self, objects: &Objects) {
+        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        self.set_cause(
+            Cause::DetachFailed,
+            localized!(
+                "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
+                "{name} is stuck Terminating, likely because {node} cannot unmount its volume."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+                "Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."
+            ),
+            &[(Kind::Node, node)],
+            &[objects.pod.lines()],
+        );
+    }
+
+    /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
+    fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
+        let observed_pod = self
+            .evidence
+            .observed
+            .pods
+            .get(&pod.meta.namespace, placeholder::observed_name(pod.name()));
+        let Some(event) = observed_pod.and_then(|pod| {
+            self.evidence
+                .latest_event(pod, &[MessageKind::Unschedulable])
+        }) else {
+            return Cause::Unknown;
+        };
+        let message = &event.message.text;
+        if reasons(message)
+            .iter()
+            .any(|(reason, ..)| *reason == FilterReason::VolumeAffinity)
+        {
+            self.add_reason(
+                localized!(
+                    "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。",
+                    "The scheduler reports a volume node affinity conflict. A new node helps only if it is in the same zone as the PV."
+                ),
+                &[],
+                &[event.lines],
+            );
+            return Cause::ZoneConflict;
+        }
+        if rules_out_storage(message) {
+            Cause::NotStorage
+        } else {
+            Cause::Unknown
+        }
+    }
+
+    fn error(
+        &mut self,
+        operation: Operation,
+        message: &Message,
+        source_lines: Lines,
+        objects: &Objects,
+    ) {
+        let (name, node, volume, error) = (
+            self.name,
+            objects.node.meta.name.as_str(),
+            objects.volume.meta.name.as_str(),
+            message.error(),
+        );
+        let node = message
+            .get("node")
+            .filter(|_| message.fault == Fault::DriverMissing)
+            .unwrap_or(node);
+        let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
+        let (driver_error, kubelet_error) = (
+            localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
+            localized!("kubelet のエラー: {error}", "Kubelet error: {error}"),
+        );
+        // A Secret that a CSI driver needs is part of the storage configuration.
+        let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
+            .iter()
+            .any(|marker| message.text.contains(marker));
+        let (cause, sentence, reason) = match (operation, message.kind, message.fault) {
+            _ if let Some((kind, object_name)) =
+                message.missing_object().filter(|_| !from_driver) =>
+            {
+                (
+                    Cause::NotStorage,
+                    localized!(
+                        "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
+                        "{name} is waiting for {kind} {object_name}. Storage is not the problem."
+                    ),
+                    kubelet_error,
+                )
+            }
+            (Operation::Mount(_), _, Fault::ClaimDeleted) => (
+                Cause::InUseProtection,
+                localized!(
+                    "{name} は、削除中の PVC {claim} を参照しています。",
+                    "{name} references PVC {claim}, which is being deleted."
+                ),
+                kubelet_error,
+            ),
+            (Operation::Mount(_), _, Fault::ClaimMissing) => (
+                Cause::ClaimMissing,
+                localized!(
+                    "{name} は、存在しない PVC {claim} を参照しています。",
+                    "{name} references PVC {claim}, which does not exist."
+                ),
+                kubelet_error,
+            ),
+            (_, MessageKind::SandboxFailed, _) => (
+                Cause::NotStorage,
+                localized!(
+                    "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
+                    "The pod sandbox for {name}, which includes its network, cannot be created. Storage is not the problem."
+                ),
+                kubelet_error,
+            ),
+            (_, MessageKind::ImageFailed, _) => {
+                let image = message.get("image").unwrap_or_default();
+                (
+                    Cause::NotStorage,
+                    localized!(
+                        "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
+                        "{name} is waiting for image {image}. Storage is not the problem."
+                    ),
+                    localized!("イメージを取得できません。", "The image cannot be pulled."),
+                )
+            }
+            (_, MessageKind::ScaleUp, _) => (
+                self.scale_up_cause(&objects.pod),
+                localized!(
+                    "{name} は、オートスケーラーがノードを追加するのを待っています。",
+                    "{name} is waiting for an autoscaler to add a node."
+                ),
+                localized!(
+                    "クラスターのスケールアップが開始されました。",
+                    "A cluster scale-up was triggered."
+                ),
+            ),
+            (_, MessageKind::ChangingOwnership, _) => {
+                self.diagnostic.outlook = localized!(
+                    "自動的に完了します。所要時間はファイル数によります。",
+                    "This will finish on its own. How long it takes depends on the number of files."
+                );
+                (
+                    Cause::SlowButNormal,
+                    localized!(
+                        "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
+                        "The kubelet is recursively changing file ownership on a volume of {name}."
+                    ),
+                    localized!(
+                        "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
+                        "With fsGroup set, this happens on every mount unless fsGroupChangePolicy is OnRootMismatch."
+                    ),
+                )
+            }
+            (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => {
+                let driver = message.get("driver").map_or(placeholder::DRIVER, |name| {
+                    name.trim_end_matches(['.', ',', ')', '"'])
+                });
+                self.set_next_step(
+                    format!("kubectl describe csinode {node}"),
+                    localized!(
+                        "ノードに登録されている CSI ドライバー",
+                        "which CSI drivers are registered on the node"
+                    ),
+                );
+                (
+                    Cause::DriverMissing,
+                    localized!(
+                        "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
+                        "{name} is waiting for the CSI driver {driver} to register on {node}."
+                    ),
+                    localized!(
+                        "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
+                        "{driver} is not registered on {node}. On a new node, this is normal for a minute or two."
+                    ),
+                )
+            }
+            (Operation::Attach(..), _, Fault::TooMany) => (
+                Cause::TooManyVolumes,
+                localized!(
+                    "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
+                    "The volume for {name} cannot be attached because {node} has reached its volume attachment limit."
+                ),
+                localized!(
+                    "クラウドプロバイダーのエラー: {error}",
+                    "Cloud provider error: {error}"
+                ),
+            ),
+            (Operation::Attach(..), ..) => (
+                Cause::AttachFailed,
+                localized!(
+                    "{name} のボリュームを {node} にアタッチできません。",
+                    "The volume for {name} failed to attach to {node}."
+                ),
+                driver_error,
+            ),
+            (_, _, Fault::AttachmentDeleted) => {
+                self.set_next_step(
+                    "kubectl describe volumeattachment".into(),
+                    localized!("デタッチのエラー(Detach Error)", "the detach error"),
+                );
+                (
+                    Cause::DetachFailed,
+                    localized!(
+                        "{name} は、デタッチが完了しない {volume} を待っています。",
+                        "{name} is waiting for the volume {volume}, which is stuck detaching."
+                    ),
+                    localized!(
+                        "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
+                        "Its VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
+                    ),
+                )
+            }
+            (Operation::Detach(_), ..) if self.kind == Kind::Pv => (
+                Cause::DetachFailed,
+                localized!(
+                    "{volume} を {node} からデタッチできません。",
+                    "{volume} failed to detach from {node}."
+                ),
+                driver_error,
+            ),
+            (Operation::Detach(_), ..) => (
+                Cause::DetachFailed,
+                localized!(
+                    "{name} のボリュームを {node} からデタッチできません。",
+                    "The volume for {name} failed to detach from {node}."
+                ),
+                driver_error,
+            ),
+            (Operation::Unmount(_), ..) if objects.pod.name() == name => (
+                Cause::DetachFailed,
+                localized!(
+                    "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
+                    "{name} is stuck Terminating because {node} cannot unmount its volume."
+                ),
+                kubelet_error,
+            ),
+            (Operation::Unmount(_), ..) => (
+                Cause::DetachFailed,
+                localized!(
+                    "{name} は、{node} でアンマウントできないボリュームを待っています。",
+                    "{name} is waiting for a volume that {node} cannot unmount."
+                ),
+                kubelet_error,
+            ),
+            (Operation::Expand(_), ..) => (
+                Cause::Resize,
+                localized!(
+                    "PVC {name} の拡張に失敗しています。",
+                    "Volume expansion failed for PVC {name}."
+                ),
+                driver_error,
+            ),
+            (Operation::FinalizeVolume(_), ..) => (
+                Cause::Finalizer,
+                localized!(
+                    "{name} の削除が完了していません。",
+                    "Deletion of {name} has not completed."
+                ),
+                driver_error,
+            ),
+            _ => (
+                Cause::MountFailed,
+                localized!(
+                    "{name} のボリュームを {node} でマウントできません。",
+                    "A volume for {name} failed to mount on {node}."
+                ),
+                kubelet_error,
+            ),
+        };
+        if matches!(operation, Operation::FinalizeVolume(_)) {
+            self.set_next_step(
+                "kubectl get volumeattachment".into(),
+                localized!(
+                    "ボリュームがまだアタッチされているか",
+                    "whether the volume is still attached"
+                ),
+            );
+        }
+        self.set_cause(cause, sentence);
+        self.set_stuck_outlook(localized!(
+            "自動的に再試行されますが、原因を解消しない限り復旧しません。",
+            "The operation is retried, but this will not recover until the cause is fixed."
+        ));
+        self.add_reason(
+            reason,
+            &[(Kind::Pv, volume), (Kind::Node, node)],
+            &[source_lines],
+        );
+    }
+
+    fn provisioner(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
+        let (name, error, provisioner) = (
+            objects.claim.name(),
+            message.error(),
+            message.get("provisioner").unwrap_or(placeholder::DRIVER),
+        );
+        let failed = localized!(
+            "PVC {name} のボリュームのプロビジョニングに失敗しています。",
+            "Provisioning failed for PVC {name}."
+        );
+        let (cause, sentence, reason) = match message.kind {
+            MessageKind::Provisioning => (
+                Cause::SlowButNormal,
+                localized!(
+                    "PVC {name} のボリュームはプロビジョニング中です。",
+                    "The volume for PVC {name} is being provisioned."
+                ),
+                localized!(
+                    "プロビジョナーは処理を開始しており、エラーは報告されていません。",
+                    "The provisioner has started, and no errors have been reported."
+                ),
+            ),
+            MessageKind::ExternalProvisioning
+                if self.diagnostic.resolution == crate::simulation::Resolution::Never =>
+            {
+                self.set_next_step(
+                    "kubectl get pods -A".into(),
+                    localized!(
+                        "{provisioner} のプロビジョナーの Pod が実行中か",
+                        "whether the provisioner pod for {provisioner} is running"
+                    ),
+                );
+                (
+                    Cause::ProvisionerUnresponsive,
+                    localized!(
+                        "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
+                        "PVC {name} is waiting for {provisioner} to provision its volume, but the external provisioner is not responding."
+                    ),
+                    localized!(
+                        "プロビジョニングは要求済みですが、{provisioner} からのイベントがありません。",
+                        "Provisioning was requested, but there are no events from {provisioner}."
+                    ),
+                )
+            }
+            MessageKind::ExternalProvisioning => (
+                Cause::ProvisionerUnresponsive,
+                localized!(
+                    "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
+                    "PVC {name} is waiting for {provisioner} to provision its volume."
+                ),
+                localized!(
+                    "{provisioner} からのイベントはまだありません。",
+                    "There are no events from {provisioner} yet."
+                ),
+            ),
+            MessageKind::Unschedulable => (
+                Cause::ProvisioningFailed,
+                failed,
+                localized!(
+                    "十分なストレージの空き容量があるノードがありません。",
+                    "No node has enough free storage capacity."
+                ),
+            ),
+            _ => {
+                self.set_stuck_outlook(localized!(
+                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
+                    "Provisioning is retried at least every 5 minutes, but this will not recover until the cause is fixed."
+                ));
+                (
+                    Cause::ProvisioningFailed,
+                    failed,
+                    localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
+                )
+            }
+        };
+        self.set_claim_cause(name, cause, sentence);
+        self.add_reason(
+            reason,
+            &[(
+                Kind::StorageClass,
+                text(&objects.claim.class).unwrap_or_default(),
+            )],
+            &[source_lines],
+        );
+    }
+
+    /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
+    fn filtered_out(&mut self, message: &Message, name: &str) {
+        self.add_scheduler_reasons(name);
+        match reasons(&message.text)
+            .into_iter()
+            .map(|(reason, ..)| reason)
+            .find(|reason| reason.is_unmodeled())
+        {
+            Some(FilterReason::DriverMissing) => self.set_cause(
+                Cause::DriverMissing,
+                localized!(
+                    "{name} は、必要な CSI ドライバーがインストールされたノードを待っています。",
+                    "{name} is waiting for a node with its CSI driver installed."
+                ),
+            ),
+            Some(FilterReason::NotOwner) => self.set_cause(
+                Cause::ClaimMissing,
+                localized!(
+                    "{name} の汎用エフェメラルボリュームに必要な名前を、別の PVC が使用しています。",
+                    "The PVC name required by the generic ephemeral volume of {name} is already taken by another PVC."
+                ),
+            ),
+            _ => self.set_cause(
+                Cause::HeldByRunningPod,
+                localized!(
+                    "{name} は、ほかの Pod が使用中のボリュームを待っています。",
+                    "{name} is waiting for a volume that is in use by other pods."
+                ),
+            ),
+        }
+    }
+
+    fn not_scheduled(&mut self, pod: &Pod) {
+        let name = pod.name();
+        let gate = pod
+            .gates
+            .as_ref()
+            .map(|gates| gates.value.join(", "))
+            .filter(|gates| !gates.is_empty());
+        let manifest = format!("kubectl get pod {name}{} -o yaml", self.namespace_flag);
+        let (sentence, reason, source_lines): (Text, Text, Lines) = if let Some(node) =
+            text(&pod.nominated)
+        {
+            self.set_cause(
+                Cause::SlowButNormal,
+                localized!(
+                    "{name} は、{node} で優先度の低い Pod がプリエンプトされるのを待っています。",
+                    "{name} is waiting for lower-priority pods to be preempted from {node}."
+                ),
+            );
+            return self.add_reason(
+                localized!(
+                    "{node} が {name} の候補ノード(nominatedNodeName)です。",
+                    "{node} is the nominated node for {name}."
+                ),
+                &[(Kind::Node, node)],
+                &[lines(&pod.nominated)],
+            );
+        } else if let Some(gate) = gate {
+            (
+                localized!(
+                    "{name} は、スケジューリングゲート {gate} が削除されるのを待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for scheduling gate {gate} to be removed. Storage is not the problem."
+                ),
+                localized!(
+                    "スケジューリングゲートがある間、スケジューラーはこの Pod を処理しません。",
+                    "The scheduler ignores a pod while it has a scheduling gate."
+                ),
+                lines(&pod.gates),
+            )
+        } else if pod.status.is(PodStatus::SchedulingGated) {
+            self.set_next_step(
+                manifest,
+                localized!(
+                    "どのスケジューリングゲートか(spec.schedulingGates)",
+                    "which scheduling gate is set (spec.schedulingGates)"
+                ),
+            );
+            (
+                localized!(
+                    "{name} は、スケジューリングゲートが削除されるのを待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for a scheduling gate to be removed. Storage is not the problem."
+                ),
+                localized!(
+                    "ステータスは SchedulingGated です。",
+                    "Its status is SchedulingGated."
+                ),
+                pod.lines(),
+            )
+        } else if let Some(scheduler) = pod.other_scheduler() {
+            (
+                localized!(
+                    "{name} は、スケジューラー {scheduler} を待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for scheduler {scheduler}. Storage is not the problem."
+                ),
+                localized!(
+                    "{scheduler} はこの Pod をまだ処理していません。実行されていないようです。",
+                    "{scheduler} has not processed this pod and does not appear to be running."
+                ),
+                lines(&pod.scheduler),
+            )
+        } else {
+            self.set_next_step(
+                manifest,
+                localized!(
+                    "どのスケジューラーを使うか(spec.schedulerName)",
+                    "which scheduler the pod uses (spec.schedulerName)"
+                ),
+            );
+            (
+                localized!(
+                    "{name} はどのスケジューラーにも処理されていません。ストレージの問題ではありません。",
+                    "No scheduler has processed {name}. Storage is not the problem."
+                ),
+                localized!(
+                    "PodScheduled の Condition も、スケジューラーのイベントもありません。",
+                    "It has no PodScheduled condition and no scheduler events."
+                ),
+                pod.lines(),
+            )
+        };
+        self.set_cause(Cause::NotStorage, sentence);
+        self.add_reason(reason, &[], &[source_lines]);
+    }
+
+    fn finalizer(&mut self, meta: &Meta) {
+        let name = &meta.name;
+        let sentence = match meta.foreign_finalizers() {
+            Some(finalizers) => localized!(
+                "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
+                "Deletion of {name} is blocked by finalizer {finalizers}."
+            ),
+            None => localized!(
+                "{name} の削除が完了していません。",
+                "Deletion of {name} has not completed."
+            ),
+        };
+        self.set_cause(Cause::Finalizer, sentence);
+        self.add_reason(
+            localized!(
+                "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
+                "The object is not deleted until the responsible controller removes the finalizer."
+            ),
+            &[],
+            &[(meta.line, meta.line), lines(&meta.finalizers)],
+        );
+    }
+
+    /// Explains a volume that has stayed attached to a reachable node for too long.
+    fn detach_overdue(&mut self, objects: &Objects) {
+        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        self.set_next_step(
+            "kubectl describe volumeattachment".into(),
+            localized!(
+                "デタッチできない理由(Detach Error)",
+                "why the detach operation is failing (Detach Error)"
+            ),
+        );
+        if self.kind == Kind::Pv {
+            let attachments = self.evidence.index.attachments(name).iter();
+            let (nodes, source_lines): (Vec<_>, Vec<_>) = attachments
+                .filter_map(|attachment| {
+                    Some((
+                        (Kind::Node, text(&attachment.node)?),
+                        lines(&attachment.attached),
+                    ))
+                })
+                .unzip();
+            self.set_cause(
+                Cause::DetachFailed,
+                localized!(
+                    "{name} は別のノードで使用されていますが、{node} からデタッチされていません。",
+                    "{name} is in use on another node, but has not been detached from {node}."
+                ),
+            );
+            return self.add_reason(
+                localized!(
+                    "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
+                    "A ReadWriteOnce volume is attached to two nodes."
+                ),
+                &nodes,
+                &source_lines,
+            );
+        }
+        self.set_cause(
+            Cause::DetachFailed,
+            localized!(
+                "{name} は、{node} からデタッチされないボリュームを待っています。",
+                "{name} is waiting for a volume that is stuck detaching from {node}."
+            ),
+        );
+        self.set_stuck_outlook(localized!(
+            "正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
+            "Detaching would normally have finished by now. Unless your storage system takes several minutes to detach a volume, this will not recover without action."
+        ));
+        let mut pods = self.outcome.hypothesis.cluster.pods.iter();
+        if let Some(last) = pods.find(|pod| {
+            pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some())
+        }) {
+            let other = last.name();
+            self.add_reason(
+                localized!(
+                    "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
+                    "{other} has had enough time to terminate, but the volume is still attached."
+                ),
+                &[(Kind::Pod, other)],
+                &[last.lines()],
+            );
+        }
+        if objects.node.ready() {
+            self.add_reason(
+                localized!(
+                    "{node} は Ready なので、強制デタッチは行われません。",
+                    "{node} is Ready, so the volume will never be force-detached from it."
+                ),
+                &[(Kind::Node, node)],
+                &[lines(&objects.node.status)],
+            );
+        }
+    }
+}

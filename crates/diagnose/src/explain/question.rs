@@ -1,0 +1,185 @@
+//! The questions that the input can leave open, and the commands that answer them.
+
+use crate::diagnostic::NextStep;
+use crate::hypothesis::Question;
+use crate::shell::{in_namespace, is_safe};
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::placeholder;
+
+impl Question {
+    pub(crate) fn whether(&self) -> Text {
+        match self {
+            Self::NodeReachable(node) if node == placeholder::LOST_NODE => localized!(
+                "taint のあるノードが、現在は Ready に戻っているか",
+                "whether a tainted node has become Ready again"
+            ),
+            Self::NodeReachable(node) => localized!(
+                "{node} が現在 Ready か",
+                "whether {node} is currently Ready"
+            ),
+            Self::OutOfService(node) => localized!(
+                "{node} に out-of-service taint があるか",
+                "whether {node} has the out-of-service taint"
+            ),
+            Self::NodeJoins => localized!(
+                "新しいノードがクラスターに参加するか",
+                "whether a new node joins the cluster"
+            ),
+            Self::PodRuns(pod) => {
+                localized!("{pod} がまだ実行中か", "whether {pod} is still running")
+            }
+            Self::PodFinishes(pod) => localized!(
+                "{pod} の処理が完了するか",
+                "whether {pod} runs to completion"
+            ),
+            Self::PodOnNode(pod, node) => {
+                localized!(
+                    "{pod} が実際に {node} 上にあるか",
+                    "whether {pod} is actually on {node}"
+                )
+            }
+            Self::FreesCapacity(pod) => {
+                localized!(
+                    "Terminating の {pod} が終了して空きができるか",
+                    "whether enough capacity is freed when {pod} terminates"
+                )
+            }
+            Self::AttachedElsewhere => {
+                localized!(
+                    "ボリュームが別のノードにアタッチされているか",
+                    "whether the volume is attached to another node"
+                )
+            }
+            Self::DetachFails => {
+                localized!(
+                    "デタッチが失敗しているか",
+                    "whether the detach operation is failing"
+                )
+            }
+            Self::VolumeAtNode(node) => {
+                localized!(
+                    "PV のノードアフィニティが {node} に一致するか",
+                    "whether the PV's node affinity matches {node}"
+                )
+            }
+            Self::ClaimPending(claim) => {
+                localized!(
+                    "PVC {claim} が現在も Pending か",
+                    "whether PVC {claim} is still Pending"
+                )
+            }
+            Self::ClaimUsed(claim) => {
+                localized!(
+                    "PVC {claim} を使う Pod があるか",
+                    "whether a pod is using PVC {claim}"
+                )
+            }
+            Self::ClaimExists(claim) => {
+                localized!(
+                    "PVC {claim} がまだ存在するか",
+                    "whether PVC {claim} still exists"
+                )
+            }
+            Self::DefaultClass => localized!(
+                "デフォルトの StorageClass が PVC に設定されるか",
+                "whether a default StorageClass is assigned to the PVC"
+            ),
+            Self::UnmountFails(pod) => localized!(
+                "{pod} のボリュームのアンマウントが失敗しているか",
+                "whether a volume used by {pod} is failing to unmount"
+            ),
+            Self::ClassProvisions(class) => localized!(
+                "StorageClass {class} が動的プロビジョニングを行うか",
+                "whether StorageClass {class} provisions volumes dynamically"
+            ),
+            Self::VolumeReleased(volume) => {
+                localized!("{volume} が Released か", "whether {volume} is Released")
+            }
+            Self::KeepsFailing(..) => {
+                localized!("このエラーが続いているか", "whether the error persists")
+            }
+            Self::Blocked(_, name) => {
+                localized!(
+                    "{name} をブロックしているものがあるか",
+                    "whether anything is blocking {name}"
+                )
+            }
+        }
+    }
+
+    /// Returns the kubectl verb that answers the question, and the kind and name of the object.
+    fn kubectl_query(&self) -> (&'static str, Kind, &str) {
+        match self {
+            Self::NodeReachable(node) => ("get", Kind::Node, node),
+            Self::NodeJoins => ("get", Kind::Node, ""),
+            Self::PodRuns(pod) | Self::PodOnNode(pod, _) => ("get", Kind::Pod, pod),
+            Self::FreesCapacity(_) => ("get", Kind::Pod, ""),
+            Self::AttachedElsewhere => ("get", Kind::VolumeAttachment, ""),
+            Self::ClaimPending(claim) => ("get", Kind::Pvc, claim),
+            Self::ClaimExists(_) => ("get", Kind::Pvc, ""),
+            Self::DefaultClass => ("get", Kind::StorageClass, ""),
+            Self::VolumeReleased(volume) => ("get", Kind::Pv, volume),
+            Self::OutOfService(node) => ("describe", Kind::Node, node),
+            Self::PodFinishes(pod) | Self::UnmountFails(pod) => ("describe", Kind::Pod, pod),
+            Self::DetachFails => ("describe", Kind::VolumeAttachment, ""),
+            Self::VolumeAtNode(_) => ("describe", Kind::Pv, ""),
+            Self::ClaimUsed(claim) => ("describe", Kind::Pvc, claim),
+            Self::ClassProvisions(class) => ("describe", Kind::StorageClass, class),
+            Self::KeepsFailing(kind, name) | Self::Blocked(kind, name) => ("describe", *kind, name),
+        }
+    }
+}
+
+/// Returns one command that answers the first question, and as many of the others as it can.
+pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<NextStep> {
+    let (verb, _, name) = questions.first()?.kubectl_query();
+
+    let mut answered = questions.to_vec();
+    answered.retain(|question| {
+        question.kubectl_query().0 == verb
+            && (*question == questions[0] || !matches!(question, Question::Blocked(..)))
+    });
+    let mut objects: Vec<(Kind, &str)> = answered
+        .iter()
+        .map(|question| (question.kubectl_query().1, question.kubectl_query().2))
+        .collect();
+    // If the node is unnamed, only the pods and VolumeAttachments can identify it.
+    if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
+        objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
+    } else if objects.contains(&(Kind::Node, placeholder::NODE)) {
+        objects.push((Kind::Pod, ""));
+    }
+    objects.sort_unstable();
+    objects.dedup();
+    let single_object = objects.len() == 1 && !name.is_empty() && is_safe(name);
+    objects.dedup_by_key(|(kind, _)| *kind);
+    let has = |wanted| objects.iter().any(|(kind, _)| *kind == wanted);
+    let kinds: Vec<&str> = objects.iter().map(|(kind, _)| kind.short_name()).collect();
+    let mut command = format!("kubectl {verb} {}", kinds.join(","));
+    if single_object {
+        command = format!("{command} {name}");
+    }
+    // `ClaimExists` is asked for a PV, whose PVC may be in any namespace.
+    if matches!(questions[0], Question::ClaimExists(_)) {
+        command += " -A";
+    } else if has(Kind::Pod) || has(Kind::Pvc) {
+        command += &in_namespace(namespace);
+    }
+    if verb == "get" && has(Kind::Pod) {
+        command += " -o wide";
+    }
+    let (ja, en): (Vec<_>, Vec<_>) = answered
+        .iter()
+        .take(2)
+        .map(|question| question.whether())
+        .map(|text| (text.ja, text.en))
+        .unzip();
+    is_safe(&command).then(|| NextStep {
+        command,
+        shows: Text {
+            ja: ja.join("、"),
+            en: en.join(", and "),
+        },
+    })
+}

@@ -1,0 +1,602 @@
+//! Suggests fixes. Each is a list of typed [`Action`]s, from which both its commands and its
+//! simulation are derived.
+//!
+//! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause. [`protection`]
+//! adds the steps that preserve data. The simulation then decides whether a plan works, how long it
+//! takes, what it loses and how it ranks.
+
+mod claim;
+mod context;
+mod estimate;
+mod failure;
+mod pod;
+mod protection;
+mod script;
+mod simulation;
+
+pub(crate) use estimate::qualify_recovery;
+pub(crate) use simulation::Simulation;
+
+use crate::convert::Index;
+use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
+use crate::diagnostic::{Diagnostic, Fix};
+use crate::simulation::data_loss::Loss;
+use crate::simulation::{Outcome, Resolution};
+use crate::text::{Text, format_list, localized};
+use context::Context;
+use script::Script;
+use simulation::Trial;
+use std::collections::BTreeSet;
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
+use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
+
+/// The maximum number of causes that one fix may address.
+const MAX_STEPS: usize = 3;
+
+/// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
+pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
+    let assumed = Context {
+        input: index.observed,
+        outcome,
+    };
+    if outcome.resolution != Resolution::Never && assumed.proposals().is_empty() {
+        return Vec::new();
+    }
+    let observed = outcome.observed(index);
+    let observed = observed
+        .as_ref()
+        .map(|outcome| Context { outcome, ..assumed });
+    let context = observed
+        .filter(|context| !context.proposals().is_empty())
+        .unwrap_or(assumed);
+    let mut fixes = context.fixes();
+    fixes
+        .iter_mut()
+        .for_each(|fix| estimate::qualify_fix(index, context.outcome, fix));
+    fixes
+}
+
+/// Makes data loss the headline if the object's volumes will be deleted even without any action,
+/// and makes sure that the first fix prevents it.
+pub(crate) fn announce_data_loss(
+    index: &Index<'_>,
+    outcome: &Outcome,
+    diagnostic: &mut Diagnostic,
+) {
+    let (context, before) = (
+        Context {
+            input: index.observed,
+            outcome,
+        },
+        outcome.forecast.world(),
+    );
+    if context
+        .cluster()
+        .claims
+        .iter()
+        .all(|claim| claim.meta.deleted.is_none() && claim.owner.is_none())
+    {
+        return;
+    }
+    let Some(idle) = Simulation::run(before, &[]) else {
+        return;
+    };
+    let mut volumes = context.deleted_volumes(&idle.settled());
+    volumes.retain(|(id, loss)| match outcome.goal {
+        Goal::Pod(pod) => context.pod(pod).is_some_and(|pod| pod.mounts(&loss.claim)),
+        Goal::Claim(claim) => before
+            .claim(claim)
+            .is_some_and(|claim| claim.volume == Some(*id)),
+        Goal::Volume(volume) => volume == *id,
+    });
+    let Some(mut retain) = context.retain_volumes(&volumes) else {
+        return;
+    };
+    let headlines = volumes.iter().map(|(_, loss)| loss.headline());
+    diagnostic.sentence = join(headlines.chain([diagnostic.sentence.clone()])).unwrap_or_default();
+    diagnostic.deletes = volumes
+        .iter()
+        .filter_map(|(_, loss)| loss.deletes())
+        .collect();
+    if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
+        retain.warn(rebinding());
+        diagnostic.fixes.insert(
+            0,
+            Fix {
+                manual: true,
+                ..context.build_fix(retain)
+            },
+        );
+    }
+}
+
+/// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the
+/// data of an earlier PVC of the same name.
+pub(crate) fn note_released_volume(
+    index: &Index<'_>,
+    outcome: &Outcome,
+    diagnostic: &mut Diagnostic,
+) {
+    let pending = outcome
+        .hypothesis
+        .cluster
+        .claims
+        .iter()
+        .filter(|claim| claim.status.is(ClaimStatus::Pending));
+    for claim in pending {
+        let volume = index
+            .observed
+            .former_volume(&claim.meta.namespace, &claim.meta.name);
+        let Some(volume) = volume.filter(|volume| volume.status.is(VolumeStatus::Released)) else {
+            continue;
+        };
+        let (name, claim, object) = (
+            &volume.meta.name,
+            claim.name(),
+            Kind::Pv.object(&volume.meta.name),
+        );
+        if diagnostic
+            .because
+            .iter()
+            .any(|reason| reason.objects.contains(&object))
+        {
+            continue;
+        }
+        let note = localized!(
+            "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
+            "PV {name} still holds the data from an earlier PVC named {claim}. The current PVC will get an empty volume unless you first remove spec.claimRef.uid from that PV."
+        );
+        for fix in &mut diagnostic.fixes {
+            fix.risk = join([note.clone()].into_iter().chain(fix.risk.take()));
+        }
+        *diagnostic = diagnostic
+            .clone()
+            .because(note, &[object], &[lines(&volume.status)]);
+    }
+}
+
+/// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
+/// kind.
+pub(crate) fn retain_command(
+    input: &tsunagu_kubectl::observed::ObservedState,
+    loss: &Loss,
+) -> Option<String> {
+    let claim = ObjectRef::from_object(&tsunagu_kubectl::observed::Claim::default());
+    let retain = Action::RetainVolume(VolumeRef {
+        name: loss.volume.clone(),
+        claim,
+    });
+    Script::new(input, &[retain])
+        .text
+        .filter(|_| loss.kind.is_deletion())
+}
+
+pub(crate) fn rebinding() -> Text {
+    localized!(
+        "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
+        "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
+    )
+}
+
+/// Joins sentences, omitting duplicates.
+fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
+    sentences.into_iter().reduce(|joined, next| {
+        if joined.en.contains(&next.en) {
+            joined
+        } else {
+            joined.and(&next)
+        }
+    })
+}
+
+/// What a plan is meant to do with existing data.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Intent {
+    KeepData,
+    /// Continues on another volume. The old PV is still retained.
+    AbandonVolume,
+    /// Completes a deletion that was already requested, without protective steps.
+    FinishDeletion,
+}
+
+/// A fix that has not been simulated yet.
+#[derive(Clone)]
+struct Plan {
+    sentence: Text,
+    actions: Vec<Action>,
+    /// Preconditions and side effects outside the simulation.
+    warnings: Vec<Text>,
+    intent: Intent,
+    /// The PVs to which a recreated PVC did not bind again in an earlier simulation of this plan.
+    cannot_rebind: Vec<String>,
+}
+
+impl Plan {
+    fn new(sentence: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
+        Plan {
+            sentence,
+            actions: actions.into_iter().collect(),
+            warnings: Vec::new(),
+            intent: Intent::KeepData,
+            cannot_rebind: Vec::new(),
+        }
+    }
+
+    fn warn(&mut self, warning: Text) -> &mut Plan {
+        self.warnings.push(warning);
+        self
+    }
+
+    fn then(mut self, next: Plan) -> Plan {
+        // Commands cannot wait for a repair, and a template change does not need to.
+        let repairs = |action: &Action| matches!(action, Action::Manual(effect) if matches!(**effect, Command::Repair(_)));
+        if self.actions.iter().all(repairs)
+            && next
+                .actions
+                .first()
+                .is_some_and(|first| first.rolls_out().is_some())
+        {
+            return next.then(self);
+        }
+        let Text { ja, en } = next.sentence;
+        self.sentence = self.sentence.and(&localized!("続けて: {ja}", "Then: {en}"));
+        self.actions.extend(next.actions);
+        self.warnings.extend(next.warnings);
+        Plan {
+            intent: self.intent.max(next.intent),
+            ..self
+        }
+    }
+
+    fn includes(&self, other: &Plan) -> bool {
+        // Which stuck pods a template change has to delete depends on the steps before it.
+        let essential = other
+            .actions
+            .split_inclusive(|action| action.rolls_out().is_some())
+            .next();
+        let rest = other
+            .actions
+            .iter()
+            .filter(|action| !matches!(action, Action::DeletePod(_)));
+        self.intent >= other.intent
+            && essential
+                .into_iter()
+                .flatten()
+                .chain(rest)
+                .all(|action| self.actions.contains(action))
+    }
+
+    fn reserves(&self, volume: &str) -> bool {
+        self.actions
+            .iter()
+            .any(|action| matches!(action, Action::ReserveVolume(pv) if pv.name == volume))
+    }
+
+    fn needs_fencing(&self) -> bool {
+        self.actions.iter().any(Action::needs_fencing)
+    }
+}
+
+/// A simulated plan.
+struct Candidate {
+    proposed: Plan,
+    /// The plan with its protective steps.
+    protected: Plan,
+    trial: Trial,
+    losses: Vec<Loss>,
+    manual: bool,
+}
+
+impl Candidate {
+    fn recovers(&self) -> bool {
+        self.trial.stuck.is_none()
+    }
+
+    /// Returns a key that sorts the least harmful first. Preserving data ranks above starting the
+    /// pod.
+    fn harm(&self) -> impl Ord + use<> {
+        let loses = |kind| {
+            self.losses
+                .iter()
+                .any(|loss| loss.kind == kind && !loss.ephemeral)
+        };
+        (
+            loses(LossKind::Deleted) || loses(LossKind::PendingDeletion),
+            self.proposed.intent,
+            loses(LossKind::Replaced),
+            loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
+            !self.losses.is_empty(),
+            !self.recovers(),
+            !self.trial.stopped.is_empty(),
+            self.manual,
+            !self.trial.restarted.is_empty(),
+        )
+    }
+}
+
+impl Context<'_> {
+    /// Returns the plans that might address the root cause.
+    fn proposals(&self) -> Vec<Plan> {
+        let mut plans = Vec::new();
+        match self.outcome.root_blocker() {
+            Some(blocker) => {
+                self.for_failure(blocker, &mut plans);
+                self.for_pod(blocker, &mut plans);
+                self.for_claim(blocker, &mut plans);
+            }
+            None => plans.extend(self.recreate_when_gone()),
+        }
+        plans
+    }
+
+    fn fixes(&self) -> Vec<Fix> {
+        let mut candidates: Vec<_> = self
+            .proposals()
+            .into_iter()
+            .filter_map(|plan| self.simulate(plan))
+            .collect();
+        if self.outcome.resolution == Resolution::Never {
+            let sufficient: Vec<Plan> = candidates
+                .iter()
+                .filter(|item| item.recovers())
+                .map(|item| item.proposed.clone())
+                .collect();
+            for candidate in &mut candidates {
+                if let Some(longer) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
+                    *candidate = longer;
+                }
+            }
+        }
+        candidates.sort_by_key(Candidate::harm);
+        // If no harmless fix is complete, the least harmful first step is still worth showing.
+        let keeps_data = |item: &Candidate| item.proposed.intent == Intent::KeepData;
+        let needs_first_step = self.outcome.resolution == Resolution::Never
+            && !candidates
+                .iter()
+                .any(|item| self.helps(item) && keeps_data(item));
+        let mut shown: Vec<Candidate> = Vec::new();
+        for (rank, candidate) in candidates.into_iter().enumerate() {
+            let redundant = shown.iter().any(|better| {
+                better.proposed.intent == candidate.proposed.intent
+                    && candidate.proposed.includes(&better.proposed)
+            });
+            if !redundant
+                && (self.helps(&candidate)
+                    || rank == 0 && needs_first_step && keeps_data(&candidate))
+            {
+                shown.push(candidate);
+            }
+        }
+        shown
+            .into_iter()
+            .map(|candidate| self.report(candidate))
+            .collect()
+    }
+
+    /// Simulates a plan. If only a ResourceQuota makes it fail, raising that comes first: a pod
+    /// must not be deleted while its replacement would be rejected.
+    fn simulate(&self, proposed: Plan) -> Option<Candidate> {
+        let plain = self.simulate_as_is(proposed.clone());
+        if plain.as_ref().is_some_and(Candidate::recovers) {
+            return plain;
+        }
+        let raised = self
+            .raise_quotas()
+            .and_then(|raise| self.simulate_as_is(raise.then(proposed)));
+        raised.filter(Candidate::recovers).or(plain)
+    }
+
+    fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
+        let protected = self.protect(proposed.clone())?;
+        let mut trial = Trial::run(self.outcome, &protected.actions)?;
+        let script = Script::new(self.input, &protected.actions);
+        if !script.deferred.is_empty() {
+            // The user does the manual work without the commands that are left out.
+            let shown = Vec::from_iter(
+                protected
+                    .actions
+                    .iter()
+                    .filter(|item| !script.deferred.contains(item))
+                    .cloned(),
+            );
+            trial.losses.extend(
+                Trial::run(self.outcome, &shown)
+                    .into_iter()
+                    .flat_map(|partial| partial.losses),
+            );
+        }
+        let losses: Vec<Loss> = trial
+            .losses
+            .iter()
+            .filter_map(|loss| self.loss(*loss))
+            .collect();
+        if let Some(loss) = losses
+            .iter()
+            .find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume))
+        {
+            let cannot_rebind = [
+                &proposed.cannot_rebind[..],
+                std::slice::from_ref(&loss.volume),
+            ]
+            .concat();
+            return self.simulate_as_is(Plan {
+                intent: Intent::AbandonVolume,
+                cannot_rebind,
+                ..proposed
+            });
+        }
+        let manual = !script.manual_steps.is_empty();
+        Some(Candidate {
+            proposed,
+            protected,
+            trial,
+            losses,
+            manual,
+        })
+    }
+
+    /// Returns whether the goal is reached sooner than it would be without action.
+    fn helps(&self, candidate: &Candidate) -> bool {
+        let (Eta::Within(_, latest) | Eta::Uncertain(_, latest)) = candidate.trial.ready else {
+            return false;
+        };
+        self.outcome
+            .within
+            .is_none_or(|[_, without_action]| latest.as_secs_ceil() < without_action)
+    }
+
+    /// Adds up to `steps` plans for the remaining causes, until the workload recovers. Plans that
+    /// are `sufficient` on their own are not used.
+    fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
+        let (world, goal) = start
+            .trial
+            .stuck
+            .as_ref()
+            .filter(|_| steps > 0 && start.proposed.intent != Intent::FinishDeletion)?;
+        let mut next = Context {
+            outcome: &self.outcome.with_state(world.clone(), *goal),
+            ..*self
+        }
+        .proposals();
+        next.retain(|plan| {
+            plan.intent <= start.proposed.intent
+                && !sufficient
+                    .iter()
+                    .chain([&start.proposed])
+                    .any(|known| known.includes(plan))
+        });
+        // The first step may only have revealed a cause whose fix is enough. A repair is never
+        // skipped: the simulator ties a failure to one pod, whereas it would hit the replacement
+        // too.
+        let skippable = sufficient.is_empty()
+            && self
+                .outcome
+                .root_blocker()
+                .is_none_or(|blocker| blocker.refs.operation.is_none());
+        let mut alone = next
+            .iter()
+            .filter(|_| skippable)
+            .filter_map(|plan| self.simulate(plan.clone()));
+        if let Some(enough) = alone.find(|item| item.recovers() && item.harm() <= start.harm()) {
+            return Some(enough);
+        }
+        let mut longer: Vec<_> = next
+            .into_iter()
+            .filter_map(|plan| self.simulate(start.proposed.clone().then(plan)))
+            .collect();
+        longer.sort_by_key(|item| (!item.recovers(), item.harm()));
+        let best = longer.into_iter().next()?;
+        let progress = best.recovers() || self.helps(&best) && !self.helps(start);
+        self.extend(&best, sufficient, steps - 1)
+            .or(progress.then_some(best))
+    }
+
+    fn report(
+        &self,
+        Candidate {
+            protected: mut plan,
+            trial,
+            losses,
+            ..
+        }: Candidate,
+    ) -> Fix {
+        let (writers, lost): (Vec<_>, Vec<_>) = losses
+            .iter()
+            .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
+        plan.warnings
+            .splice(..0, lost.into_iter().map(Loss::sentence));
+        plan.warnings
+            .extend(writers.into_iter().map(Loss::sentence));
+        plan.warnings.extend(self.side_effects(&trial));
+
+        let delay = plan
+            .actions
+            .iter()
+            .map(Action::extra_delay)
+            .max()
+            .unwrap_or(0);
+        let mut fix = self.build_fix(plan);
+        fix.deletes = losses.iter().filter_map(Loss::deletes).collect();
+        fix.deletes.dedup();
+        fix.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
+            || losses
+                .iter()
+                .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
+        fix.manual |= trial.stuck.is_some();
+        if let (Eta::Within(earliest, latest), false) = (trial.ready, fix.manual) {
+            fix.after = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
+        }
+        fix
+    }
+
+    fn side_effects(&self, trial: &Trial) -> impl Iterator<Item = Text> {
+        let names = |pods: &BTreeSet<PodId>| {
+            (!pods.is_empty()).then(|| {
+                format_list(
+                    &pods
+                        .iter()
+                        .map(|id| self.outcome.pod_name(*id))
+                        .collect::<Vec<_>>(),
+                )
+            })
+        };
+        let stopped = names(&trial.stopped)
+            .map(|pods| localized!("{pods} は停止します。", "This stops {pods}."));
+        let restarted = names(&(&trial.restarted - &trial.stopped))
+            .map(|pods| localized!("{pods} は再起動します。", "This restarts {pods}."));
+        let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
+        let failed_job = stopped_pods
+            .find(|pod| self.input.last_attempt(pod).is_some())
+            .and_then(|pod| {
+                let (_, job) = pod.controller()?;
+                Some(localized!(
+                    "job/{job} は再試行が残っていない(backoffLimit)ため、失敗します。",
+                    "job/{job} then fails, because it has no retries left (backoffLimit)."
+                ))
+            });
+        let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
+            Eta::Uncertain(..) => localized!(
+                "Pod がスケジュールされる順序とノードによっては、復旧しません。",
+                "This might not work, depending on where and in what order the pods are scheduled."
+            ),
+            _ => localized!(
+                "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
+                "This alone is not enough for the workload to recover. Run the diagnosis again afterwards."
+            ),
+        });
+        [stopped, failed_job, restarted, incomplete]
+            .into_iter()
+            .flatten()
+    }
+
+    fn build_fix(&self, mut plan: Plan) -> Fix {
+        let script = Script::new(self.input, &plan.actions);
+        if script.waits_for_node {
+            plan.warn(localized!(
+                "先にコマンドを実行し、待機している間にノードを再起動してください。",
+                "Run the commands first, then restart the node while they are waiting for it."
+            ));
+        }
+        if !script.deferred.is_empty() {
+            plan.warn(localized!(
+                "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
+                "Commands that depend on the manual steps are omitted. After you complete those steps, run the diagnosis again."
+            ));
+        }
+        if script.namespace_unknown {
+            plan.warn(localized!(
+                "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
+                "The input does not show the namespace. If it is not your current namespace, add -n to the commands."
+            ));
+        }
+        Fix {
+            sentence: plan.sentence,
+            commands: Vec::from_iter(script.text),
+            risk: join(plan.warnings),
+            manual: !script.manual_steps.is_empty(),
+            manual_steps: script.manual_steps,
+            actions: plan.actions,
+            ..Fix::default()
+        }
+    }
+}

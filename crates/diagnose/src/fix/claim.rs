@@ -1,0 +1,717 @@
+//! Plans for a PVC that is not bound or is stuck Terminating. If the user has to write a new
+//! object, the simulation uses a suitable stand-in.
+
+use super::simulation::working_class;
+use super::{Context, Intent, Plan};
+use crate::convert::name;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
+use crate::text::{Text, format_list, localized};
+use tsunagu_kubectl::observed::{
+    self, Claim, ClaimStatus, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
+    is_multi_node, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::observed::{Node, Volume};
+use tsunagu_model::cluster::{
+    self, Blocker, ClaimId, ClaimSpec, Command, Goal, Label, Operation, PodSpec, Rule, VolumeId,
+    VolumeSpec,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+
+/// The largest edit distance at which a StorageClass name counts as a typo of another.
+const MAX_TYPO_DISTANCE: usize = 2;
+
+impl<'a> Context<'a> {
+    pub(super) fn for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+        let world = &self.outcome.world;
+        if blocker.rule == Rule::ClaimMissing {
+            plans.extend(self.create_missing(blocker));
+            return Some(());
+        }
+        let is_blocked =
+            |claim: &cluster::Claim| !claim.bound || claim.deletion_timestamp.is_some();
+        let mut claims = self.outcome.claims(blocker);
+        let id = blocker.refs.claim.or_else(|| {
+            claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
+        })?;
+        if blocker.rule == Rule::VolumeBound {
+            plans.push(self.migrate(blocker, id)?);
+            return Some(());
+        }
+        let (spec, claim) = (&world.claim(id)?.spec, self.claim(id)?);
+        if let Some((volume, observed_volume, _)) = self.outcome.volume_mismatch(blocker) {
+            return self.volume_mismatch(id, volume, observed_volume, plans);
+        }
+        let class = text(&claim.class).unwrap_or_default();
+        match blocker.rule {
+            Rule::StorageClassNotFound => {
+                plans.extend(self.reprovision(
+                    claim,
+                    self.best_class(claim, |_| true),
+                    localized!("既存の StorageClass", "an existing StorageClass"),
+                ));
+                plans.push(Plan::new(
+                    localized!(
+                        "{class} という名前の StorageClass を作成する。",
+                        "Create a StorageClass named {class}."
+                    ),
+                    [Action::manual(Command::CreateStorageClass(working_class(
+                        spec.class.clone()?,
+                    )?))],
+                ));
+            }
+            Rule::NoStorageClass => {
+                let best = self.best_class(claim, |_| true);
+                plans.extend(self.reprovision(
+                    claim,
+                    best,
+                    localized!("storageClassName", "a storageClassName"),
+                ));
+                plans.extend(
+                    best.filter(|_| self.input.default_class().is_none() && !claim.classless)
+                        .map(set_default_class),
+                );
+            }
+            Rule::NoVolumeToBind
+                if !self
+                    .cluster()
+                    .classes
+                    .get("", class)
+                    .is_some_and(StorageClass::is_static) =>
+            {
+                let wanted = localized!(
+                    "allowedTopologies に一致するノードがある StorageClass",
+                    "a StorageClass whose allowedTopologies match at least one node"
+                );
+                plans.extend(self.reprovision(claim, None, wanted));
+            }
+            Rule::VolumeLost if world.is_claim_lost(id) => self.lost(claim, spec, plans)?,
+            Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
+                plans.extend(create_volume(spec))
+            }
+            Rule::SelectorUnsupported => plans.extend(self.reprovision(
+                claim,
+                None,
+                localized!("空の selector", "no selector"),
+            )),
+            Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
+                plans.extend(match self.consumers(claim).next() {
+                    Some(pod) => self.remove_node_name(
+                        ObjectRef::from_object(pod)
+                            .pod(world)
+                            .filter(|_| pod.node_name().is_some())?,
+                    ),
+                    None => start_consumer(claim, spec),
+                })
+            }
+            Rule::ClaimInUse | Rule::ClaimTerminating => self.terminating(id, claim, plans),
+            _ => {}
+        }
+        Some(())
+    }
+
+    /// Returns the StorageClass that a PVC most likely should have, among those that can provision
+    /// it.
+    fn best_class(
+        &self,
+        claim: &Claim,
+        allowed: impl Fn(&StorageClass) -> bool,
+    ) -> Option<&'a str> {
+        let distance = |class: &StorageClass| {
+            let unknown = non_empty(&claim.class)
+                .filter(|wanted| self.input.classes.get("", wanted).is_none());
+            let distance = unknown.map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
+            distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
+        };
+        let driver = |class: &StorageClass| self.input.drivers.get("", text(&class.provisioner)?);
+        // A file share needs no attachment, unlike block storage, and binds immediately, unlike
+        // node-local storage.
+        let shareable = |class: &StorageClass| {
+            let mut volumes = self
+                .input
+                .volumes
+                .iter()
+                .filter(|volume| text(&volume.class) == Some(&class.meta.name));
+            driver(class).is_some_and(|driver| driver.attach_required == Some(false))
+                && !has_delayed_binding(class)
+                || volumes.any(|volume| {
+                    is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block)
+                })
+        };
+        let classes = self
+            .input
+            .classes
+            .iter()
+            .filter(|class| !class.is_static() && allowed(class));
+        let classes = classes.filter(|class| {
+            !is_multi_node(&claim.modes) || shareable(class) || distance(class).is_some()
+        });
+        let best = classes.min_by_key(|class| {
+            (
+                distance(class).unwrap_or(usize::MAX),
+                class.default != Some(true),
+                driver(class).is_none(),
+                !has_delayed_binding(class),
+            )
+        });
+        best.map(|class| class.meta.name.as_str())
+    }
+
+    /// Recreates a PVC so that it gets a new volume of `class`. Without a class, the user has to
+    /// supply what `wanted` describes.
+    fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
+        let Text { ja, en } = class.map_or(wanted, |class| {
+            localized!("StorageClass {class}", "StorageClass {class}")
+        });
+        let (name, object) = (claim.name(), ObjectRef::from_object(claim));
+        let class = class.map_or_else(placeholder, String::from);
+        let sentence = localized!(
+            "{ja} を指定して PVC {name} を再作成する。",
+            "Recreate PVC {name} with {en}."
+        );
+        if let Some(plan) = self.reprovision_from_template(claim, &class, sentence.clone()) {
+            return Some(plan);
+        }
+        let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
+        let steps = [
+            Action::Save(manifest.clone()),
+            Action::DeleteClaim(object),
+            Action::Create(manifest),
+        ];
+        let mut plan = Plan::new(sentence, [check_unchanged(claim)].into_iter().chain(steps));
+        if self.may_have_template(claim) {
+            plan.actions = plan
+                .actions
+                .into_iter()
+                .map(Action::without_command)
+                .collect();
+            plan.warn(localized!(
+                "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
+                "If the PVC was created from a template, change the template first; otherwise, the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
+            ));
+        }
+        Some(plan)
+    }
+
+    /// Handles a driver that rejects a multi-node access mode. No retry helps, because access modes
+    /// are immutable.
+    pub(super) fn unsupported_access_mode(&self, id: ClaimId, error: &str) -> Option<Plan> {
+        // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
+        let error = error.to_lowercase().replace([' ', '_', '-'], "");
+        let rejected = ["volumecapabilit", "accessmode", "multinode"]
+            .iter()
+            .any(|term| error.contains(term));
+        let claim = self
+            .claim(id)
+            .filter(|claim| rejected && is_multi_node(&claim.modes))?;
+        let current = self
+            .input
+            .classes
+            .get("", text(&claim.class).unwrap_or_default());
+        let other_driver = |class: &StorageClass| {
+            current.is_some_and(|current| text(&current.provisioner) != text(&class.provisioner))
+        };
+        let wanted = localized!(
+            "複数ノードに対応する StorageClass",
+            "a StorageClass that supports multi-node access"
+        );
+        let mut plan = self.reprovision(claim, self.best_class(claim, other_driver), wanted)?;
+        plan.warn(localized!(
+            "ファイル共有はブロックストレージと性能やロックの動作が異なります。1 ノードで足りるなら、代わりに ReadWriteOnce にしてください。",
+            "A file share has different performance and locking behavior from block storage. If only one node needs the volume, request ReadWriteOnce instead."
+        ));
+        Some(plan)
+    }
+
+    /// Whether a controller might recreate the PVC unchanged.
+    fn may_have_template(&self, claim: &'a Claim) -> bool {
+        let numbered = claim
+            .name()
+            .rsplit_once('-')
+            .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
+        claim.owner.is_some()
+            || self.template_consumer(claim).is_some()
+            || self
+                .consumers(claim)
+                .any(|pod| pod.ephemeral.contains(&claim.meta.name))
+            || numbered
+                && self
+                    .consumers(claim)
+                    .all(|pod| self.input_owner(pod).is_none())
+    }
+
+    /// Makes a StatefulSet recreate a PVC, and its siblings that are Pending with the same
+    /// StorageClass. Returns `None` if the PVC does not come from a simulated template.
+    fn reprovision_from_template(
+        &self,
+        claim: &'a Claim,
+        class: &str,
+        sentence: Text,
+    ) -> Option<Plan> {
+        let (world, consumer) = (
+            self.outcome.forecast.world(),
+            self.template_consumer(claim)?,
+        );
+        let workload = self.workload(consumer)?;
+        let (id, set) = (workload.pod.pod(world)?, workload.object.name.clone());
+        let templates = &world
+            .workload(world.pod(id)?.owner?.workload)?
+            .spec
+            .claim_templates;
+        let claim_name =
+            |template: &ClaimSpec, pod: &Pod| format!("{}-{}", template.name, pod.name());
+        let (index, template) = templates
+            .iter()
+            .enumerate()
+            .find(|(_, candidate)| claim_name(candidate, consumer) == claim.meta.name)?;
+        let manifest = self.input.stateful_sets.get(&claim.meta.namespace, &set);
+        let declared = manifest.and_then(|set| set.claim_templates.get(index));
+
+        let affected = self.replicas(id).filter_map(|(_, pod)| {
+            let other = self
+                .cluster()
+                .claims
+                .get(&claim.meta.namespace, &claim_name(template, pod))?;
+            let same_problem =
+                other.status.is(ClaimStatus::Pending) && text(&other.class) == text(&claim.class);
+            (same_problem || other.meta.name == claim.meta.name).then_some((pod, other))
+        });
+        let affected: Vec<_> = affected.collect();
+        let mut plan = Plan::new(
+            sentence,
+            affected.iter().map(|(_, claim)| check_unchanged(claim)),
+        );
+        if template.class != name(class) {
+            plan.actions.push(Action::SetTemplateClass {
+                workload,
+                index,
+                class: class.into(),
+            });
+            plan.sentence = plan.sentence.and(&localized!(
+                "volumeClaimTemplates は変更できないため、statefulset/{set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
+                "Because volumeClaimTemplates are immutable, also recreate statefulset/{set} (--cascade=orphan keeps its pods running)."
+            ));
+        }
+        for (pod, claim) in affected {
+            plan.actions.extend([
+                Action::DeleteClaim(ObjectRef::from_object(claim)),
+                Action::DeletePod(ObjectRef::from_object(pod)),
+            ]);
+        }
+        if placeholder::is_placeholder(class)
+            || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
+        {
+            plan.actions = plan
+                .actions
+                .into_iter()
+                .map(Action::without_command)
+                .collect();
+        }
+        Some(plan)
+    }
+
+    /// Abandons a volume that is in the wrong topology. If the pod has several, the input has to
+    /// show which one.
+    pub(super) fn replace_volumes(&self, blocker: &Blocker) -> impl Iterator<Item = Plan> {
+        let claims: Vec<_> = self
+            .outcome
+            .claims(blocker)
+            .filter_map(|id| self.claim(id))
+            .collect();
+        let only = claims.len() == 1;
+        claims.into_iter().filter_map(move |claim| {
+            let volume = text(&claim.volume).and_then(|name| self.input.volumes.get("", name));
+            if !only && volume.is_none_or(|volume| volume.topology.is_none()) {
+                return None;
+            }
+            // The deletion would hang on any other consumer, so commands require that the input
+            // shows them all.
+            let mut others = self.input.pods.iter().filter(|pod| {
+                pod.node_name().is_some() && pod.meta.namespace == claim.meta.namespace
+            });
+            let unused = self.input.lists(observed::Kind::Pod)
+                && others.all(|pod| pod.claims.is_some() && !pod.mounts(claim.name()));
+            let wanted = localized!(
+                "WaitForFirstConsumer の StorageClass",
+                "a WaitForFirstConsumer StorageClass"
+            );
+            self.reprovision(
+                claim,
+                self.best_class(claim, has_delayed_binding)
+                    .filter(|_| unused),
+                wanted,
+            )
+        })
+    }
+
+    fn lost(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) -> Option<()> {
+        let sentence = localized!(
+            "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
+            "If the backing volume still exists, recreate its PV with the same name."
+        );
+        plans.push(Plan {
+            sentence,
+            ..create_volume(spec)?
+        });
+        let mut plan =
+            self.reprovision(claim, None, localized!("空の volumeName", "no volumeName"))?;
+        let holders = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some());
+        plan.actions.splice(
+            ..0,
+            holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
+        );
+        plan.warn(localized!(
+            "新しいボリュームは空です。バックアップから復元してください。",
+            "The new volume will be empty, so restore the data from a backup."
+        ));
+        plans.push(Plan {
+            intent: Intent::AbandonVolume,
+            ..plan
+        });
+        Some(())
+    }
+
+    /// Handles a Terminating PVC. Its deletion cannot be canceled, so it has to finish. The
+    /// protective steps then rebind the PV.
+    fn terminating(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
+        let (name, finalize) = (claim.name(), Operation::FinalizeClaim(id));
+        let holders: Vec<&Pod> = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some())
+            .collect();
+        let mut actions: Vec<_> = holders
+            .iter()
+            .map(|pod| Action::DeletePod(ObjectRef::from_object(*pod)))
+            .collect();
+        if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
+            let sentence = localized!(
+                "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
+                "Stop all pods that use PVC {name} so that its deletion can complete."
+            );
+            actions.insert(0, Action::manual(Command::Repair(finalize)));
+            return plans.push(Plan::new(sentence, actions));
+        }
+        let pods = format_list(&holders.iter().map(|pod| pod.name()).collect::<Vec<_>>());
+        let sentence = localized!(
+            "{pods} を削除して、PVC {name} の削除を完了させる。",
+            "Delete {pods} so that the deletion of PVC {name} can complete."
+        );
+        let delete = Plan::new(sentence, actions.clone());
+        let world = &self.outcome.world;
+        let mut nodes = holders.iter().filter_map(|pod| {
+            world
+                .pod(ObjectRef::from_object(*pod).pod(world)?)?
+                .node_id()
+        });
+        if let Some(node) = nodes.find(|id| {
+            world
+                .node(*id)
+                .is_some_and(|node| !node.ready() && node.removed_at.is_none())
+        }) {
+            return plans.extend(
+                self.recover_node(&self.outcome.node(node).meta.name)
+                    .map(|next| delete.clone().then(next)),
+            );
+        }
+        let mut ids = holders
+            .iter()
+            .filter_map(|pod| ObjectRef::from_object(*pod).pod(world));
+        if ids.any(|pod| self.for_stuck_unmount(pod, plans)) {
+            return;
+        }
+        plans.push(delete);
+        if self.outcome.goal == Goal::Claim(id) {
+            let sentence = localized!(
+                "PVC もデータも不要なら、{pods} を削除するだけにする。",
+                "If you no longer need the PVC or its data, delete {pods}."
+            );
+            // Print no command that deletes a pod that nothing would recreate.
+            if holders
+                .iter()
+                .any(|pod| !pod.finished() && pod.controller().is_none())
+            {
+                actions = actions.into_iter().map(Action::without_command).collect();
+            }
+            plans.push(Plan {
+                intent: Intent::FinishDeletion,
+                ..Plan::new(sentence, actions)
+            });
+        }
+    }
+
+    /// Handles a PV that was deleted while it is still bound.
+    fn migrate(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
+        let volume = self.outcome.objects(&blocker.refs).volume;
+        let claim = text(&volume.claim)?.trim_start_matches('/');
+        let mut plan = Plan::new(
+            localized!(
+                "必要なデータを別の PVC にコピーしてから、PVC {claim} を削除する。",
+                "Copy the data to another PVC, then delete PVC {claim}."
+            ),
+            [Action::manual(Command::DeleteClaim(id))],
+        );
+        plan.warn(localized!(
+            "PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
+            "The deletion of the PV cannot be canceled. Once the pod stops, the volume cannot be attached again."
+        ));
+        Some(plan)
+    }
+
+    fn create_missing(&self, blocker: &Blocker) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let pod = &world.pod(blocker.refs.pod?)?.spec;
+        let missing = pod
+            .claims
+            .iter()
+            .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
+        // The PVC is still Terminating in the input. The protective steps recreate it.
+        if self
+            .cluster()
+            .claims
+            .get(pod.namespace.as_str(), missing.as_str())
+            .is_some_and(|claim| !self.is_unbound(claim))
+        {
+            return Some(Plan::new(
+                localized!(
+                    "PVC {missing} の削除が完了するのを待つ。",
+                    "Wait until PVC {missing} has been deleted."
+                ),
+                [],
+            ));
+        }
+        let claim = ObjectRef {
+            kind: observed::Kind::Pvc,
+            namespace: pod.namespace.to_string(),
+            name: missing.to_string(),
+        };
+        let create = [Action::CreateMissingClaim(claim.clone())];
+        let Some(volume) = self
+            .input
+            .former_volume(pod.namespace.as_str(), missing.as_str())
+        else {
+            let sentence = localized!(
+                "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
+                "Create the PVC in the pod's namespace, or correct the pod's claimName."
+            );
+            let mut plan = Plan::new(sentence, create);
+            plan.warn(localized!(
+                "新しくプロビジョニングされるボリュームは空です。",
+                "A newly provisioned volume is empty."
+            ));
+            return Some(plan);
+        };
+        let deleting =
+            volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
+        let volume = volume.meta.name.clone();
+        if deleting {
+            let sentence = localized!(
+                "PV {volume} は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。再クレームポリシーを Retain にして、再バインドする。",
+                "PV {volume} is being deleted, but may still have the data of PVC {missing}. Set its reclaim policy to Retain, then rebind it."
+            );
+            let retain = Action::RetainVolume(VolumeRef {
+                name: volume,
+                claim,
+            });
+            let actions = [retain]
+                .into_iter()
+                .chain(create.map(Action::without_command));
+            return Some(Plan {
+                warnings: vec![super::rebinding()],
+                ..Plan::new(sentence, actions)
+            });
+        }
+        let sentence = localized!(
+            "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドする。",
+            "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
+        );
+        if self.cluster().volumes.get("", &volume).is_none() {
+            let manual_steps = create.map(Action::without_command);
+            return Some(Plan {
+                warnings: vec![super::rebinding()],
+                ..Plan::new(sentence, manual_steps)
+            });
+        }
+        Some(Plan::new(
+            sentence,
+            [Action::RebindReleased(VolumeRef {
+                name: volume,
+                claim,
+            })],
+        ))
+    }
+
+    /// Handles a PV that nearly matches the PVC.
+    fn volume_mismatch(
+        &self,
+        id: ClaimId,
+        volume_id: VolumeId,
+        observed_volume: &observed::Volume,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
+        let (spec, volume) = (
+            &self.outcome.world.claim(id)?.spec,
+            self.outcome.world.volume(volume_id)?,
+        );
+        let (claim, name) = (self.claim(id)?, &observed_volume.meta.name);
+        plans.extend(create_volume(spec).filter(|_| spec.volume_name.is_none()));
+        if observed_volume.status.is(VolumeStatus::Released) {
+            let sentence = localized!(
+                "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
+                "Update the stale claimRef of PV {name} to refer to this PVC. Its data is kept."
+            );
+            let assign = Action::AssignReleased(VolumeRef {
+                name: name.clone(),
+                claim: ObjectRef::from_object(claim),
+            });
+            plans
+                .push_mut(Plan::new(sentence, [assign]))
+                .warn(localized!(
+                    "この PVC から、前の所有者のデータを読み書きできるようになります。",
+                    "This PVC can then read and overwrite the previous owner's data."
+                ));
+        }
+        if volume.is_unclaimed() {
+            let VolumeSpec {
+                class,
+                size,
+                access_modes: modes,
+                block,
+                ..
+            } = volume.spec.clone();
+            let matching = ClaimSpec {
+                class,
+                size,
+                access_modes: modes,
+                block,
+                selector: Vec::new(),
+                ..spec.clone()
+            };
+            plans.push(Plan::new(
+                localized!(
+                    "PV {name} に一致するように PVC を再作成する。",
+                    "Recreate the PVC so that it matches PV {name}."
+                ),
+                [
+                    Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),
+                    Action::manual(Command::CreateClaim(matching)),
+                ],
+            ));
+        } else if spec.volume_name.is_some() {
+            plans.extend(self.reprovision(
+                claim,
+                None,
+                localized!("別の volumeName", "a different volumeName"),
+            ));
+        }
+        Some(())
+    }
+}
+
+fn has_delayed_binding(class: &StorageClass) -> bool {
+    class.binding.is(VolumeBindingMode::WaitForFirstConsumer)
+}
+
+/// Returns a step that checks that a PVC is still as the input shows it, before it is deleted.
+fn check_unchanged(claim: &Claim) -> Action {
+    match non_empty(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
+        Some(volume) => Action::CheckBound(VolumeRef {
+            name: volume.into(),
+            claim: ObjectRef::from_object(claim),
+        }),
+        None => Action::CheckPending(ObjectRef::from_object(claim)),
+    }
+}
+
+fn set_default_class(class: &str) -> Plan {
+    let sentence = localized!(
+        "{class} をデフォルトの StorageClass にする。",
+        "Make {class} the default StorageClass."
+    );
+    let mut plan = Plan::new(sentence, [Action::SetDefaultClass(class.into())]);
+    plan.warn(localized!(
+        "クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
+        "Every pending or future PVC in the cluster that has no storageClassName will use {class}."
+    ));
+    plan
+}
+
+fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
+    let pod = PodSpec {
+        namespace: spec.namespace.clone(),
+        ..PodSpec::new(new_name()?, vec![spec.name.clone()])
+    };
+    let name = claim.name();
+    Some(Plan::new(
+        localized!(
+            "PVC {name} を使う Pod を起動する。",
+            "Start a pod that uses PVC {name}."
+        ),
+        [
+            Command::RegisterNode(Node::ready(new_name()?).spec),
+            Command::CreatePod(pod),
+        ]
+        .map(Action::manual),
+    ))
+}
+
+fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
+    Some(Plan::new(
+        localized!(
+            "PVC に一致する PV を作成する。",
+            "Create a PV that matches the PVC."
+        ),
+        [Action::manual(matching_volume(claim)?)],
+    ))
+}
+
+/// Returns the name of an object that the user has yet to create.
+fn placeholder() -> String {
+    placeholder::numbered(placeholder::CLASS, 1)
+}
+
+fn new_name() -> Option<Name> {
+    name(&placeholder())
+}
+
+fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
+    let ClaimSpec {
+        class,
+        size,
+        access_modes: modes,
+        block,
+        volume_name: volume,
+        selector,
+        namespace,
+        name: claim,
+        ..
+    } = claim.clone();
+    let labels = selector
+        .iter()
+        .filter(|requirement| !requirement.matches(&[]))
+        .map(|requirement| {
+            Label::new(
+                &requirement.key,
+                requirement.values.first().map_or("", |value| value),
+            )
+        })
+        .collect();
+    let plain = Volume::bound(
+        volume.or(new_name())?,
+        name(placeholder::DRIVER)?,
+        namespace,
+        claim,
+    )
+    .spec;
+    Some(Command::CreateVolume(VolumeSpec {
+        class,
+        size,
+        access_modes: modes,
+        block,
+        labels,
+        claim_ref: None,
+        ..plain
+    }))
+}

@@ -1,0 +1,135 @@
+//! Maps the simulator's objects back to those of the input.
+
+use crate::convert::workload_key;
+use crate::diagnostic::action::{ObjectRef, WorkloadRef};
+use crate::simulation::Outcome;
+use crate::simulation::data_loss::Loss;
+use tsunagu_kubectl::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
+use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
+
+/// The input, and the simulated outcome that is to be fixed.
+#[derive(Clone, Copy)]
+pub(super) struct Context<'a> {
+    pub(super) input: &'a ObservedState,
+    pub(super) outcome: &'a Outcome,
+}
+
+impl<'a> Context<'a> {
+    /// Returns the simulated objects, in the order of their IDs.
+    pub(super) fn cluster(&self) -> &'a ObservedState {
+        &self.outcome.hypothesis.cluster
+    }
+
+    /// Returns a simulated pod, or the one that it has replaced under the same name.
+    pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
+        let (pods, pod) = (&self.cluster().pods, self.outcome.world.pod(id)?);
+        pods.iter()
+            .nth(id.index())
+            .or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
+    }
+
+    /// Returns a simulated PVC, or the one that it has replaced.
+    pub(super) fn claim(&self, id: ClaimId) -> Option<&'a Claim> {
+        let (claims, spec) = (&self.cluster().claims, &self.outcome.world.claim(id)?.spec);
+        claims
+            .iter()
+            .nth(id.index())
+            .or_else(|| claims.get(spec.namespace.as_str(), spec.name.as_str()))
+    }
+
+    /// Returns the original pods of a simulated pod's workload.
+    pub(super) fn replicas(&self, id: PodId) -> impl Iterator<Item = (PodId, &'a Pod)> + use<'a> {
+        let workload = self
+            .outcome
+            .world
+            .pod(id)
+            .and_then(|pod| pod.owner)
+            .map(|owner| owner.workload);
+        let pods = self
+            .outcome
+            .forecast
+            .world()
+            .pods()
+            .zip(self.cluster().pods.iter());
+        pods.filter(move |((_, pod), _)| {
+            pod.owner
+                .is_some_and(|owner| Some(owner.workload) == workload)
+        })
+        .map(|((id, _), pod)| (id, pod))
+    }
+
+    pub(super) fn consumers(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        self.cluster()
+            .pods
+            .iter()
+            .filter(|pod| pod.meta.namespace == claim.meta.namespace && pod.mounts(claim.name()))
+    }
+
+    /// Returns the StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless
+    /// the input has the StatefulSet, this is inferred from the names.
+    pub(super) fn template_consumer(&self, claim: &'a Claim) -> Option<&'a Pod> {
+        self.consumers(claim).find(|pod| {
+            let owner = self
+                .input_owner(pod)
+                .or(pod.owner.value().map(Option::as_ref));
+            claim.name().ends_with(&format!("-{}", pod.name()))
+                && owner
+                    .is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet))
+                && self
+                    .input
+                    .controller_of(pod)
+                    .is_none_or(|set| set.creates_claim(claim.name()))
+        })
+    }
+
+    /// The owner as the input shows it, without guesses; `Some(None)` for a pod that is known to
+    /// have none.
+    pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
+        self.input
+            .pods
+            .get(&pod.meta.namespace, &pod.meta.name)?
+            .owner
+            .value()
+            .map(Option::as_ref)
+    }
+
+    /// Whether the input shows that a PVC has no volume.
+    pub(super) fn is_unbound(&self, claim: &Claim) -> bool {
+        self.input
+            .claims
+            .get(&claim.meta.namespace, &claim.meta.name)
+            .is_some_and(|claim| text(&claim.volume) == Some(""))
+    }
+
+    /// Describes a loss, unless it concerns a volume that a hypothesis has assumed for an unbound
+    /// PVC.
+    pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
+        let before = self.outcome.forecast.world();
+        let claim = before
+            .volume(loss.volume)?
+            .claim
+            .and_then(|id| self.claim(id));
+        (!claim.is_some_and(|claim| self.is_unbound(claim)))
+            .then(|| Loss::new(self.cluster(), before, loss))
+    }
+
+    /// Returns the Deployment or StatefulSet of a pod.
+    pub(super) fn workload(&self, pod: &Pod) -> Option<WorkloadRef> {
+        let (kind, namespace, name) = workload_key(pod)?;
+        // A ReplicaSet can also stand alone or belong to another controller.
+        let set = self
+            .input
+            .replica_sets
+            .get(namespace, pod.controller()?.1)
+            .filter(|_| kind == Kind::Deployment);
+        set.is_none_or(|set| set.deployment() == Some(name))
+            .then(|| WorkloadRef {
+                object: ObjectRef {
+                    kind,
+                    namespace: namespace.into(),
+                    name: name.into(),
+                },
+                pod: ObjectRef::from_object(pod),
+            })
+    }
+}

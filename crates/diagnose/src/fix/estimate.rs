@@ -1,0 +1,86 @@
+//! Removes time estimates that depend on scheduling or admission behavior that is not simulated.
+
+use super::join;
+use super::simulation::{Simulation, related};
+use crate::convert::Index;
+use crate::diagnostic::action::Action;
+use crate::diagnostic::{Cause, Diagnostic, Fix};
+use crate::simulation::coverage::{Coverage, Gap};
+use crate::simulation::{Outcome, Resolution};
+use crate::text::localized;
+
+/// Removes the duration of a fix that depends on something unmodeled, and says why.
+pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
+    let Some(gap) = fix
+        .after
+        .and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next())
+    else {
+        return;
+    };
+    let caveat = localized!(
+        "Pod が起動するかどうかは確認できていません。",
+        "The simulation cannot confirm that the pod then starts."
+    );
+    fix.after = None;
+    fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));
+}
+
+/// Turns "resolves on its own" into "unknown" if a manifest has something unmodeled that could
+/// prevent recovery. What the input omits is already covered by the hypotheses.
+pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
+    if diagnostic.resolution != Resolution::Automatic {
+        return;
+    }
+    let Some(gap) = gaps(index, outcome, &[])
+        .into_iter()
+        .find(|gap| !gap.is_omission())
+    else {
+        return;
+    };
+    (diagnostic.resolution, diagnostic.within) = (Resolution::Unknown, None);
+    diagnostic.outlook = localized!(
+        "自動的に解消するかどうかは判定できません。",
+        "It is not possible to determine whether this will resolve on its own."
+    )
+    .and(&gap.sentence());
+    if diagnostic.cause == Cause::SlowButNormal {
+        diagnostic.cause = Cause::Unknown;
+    }
+}
+
+/// Returns the gaps around every pod that has to be scheduled or replaced after `actions`.
+fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
+    let before = outcome.forecast.world();
+    let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else {
+        return Vec::new();
+    };
+    let scheduled = end.pods().filter(|(id, pod)| {
+        pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
+    });
+    let scheduled = Vec::from_iter(scheduled);
+    let mut coverage = Coverage::new(index);
+    for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
+        let deleted = end.pod(id).is_some_and(|pod| !pod.is_active());
+        if !scheduled
+            .iter()
+            .any(|(new_id, new)| *new_id == id || deleted && related(old, new))
+        {
+            continue;
+        }
+        match index
+            .observed
+            .pods
+            .get(&pod.meta.namespace, &pod.meta.name)
+            .filter(|pod| pod.constraints.from_manifest)
+        {
+            None => coverage.gaps.push(Gap::NoManifests),
+            Some(pod) if deleted && pod.controller().is_some() => coverage.check_replacement(pod),
+            Some(pod) => coverage.check_new_pod(&index.copy_of(pod)),
+        }
+    }
+    // The diagnosis judges provisioners and failing volumes from their events.
+    coverage
+        .gaps
+        .retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));
+    coverage.gaps
+}

@@ -1,0 +1,819 @@
+//! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
+
+use super::{Context, Intent, Plan, script};
+use crate::convert::name;
+use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::{Kind, Pod};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::observed::Node;
+use tsunagu_model::cluster::{
+    Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase, Rule,
+    Taint,
+};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::volume::AccessMode;
+
+/// The maximum number of unavailable nodes for which a plan is proposed.
+const MAX_NODES: usize = 4;
+
+impl Context<'_> {
+    pub(super) fn for_pod(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+        if let Some(node) = self.outcome.unavailable_node(blocker) {
+            return self.for_unavailable_node(node, blocker, plans);
+        }
+        // A failing volume operation would fail for a pod of the old revision too.
+        let template_matters = matches!(
+            blocker.refs.operation,
+            None | Some(Operation::Schedule(_) | Operation::Start(_))
+        );
+        plans.extend(
+            self.roll_back()
+                .filter(|_| template_matters && self.outcome.within.is_none()),
+        );
+        match blocker.rule {
+            Rule::StillDesired => self.holder(blocker.refs.pod?, plans)?,
+            Rule::ReadWriteOncePodInUse => self.holder(blocker.refs.other_pod?, plans)?,
+            Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
+            Rule::MountNodeAffinityMismatch => {
+                plans.extend(self.remove_node_name(blocker.refs.pod?))
+            }
+            Rule::MaxVolumeCount => {
+                self.restore_nodes(blocker, plans);
+                plans.push(Plan::new(
+                    localized!(
+                        "ノードを追加するか、ボリュームを使うほかの Pod を移動する。",
+                        "Add a node, or move another pod off the node to free a volume attachment."
+                    ),
+                    [self.add_node(blocker, true)?],
+                ));
+            }
+            Rule::NodeUnavailable
+            | Rule::NodeAffinityMismatch
+            | Rule::PodAntiAffinity
+            | Rule::PodAffinity
+            | Rule::TopologySpread
+            | Rule::HostPortConflict
+            | Rule::InsufficientResources
+            | Rule::VolumeNodeAffinityConflict
+            | Rule::VolumeZoneConflict => self.for_unschedulable(blocker, plans)?,
+            _ => {}
+        }
+        Some(())
+    }
+
+    /// Returns the blocked pod: the one being diagnosed, or its replacement.
+    fn waiting_pod(&self) -> Option<PodId> {
+        self.outcome
+            .chain
+            .iter()
+            .find_map(|blocker| blocker.refs.pod)
+            .filter(|_| matches!(self.outcome.goal, Goal::Pod(_)))
+    }
+
+    /// Returns a pod of the input that has the same template as a simulated one.
+    fn pod_like(&self, id: PodId) -> Option<&Pod> {
+        self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
+    }
+
+    /// Changes a pod where it is defined: in its owner's template, or else by recreating it. Also
+    /// returns the start of the sentence that describes the change.
+    fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
+        let pod = self.pod_like(id)?;
+        let (object, name) = (ObjectRef::from_object(pod), pod.name());
+        if self.outcome.world.pod(id)?.owner.is_none() {
+            let manifest = Manifest::Pod(object.clone(), edit);
+            let actions = [
+                Action::Save(manifest.clone()),
+                Action::DeletePod(object),
+                Action::Create(manifest),
+            ];
+            return Some(match self.input_owner(pod) {
+                Some(None) => (
+                    localized!("{name} を再作成して", "Recreate {name}"),
+                    actions.into(),
+                ),
+                _ => (
+                    localized!(
+                        "{name} (コントローラーがあればそのテンプレート) を変更して",
+                        "Change {name} (or its controller's pod template)"
+                    ),
+                    actions.map(Action::without_command).into(),
+                ),
+            });
+        }
+        let Some(workload) = self.workload(pod) else {
+            let owner = WorkloadRef {
+                object: object.clone(),
+                pod: object.clone(),
+            };
+            let target = match pod.controller() {
+                Some((Kind::Job, job)) => localized!(
+                    "job/{job} (Pod テンプレートは変更不可) を再作成して",
+                    "Recreate job/{job} (its pod template is immutable)"
+                ),
+                _ => localized!(
+                    "{name} のコントローラーの Pod テンプレートを変更して",
+                    "Change the pod template in the controller that manages {name}"
+                ),
+            };
+            return Some((
+                target,
+                [Action::EditTemplate(owner, edit), Action::DeletePod(object)]
+                    .map(Action::without_command)
+                    .into(),
+            ));
+        };
+        let owner = workload.object.kind.object(&workload.object.name);
+        let actions = self.roll_out(id, Action::EditTemplate(workload, edit));
+        Some((
+            localized!(
+                "{owner} の Pod テンプレートを変更して",
+                "Change the pod template of {owner}"
+            ),
+            actions,
+        ))
+    }
+
+    /// Completes a template change: a StatefulSet does not replace a pod that has never become
+    /// Ready.
+    fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
+        let world = &self.outcome.world;
+        let stateful = change
+            .rolls_out()
+            .is_some_and(|workload| workload.kind == Kind::StatefulSet);
+        let stuck = |pod: &ObjectRef| {
+            stateful
+                && pod
+                    .pod(world)
+                    .and_then(|id| world.pod(id))
+                    .is_some_and(|pod| pod.phase == PodPhase::Pending)
+        };
+        let pods = self
+            .replicas(id)
+            .map(|(_, pod)| ObjectRef::from_object(pod))
+            .filter(stuck);
+        [change]
+            .into_iter()
+            .chain(pods.map(Action::DeletePod))
+            .collect()
+    }
+
+    pub(super) fn remove_node_name(&self, id: PodId) -> Option<Plan> {
+        let (Text { ja, en }, actions) = self.edit_pod(id, PodEdit::Reschedule)?;
+        Some(Plan::new(
+            localized!(
+                "{ja}、スケジューラーを迂回する nodeName を削除する。ノードの指定には nodeSelector を使います。",
+                "{en} to remove nodeName, which bypasses the scheduler. To choose a node, use a nodeSelector."
+            ),
+            actions,
+        ))
+    }
+
+    pub(super) fn recreate_when_gone(&self) -> Option<Plan> {
+        let Goal::Pod(id) = self.outcome.goal else {
+            return None;
+        };
+        let pod = self.pod(id).filter(|_| {
+            self.outcome
+                .world
+                .pod(id)
+                .is_some_and(|pod| pod.owner.is_none())
+        })?;
+        let (manifest, name) = (
+            Manifest::Pod(ObjectRef::from_object(pod), PodEdit::Reschedule),
+            pod.name(),
+        );
+        Some(Plan::new(
+            localized!(
+                "{name} にはコントローラーがないため、削除されたら再作成する。",
+                "Recreate {name} after it has been deleted, because it has no controller to do so."
+            ),
+            [Action::Create(manifest).without_command()],
+        ))
+    }
+
+    /// Rolls a workload back to the revision that still has a Ready pod, which need not be the
+    /// previous one.
+    fn roll_back(&self) -> Option<Plan> {
+        let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
+        let current = world
+            .workload(world.pod(waiting)?.owner?.workload)?
+            .revision;
+        let (_, working) = self.replicas(waiting).find(|(id, _)| {
+            world.pod(*id).is_some_and(|pod| {
+                pod.ready && pod.owner.is_some_and(|owner| owner.revision != current)
+            })
+        })?;
+        let workload = self.workload(working)?;
+        let (kind, pod) = (workload.object.kind, working.name());
+        let name = kind.object(&workload.object.name);
+        let history = if kind == Kind::StatefulSet {
+            working.revision_hash()?
+        } else {
+            working.controller()?.1
+        };
+        Some(Plan::new(
+            localized!(
+                "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
+                "Roll {name} back to the revision that {pod} is running. This reverts all later template changes."
+            ),
+            self.roll_out(
+                waiting,
+                Action::RollBack {
+                    workload,
+                    history: history.into(),
+                },
+            ),
+        ))
+    }
+
+    /// Returns the two plans that let the pods of an unreachable node terminate.
+    pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
+        let sentence = localized!(
+            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
+            "Add the out-of-service taint to {node}, which evicts all its pods (Kubernetes 1.26 and later). Remove the taint when the node recovers."
+        );
+        let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
+        taint.warn(fencing(node));
+        [restart(node), taint]
+    }
+
+    /// Raises the ResourceQuotas of the affected namespace, which is a manual step.
+    pub(super) fn raise_quotas(&self) -> Option<Plan> {
+        let cluster = self.cluster();
+        let first = cluster
+            .pods
+            .iter()
+            .map(|pod| &pod.meta)
+            .chain(cluster.claims.iter().map(|claim| &claim.meta))
+            .next()?;
+        let quotas = self
+            .input
+            .quotas
+            .iter()
+            .filter(|quota| quota.meta.namespace == first.namespace);
+        let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
+        let lift = |quota: &&str| {
+            Some(Action::manual(Command::DeleteQuota(
+                name(first.namespace_or_default())?,
+                name(quota)?,
+            )))
+        };
+        let list = names.join(", ");
+        let sentence = localized!(
+            "新しい Pod や PVC を拒否しないよう、ResourceQuota ({list}) を引き上げるか、要求されている requests と limits を設定する。",
+            "Raise the ResourceQuota ({list}), or set the requests and limits that it requires, so that new pods and PVCs are admitted."
+        );
+        (!names.is_empty()).then(|| Plan::new(sentence, names.iter().filter_map(lift)))
+    }
+
+    fn for_unavailable_node(
+        &self,
+        id: NodeId,
+        blocker: &Blocker,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
+        let found = self.outcome.node(id);
+        let node = &found.meta.name;
+        if found.status.is_none() {
+            plans.extend(self.recreate_when_gone());
+            return Some(());
+        }
+        plans.extend(self.recover_node(node));
+        let pod = self.pod(blocker.refs.pod.filter(|_| self.outcome.within.is_none())?)?;
+        let name = pod.name();
+        let mut sentence = localized!("{name} を強制削除する。", "Force delete {name}.");
+        let world = &self.outcome.world;
+        let volumes = world.pod(blocker.refs.pod?)?.volumes.iter().flatten();
+        let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
+        if attachments.any(|attachment| attachment.node == id) {
+            sentence = sentence.and(&localized!(
+                "ボリュームは 6 分後に強制デタッチされます。",
+                "Its volume is force-detached 6 minutes later."
+            ));
+        }
+        plans
+            .push_mut(Plan::new(
+                sentence,
+                [Action::ForceDeletePod(ObjectRef::from_object(pod))],
+            ))
+            .warn(fencing(node));
+        Some(())
+    }
+
+    /// Handles a running pod that holds the volume that another pod is waiting for.
+    fn holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
+        if self.for_stuck_unmount(id, plans) {
+            return Some(());
+        }
+        let waiting = self.waiting_pod()?;
+        let (holder, pod) = (self.pod_like(id)?, self.pod_like(waiting)?);
+        let workload = self.workload(holder);
+        let siblings = match workload.as_ref().zip(self.workload(pod)) {
+            Some((theirs, ours)) => theirs.object == ours.object,
+            None => self
+                .input_owner(pod)
+                .is_some_and(|owner| owner.is_some() && Some(owner) == self.input_owner(holder)),
+        };
+        if !siblings && self.outcome.world.pod(waiting)?.node_id().is_some() {
+            plans.extend(self.colocate(waiting, id));
+        }
+        plans.push(match (holder.controller(), workload) {
+            (Some((Kind::DaemonSet, set)), _) => Plan::new(
+                localized!(
+                    "この PVC を DaemonSet {set} から削除する。すべてのノードで共有するボリュームには ReadWriteMany が必要です。",
+                    "Remove this PVC from DaemonSet {set}. A volume that is shared by all nodes must be ReadWriteMany."
+                ),
+                [Action::manual(Command::Scale(
+                    self.outcome.world.pod(id)?.owner?.workload,
+                    0,
+                ))],
+            ),
+            (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
+            (_, Some(workload)) => {
+                let name = workload.object.kind.object(&workload.object.name);
+                let sentence = localized!(
+                    "{name} を 0 にスケールして、ボリュームを解放する。",
+                    "Scale {name} to zero to release the volume."
+                );
+                Plan::new(sentence, [Action::Scale(workload, 0)])
+            }
+            (_, None) => self.delete_holder(holder),
+        });
+        Some(())
+    }
+
+    fn delete_holder(&self, holder: &Pod) -> Plan {
+        let (object, name) = (ObjectRef::from_object(holder), holder.name());
+        let sentence = localized!(
+            "{name} を削除して、ボリュームを解放する。",
+            "Delete {name} to release the volume."
+        );
+        let mut plan = Plan::new(sentence, [Action::DeletePod(object.clone())]);
+        if holder.controller().is_none() {
+            let file = script::file(&object);
+            plan.actions
+                .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
+            if !placeholder::is_placeholder(name) {
+                plan.warn(localized!(
+                    "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
+                    "Once the volume is no longer in use, recreate the pod by running kubectl create -f {file}."
+                ));
+            }
+        }
+        if self.input_owner(holder) != Some(None) {
+            plan.warn(localized!(
+                "コントローラーが Pod を再作成すると、その Pod が先にボリュームを再び使用することがあります。",
+                "If a controller recreates the pod, the new pod may acquire the volume first."
+            ));
+        }
+        plan
+    }
+
+    /// Handles two pods of one workload that compete for a volume.
+    fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
+        let owner = |id| self.outcome.world.pod(id)?.owner;
+        let (kind, name) = (
+            workload.object.kind,
+            workload.object.kind.object(&workload.object.name),
+        );
+        if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
+            return Some(use_recreate_strategy(workload));
+        }
+        let mut plan = Plan::new(
+            localized!(
+                "{name} のレプリカを 1 つにする。このボリュームはレプリカ間で共有できません。",
+                "Scale {name} to one replica, because its replicas cannot share this volume."
+            ),
+            [Action::Scale(workload, 1)],
+        );
+        plan.warn(localized!(
+            "ほかのレプリカは削除されます。複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
+            "This removes the other replicas. To run more than one, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
+        ));
+        plan.warn(localized!(
+            "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
+            "If the workload has a HorizontalPodAutoscaler, set its maxReplicas to 1 first."
+        ));
+        // If each replica is simulated on its own, scaling down means stopping the blocked one.
+        if owner(waiting)?.workload != owner(holder)?.workload {
+            plan.actions.insert(
+                0,
+                Action::manual(Command::Scale(owner(waiting)?.workload, 0)),
+            );
+        }
+        Some(plan)
+    }
+
+    /// Returns the keys of a pod's `nodeSelector` that rule out a node.
+    fn conflicting_keys(&self, pod: PodId, node: NodeId) -> Option<Vec<String>> {
+        let (world, mut keys) = (&self.outcome.world, Vec::new());
+        let labels = &world.node(node)?.labels;
+        let template_pod = self.pod_like(pod)?;
+        let owner = self
+            .workload(template_pod)
+            .and_then(|WorkloadRef { object, .. }| {
+                self.input
+                    .workloads(object.kind)
+                    .get(&object.namespace, &object.name)
+            });
+        for (key, value) in owner
+            .map_or(template_pod, |owner| &owner.template)
+            .selector
+            .iter()
+            .map(|fact| &fact.value)
+        {
+            if Label::find(labels, key) != Some(value) {
+                keys.push(key.clone());
+            }
+        }
+        Some(keys)
+    }
+
+    fn colocate(&self, waiting: PodId, holder: PodId) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let id = world.pod(holder)?.node_id().filter(|id| {
+            world
+                .pod(waiting)
+                .is_some_and(|pod| pod.node_id() != Some(*id))
+        })?;
+        let host = Label::find(&world.node(id)?.labels, HOSTNAME)?;
+        let edit = PodEdit::Selector {
+            remove: self.conflicting_keys(waiting, id)?,
+            host: Some(host.into()),
+        };
+        let (Text { ja, en }, mut actions) = self.edit_pod(waiting, edit)?;
+        let (node, other) = (
+            self.outcome.node(id).meta.name,
+            self.outcome.pod_name(holder),
+        );
+        // The hostname label can differ from the name of the node.
+        if self
+            .input
+            .nodes
+            .get("", &node)
+            .is_none_or(|node| node.labels.is_empty())
+        {
+            actions = actions.into_iter().map(Action::without_command).collect();
+        }
+        let mut plan = Plan::new(
+            localized!(
+                "{ja}、{other} と同じ {node} で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
+                "{en} to run on {node}, the same node as {other}. Pods on one node can share a ReadWriteOnce volume."
+            ),
+            actions,
+        );
+        plan.warn(localized!(
+            "両方の Pod が同時にマウントします。同じファイルに書き込むとデータが壊れるおそれがあります。",
+            "Both pods then mount the volume at the same time, which can corrupt data if they write to the same files."
+        ));
+        Some(plan)
+    }
+
+    /// Returns the running pods that mount one of the pod's single-node volumes.
+    fn holders(&self, blocker: &Blocker) -> impl Iterator<Item = PodId> {
+        let volumes = self
+            .outcome
+            .volumes(blocker)
+            .into_iter()
+            .filter(|volume| !volume.spec.access_modes.is_multi_attach_allowed());
+        volumes
+            .flat_map(|volume| &volume.writes)
+            .filter(|session| session.end.is_none())
+            .map(|session| session.pod)
+    }
+
+    /// Returns one of the [`Context::holders`] that belongs to another workload.
+    fn foreign_holder(&self, blocker: &Blocker) -> Option<PodId> {
+        let workload = |id| Some(self.outcome.world.pod(id)?.owner?.workload);
+        let own = workload(blocker.refs.pod?);
+        self.holders(blocker)
+            .find(|id| own.is_none() || workload(*id) != own)
+    }
+
+    /// Removes the fewest `nodeSelector` keys that let the pod run where its volumes are.
+    fn relax_selector(&self, blocker: &Blocker) -> Option<Plan> {
+        let pod = blocker.refs.pod?;
+        let options = self
+            .outcome
+            .accessible_nodes(blocker)
+            .into_iter()
+            .filter_map(|node| {
+                Some((
+                    !self.outcome.node(node).is_schedulable(),
+                    self.conflicting_keys(pod, node)
+                        .filter(|keys| !keys.is_empty())?,
+                ))
+            });
+        let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
+        // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even
+        // that node.
+        let shareable = self.outcome.volumes(blocker).iter().all(|volume| {
+            !volume
+                .spec
+                .access_modes
+                .contains(AccessMode::ReadWriteOncePod)
+        });
+        if let Some(holder) = self.foreign_holder(blocker).filter(|_| shareable) {
+            return self.colocate(pod, holder);
+        }
+        let keys = remove.join(", ");
+        let (Text { ja, en }, actions) =
+            self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
+        let mut plan = Plan::new(
+            localized!(
+                "{ja}、nodeSelector から {keys} を削除する。",
+                "{en} to remove {keys} from its nodeSelector."
+            ),
+            actions,
+        );
+        plan.warn(localized!(
+            "Pod をほかのノードで実行してよい場合に限ります。",
+            "Do this only if it is acceptable for the pod to run on other nodes."
+        ));
+        Some(plan)
+    }
+
+    /// Removes a required node affinity that rules out every node with access to the pod's volumes.
+    fn relax_affinity(&self, blocker: &Blocker) -> Option<Plan> {
+        let (world, pod) = (&self.outcome.world, blocker.refs.pod?);
+        let (scheduling, accessible) = (
+            &world.pod(pod)?.spec.scheduling,
+            self.outcome.accessible_nodes(blocker),
+        );
+        let mut nodes = accessible.iter().filter_map(|id| world.node(*id));
+        if accessible.is_empty()
+            || nodes.any(|node| scheduling.matches_node(node.spec.name.as_str(), &node.labels))
+        {
+            return None;
+        }
+        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::RemoveNodeAffinity)?;
+        let mut plan = Plan::new(
+            localized!(
+                "{ja}、必須の nodeAffinity を削除する。",
+                "{en} to remove its required nodeAffinity."
+            ),
+            actions,
+        );
+        plan.warn(localized!(
+            "Pod をほかのノードで実行してよい場合に限ります。",
+            "Do this only if it is acceptable for the pod to run on other nodes."
+        ));
+        Some(plan)
+    }
+
+    /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's
+    /// decision.
+    fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
+        self.outcome
+            .world
+            .pod(pod)
+            .filter(|pod| pod.spec.scheduling.depends_on_other_pods())?;
+        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Unconstrain)?;
+        let sentence = localized!(
+            "{ja}、Pod アフィニティ、トポロジー分散制約、hostPort の条件を緩める。",
+            "{en} to relax its pod affinity, topology spread constraints or host ports."
+        );
+        Some(Plan::new(sentence, actions))
+    }
+
+    /// Adds a node that can access the pod's volumes. If `matching`, it also has the labels that
+    /// the pod selects.
+    fn add_node(&self, blocker: &Blocker, matching: bool) -> Option<Action> {
+        let volumes = self.outcome.volumes(blocker);
+        let volume_requirements = volumes.iter().flat_map(|volume| volume.spec.requirements());
+        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
+        let affinity = pod
+            .scheduling
+            .node_affinity
+            .iter()
+            .flatten()
+            .take(matching.into())
+            .flat_map(|term| &term.expressions);
+        let required = volume_requirements
+            .chain(affinity)
+            .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
+        let mut labels: Vec<Label> = required
+            .map(|requirement| {
+                Label::new(
+                    &requirement.key,
+                    requirement.values.first().map_or("", |value| value),
+                )
+            })
+            .collect();
+        // No new node has the hostname of an existing one.
+        labels.extend(
+            pod.node_selector
+                .iter()
+                .filter(|label| matching && *label.key != *HOSTNAME)
+                .cloned(),
+        );
+        // Unless the pod or its volumes require otherwise, the node is in a new topology domain.
+        for key in pod
+            .scheduling
+            .pod_anti_affinity
+            .iter()
+            .map(|term| &term.topology_key)
+        {
+            if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
+                labels.push(Label::new(key, placeholder::SPARE_NODE));
+            }
+        }
+        // Otherwise it resembles an existing node, so that it has the topology keys of spread and
+        // affinity.
+        let peers = self
+            .outcome
+            .accessible_nodes(blocker)
+            .into_iter()
+            .filter_map(|id| self.outcome.world.node(id));
+        let peer = peers.min_by_key(|node| {
+            !pod.scheduling
+                .matches_node(node.spec.name.as_str(), &node.labels)
+        });
+        for label in peer.into_iter().flat_map(|node| &node.labels) {
+            if *label.key != *HOSTNAME && Label::find(&labels, &label.key).is_none() {
+                labels.push(label.clone());
+            }
+        }
+        let node = Node::ready(name(&placeholder::numbered(placeholder::SPARE_NODE, 1))?);
+        Some(Action::manual(Command::RegisterNode(NodeSpec {
+            labels,
+            ..node.spec
+        })))
+    }
+
+    /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns
+    /// whether there is one.
+    fn restore_nodes(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
+        let count = plans.len();
+        plans.extend(
+            self.outcome
+                .accessible_nodes(blocker)
+                .into_iter()
+                .filter_map(|id| {
+                    let (state, node) = (
+                        self.outcome.world.node(id)?,
+                        self.outcome.node(id).meta.name,
+                    );
+                    if !state.ready() {
+                        Some(restart(&node))
+                    } else if state.out_of_service.is_some() {
+                        Some(remove_taint(&node, Taint::OUT_OF_SERVICE))
+                    } else if state.cordoned {
+                        Some(Plan::new(
+                            localized!("{node} を uncordon する。", "Uncordon {node}."),
+                            [Action::Uncordon(node)],
+                        ))
+                    } else {
+                        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
+                        let taint = state
+                            .spec
+                            .taints
+                            .iter()
+                            .find(|taint| !pod.scheduling.tolerates(taint))?;
+                        is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
+                    }
+                })
+                .take(MAX_NODES),
+        );
+        plans.len() > count
+    }
+
+    fn for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+        let (pod, unavailable) = (blocker.refs.pod?, self.restore_nodes(blocker, plans));
+        let relaxed = self
+            .relax_selector(blocker)
+            .or_else(|| self.relax_affinity(blocker));
+        plans.extend(relaxed.clone());
+        // A suitable node does not help while another pod holds the volume.
+        let active = |id: &PodId| {
+            self.outcome
+                .world
+                .pod(*id)
+                .is_some_and(|holder| holder.is_active())
+        };
+        if let Some(holder) = self.holders(blocker).find(active) {
+            self.holder(holder, plans);
+        }
+        // During a rolling update, the old pod may be what takes up the only suitable node.
+        if relaxed.is_none() && !unavailable && self.roll_back().is_some() {
+            let workload = self
+                .workload(self.pod_like(pod)?)
+                .filter(|workload| workload.object.kind == Kind::Deployment);
+            plans.extend(workload.map(use_recreate_strategy));
+        }
+        let mut topology = self
+            .cluster()
+            .volumes
+            .iter()
+            .flat_map(|volume| &volume.topology)
+            .flat_map(|topology| &topology.value);
+        let local = topology.any(|(key, _)| key == HOSTNAME);
+        let has_affinity = self
+            .outcome
+            .volumes(blocker)
+            .iter()
+            .any(|volume| volume.spec.node_affinity.is_some());
+        if !(matches!(
+            blocker.rule,
+            Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
+        ) || unavailable && has_affinity)
+        {
+            let sentence = localized!(
+                "Pod の要件を満たすノードを追加する。",
+                "Add a node that meets the pod's requirements."
+            );
+            plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
+            plans.extend(self.relax_constraints(pod).filter(|_| relaxed.is_none()));
+        } else if !unavailable {
+            if relaxed.is_none() && !local {
+                let sentence = localized!(
+                    "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
+                    "Add a node that meets the pod's requirements in the zone of its volume."
+                );
+                plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
+            }
+            let sentence = localized!(
+                "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
+                "Provide a node that has capacity and can access the volume, and make sure that the pod's nodeSelector and affinity allow that node."
+            );
+            let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
+            plans.push(Plan::new(
+                sentence,
+                [self.add_node(blocker, false)?].into_iter().chain(edit),
+            ));
+            // A volume is not abandoned just because its node is full or tainted.
+            if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
+                plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
+                    intent: Intent::AbandonVolume,
+                    ..plan
+                }));
+            }
+        } else if !local {
+            let sentence = localized!(
+                "同じゾーンにノードを追加する(ゾーン単位のボリュームの場合)。",
+                "If the volume is zonal rather than local to that node, add a node in the same zone."
+            );
+            plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
+        }
+        Some(())
+    }
+}
+
+fn restart(node: &str) -> Plan {
+    Plan::new(
+        localized!(
+            "{node} か、その kubelet を再起動する。",
+            "Restart {node} or its kubelet."
+        ),
+        [Action::RestartNode(node.into())],
+    )
+}
+
+fn fencing(node: &str) -> Text {
+    localized!(
+        "先に {node} の電源が切れていることを確認してください。",
+        "First make sure that {node} is powered off."
+    )
+}
+
+fn remove_taint(node: &str, key: &str) -> Plan {
+    let remove = Action::RemoveTaint {
+        node: node.into(),
+        key: key.into(),
+    };
+    let mut plan = Plan::new(
+        localized!(
+            "{node} から taint {key} を削除する。",
+            "Remove the taint {key} from {node}."
+        ),
+        [remove],
+    );
+    plan.warn(localized!(
+        "taint を付けた理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
+        "Do this only if the reason for the taint no longer applies, because other pods can then be scheduled on the node too."
+    ));
+    plan
+}
+
+/// Whether a taint was probably set by a person. Controllers use a domain prefix or CamelCase, and
+/// their taints protect control planes, special hardware, and nodes that are starting or being
+/// removed.
+fn is_ad_hoc(key: &str) -> bool {
+    !key.contains(|c: char| c == '/' || c.is_ascii_uppercase())
+}
+
+fn use_recreate_strategy(deployment: WorkloadRef) -> Plan {
+    let name = &deployment.object.name;
+    let sentence = localized!(
+        "deployment/{name} の更新戦略を Recreate にして、古い Pod を先に終了させる。",
+        "Change the strategy of deployment/{name} to Recreate, so that the old pod terminates first."
+    );
+    let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(deployment)]);
+    plan.warn(localized!(
+        "Recreate 戦略では、更新のたびにダウンタイムが発生します。",
+        "With the Recreate strategy, every rollout causes downtime."
+    ));
+    plan
+}

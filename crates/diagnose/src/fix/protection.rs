@@ -1,0 +1,574 @@
+//! Adds steps to a fix that protect whatever the simulation shows it would destroy: PVs are
+//! retained and rebound, and PVCs and pods that no controller recreates are saved first and
+//! recreated afterwards.
+
+use super::simulation::{Simulation, losses_between};
+use super::{Context, Intent, Plan, script};
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::shell::{cluster_options, in_namespace, is_plain};
+use crate::simulation::data_loss::Loss;
+use crate::text::{Text, format_list, localized};
+use std::cell::LazyCell;
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
+use tsunagu_model::volume::ReclaimPolicy;
+
+impl Context<'_> {
+    /// Returns the plan with its protective steps, or `None` if the simulator rejects it.
+    pub(super) fn protect(&self, mut plan: Plan) -> Option<Plan> {
+        if plan.intent == Intent::FinishDeletion {
+            return Some(plan);
+        }
+        self.check_paused(&mut plan);
+        let before = self.outcome.forecast.world();
+        let end = Simulation::run(before, &plan.actions)?.settled();
+        let deleted = self.deleted_volumes(&end);
+
+        let scales = self.retain_claims(&mut plan);
+        let end = if scales {
+            Simulation::run(before, &plan.actions)?.settled()
+        } else {
+            end
+        };
+        self.restore_claims(&mut plan, &end);
+        self.restore_pods(&mut plan, &end);
+        self.check_operators(&mut plan);
+        self.check_finalizers(&mut plan);
+        plan.warnings.extend(self.unverified_claims(&plan, &end));
+        plan.warnings.extend(self.still_terminating(&end));
+        // Raise quotas first, so that they cannot block a later step.
+        plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
+        // The scheduler would reject a pod whose PVC is still missing.
+        if plan
+            .actions
+            .iter()
+            .any(|action| matches!(action, Action::ReserveVolume(_)))
+        {
+            plan.actions
+                .sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
+        }
+        let released = !scales && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
+        if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
+            plan.warn(super::rebinding());
+        }
+        let retain = [
+            self.retain_possibly_owned(&end, &deleted),
+            self.retain_unsimulated(&plan, &deleted),
+            self.retain_volumes(&deleted),
+        ];
+        Some(
+            retain
+                .into_iter()
+                .flatten()
+                .fold(plan, |plan, retain| retain.then(plan)),
+        )
+    }
+
+    /// Returns the PVs that are deleted or about to be deleted in `end`, except generic ephemeral
+    /// volumes.
+    pub(super) fn deleted_volumes(&self, end: &World) -> Vec<(VolumeId, Loss)> {
+        let losses = losses_between(self.outcome.forecast.world(), end).into_iter();
+        let losses = losses
+            .filter(|loss| loss.kind.is_deletion())
+            .filter_map(|loss| Some((loss.volume, self.loss(loss)?)));
+        losses.filter(|(_, loss)| !loss.ephemeral).collect()
+    }
+
+    /// Returns the step that sets these PVs to `Retain`, if there are any.
+    pub(super) fn retain_volumes(&self, volumes: &[(VolumeId, Loss)]) -> Option<Plan> {
+        let Text { ja, en } = match (volumes, volumes.len()) {
+            ([], _) => return None,
+            ([(_, loss)], _) => loss.subject(),
+            (_, count) => localized!("{count} 個の PV", "{count} PVs"),
+        };
+        let retain = |(id, loss): &(VolumeId, Loss)| {
+            let claim = self
+                .outcome
+                .forecast
+                .world()
+                .volume(*id)
+                .and_then(|volume| volume.claim);
+            let claim = ObjectRef::from_object(
+                claim
+                    .and_then(|id| self.claim(id))
+                    .unwrap_or(&Claim::default()),
+            );
+            Action::RetainVolume(VolumeRef {
+                name: loss.volume.clone(),
+                claim,
+            })
+        };
+        let mut plan = Plan::new(
+            localized!(
+                "データを残すため、{ja} の再クレームポリシーを Retain にする。",
+                "Set the reclaim policy of {en} to Retain to keep the data."
+            ),
+            volumes.iter().map(retain),
+        );
+        plan.warnings
+            .extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
+        Some(plan)
+    }
+
+    /// Retains the PVs whose PVC may be garbage-collected with its pod or Job, which only the PVC's
+    /// manifest would show. This is assumed for a bare pod or a Job's pod that is gone in `end`.
+    fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+        let (input, cluster) = (self.input, self.cluster());
+        let may_own = |pod: &&Pod| {
+            self.input_owner(pod)
+                .is_some_and(|owner| owner.is_none_or(|owner| owner.kind == Kind::Job))
+        };
+        let retain = |(pod, name): (&Pod, &str)| {
+            let claim = cluster
+                .claims
+                .get(&pod.meta.namespace, name)
+                .filter(|claim| !self.is_unbound(claim))?;
+            let volume = non_empty(&claim.volume).filter(|volume| {
+                !placeholder::is_placeholder(volume) || !placeholder::is_placeholder(name)
+            })?;
+            let known = input
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_some_and(|claim| claim.request.is_some());
+            (!known
+                && !self.is_retained(volume, deleted)
+                && !pod.ephemeral.iter().any(|own| own == name))
+            .then(|| {
+                Action::RetainVolume(VolumeRef {
+                    name: volume.into(),
+                    claim: ObjectRef::from_object(claim),
+                })
+            })
+        };
+        let claims = self
+            .terminated_pods(end)
+            .filter(may_own)
+            .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
+        let sentence = localized!(
+            "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
+            "Set the PV's reclaim policy to Retain, because the input does not show whether its PVC is deleted along with the pod (ownerReferences)."
+        );
+        Some(Plan::new(sentence, claims.filter_map(retain)))
+            .filter(|retain| !retain.actions.is_empty())
+    }
+
+    /// Warns of the PVCs that only a running pod keeps from being deleted in `end`.
+    fn still_terminating(&self, end: &World) -> impl Iterator<Item = Text> {
+        let held = end.claims().filter(|(_, claim)| {
+            let holds = |pod: &cluster::Pod| {
+                pod.ready
+                    && pod.spec.namespace == claim.spec.namespace
+                    && pod.spec.claims.contains(&claim.spec.name)
+            };
+            claim.deletion_timestamp.is_some()
+                && !claim.removed
+                && end.pods().any(|(_, pod)| holds(pod))
+        });
+        held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
+            let name = claim.name();
+            localized!(
+                "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
+                "PVC {name} remains Terminating and will be deleted the next time its pod stops. Diagnose pvc/{name} next."
+            )
+        })
+    }
+
+    /// Warns if the plan terminates pods whose PVCs or PVs may be Terminating, as far as the input
+    /// shows.
+    fn unverified_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
+        let input = self.input;
+        // A Bound PV does not show whether its PVC is Terminating.
+        let status_known = |pod: &Pod, name: &str| {
+            input
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_some_and(|claim| {
+                    let volume = input
+                        .volumes
+                        .get("", text(&claim.volume).unwrap_or_default());
+                    self.is_unbound(claim)
+                        || (claim.capacity.is_some()
+                            || claim
+                                .status
+                                .value()
+                                .is_some_and(|status| *status != ClaimStatus::Bound))
+                            && (volume.is_some_and(|volume| volume.status.is_some())
+                                || input.lists(Kind::Pv))
+                })
+        };
+        let unverified = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
+            Some(pod) if pod.claims.is_some() => {
+                !pod.claim_names().all(|name| status_known(pod, name))
+            }
+            _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
+        };
+        let terminated = self.terminated_pods(end).find(|pod| unverified(pod));
+        let whole_node = plan
+            .actions
+            .iter()
+            .any(|action| action.clears_node().is_some());
+        let scope = match terminated {
+            _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
+            Some(pod) => in_namespace(
+                Some(pod.meta.namespace.as_str())
+                    .filter(|name| is_plain(name))
+                    .unwrap_or_default(),
+            ),
+            None => return None,
+        };
+        let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
+        Some(localized!(
+            "先に Terminating の PVC や PV がないか確認してください({command})。Pod が停止すると、そのデータは失われるおそれがあります。",
+            "Check beforehand for Terminating PVCs and PVs ({command}): their data can be lost once the pod that uses them stops."
+        ))
+    }
+
+    /// Retains the PVs that the simulation cannot show to be lost when the plan stops a pod: those
+    /// of Terminating PVCs outside it, and those that a failing Job owns, since each is simulated
+    /// with only one of the Job's pods.
+    fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+        let input = self.input;
+        let stopped = |pod: &&Pod| {
+            plan.actions
+                .iter()
+                .any(|action| action.may_stop(input, pod))
+        };
+        // Computed lazily, because few inputs have a PVC that needs it.
+        let stopped = LazyCell::new(|| Vec::from_iter(input.pods.iter().filter(stopped)));
+        let at_risk = |claim: &Claim| {
+            let may_mount = |pod: &&Pod| {
+                pod.meta.may_be_in(&claim.meta.namespace)
+                    && (pod.claims.is_none() || pod.mounts(claim.name()))
+            };
+            // Without a list of pods, any replica of a workload may be missing from the input.
+            let mut workloads = plan.actions.iter().filter_map(Action::workload);
+            stopped.iter().any(may_mount)
+                || !input.lists(Kind::Pod)
+                    && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
+        };
+        let fails_with_job = |claim: &Claim| {
+            claim.is_owned_by_job()
+                && stopped.iter().any(|pod| {
+                    pod.meta.namespace == claim.meta.namespace
+                        && pod.owner.value().and_then(Option::as_ref) == claim.owner.value()
+                        && input
+                            .last_attempt(pod)
+                            .is_some_and(|job| job.deleted_when_finished)
+                })
+        };
+        let retain = |claim: &Claim| {
+            let name = non_empty(&claim.volume)?;
+            let terminating = claim.status.is(ClaimStatus::Terminating)
+                && self.cluster().volumes.get("", name).is_none();
+            ((terminating && at_risk(claim) || fails_with_job(claim))
+                && !self.is_retained(name, deleted))
+            .then(|| {
+                Action::RetainVolume(VolumeRef {
+                    name: name.into(),
+                    claim: ObjectRef::from_object(claim),
+                })
+            })
+        };
+        let sentence = localized!(
+            "Pod が停止すると PVC が削除されるおそれのあるほかの PV についても、再クレームポリシーを Retain にする。",
+            "Set the reclaim policy to Retain on the other PVs whose PVCs may be deleted when the affected pods stop."
+        );
+        let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
+        retain.warn(
+            localized!(
+                "それらの PV を再バインドするまで、対象の Pod は空のボリュームで起動するか、Pending のままになります。",
+                "Until you rebind those PVs, the affected pods start with empty volumes or remain Pending."
+            )
+            .and(&super::rebinding()),
+        );
+        (!retain.actions.is_empty()).then_some(retain)
+    }
+
+    /// Omits rollout commands for a paused Deployment. Resuming it would also roll out pending
+    /// changes that only its owner can review.
+    fn check_paused(&self, plan: &mut Plan) {
+        for action in &mut plan.actions {
+            let Some(ObjectRef {
+                kind,
+                namespace,
+                name,
+            }) = action.rolls_out()
+            else {
+                continue;
+            };
+            if self
+                .input
+                .workloads(*kind)
+                .get(namespace, name)
+                .is_some_and(|workload| workload.paused)
+            {
+                plan.warnings.push(localized!(
+                    "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
+                    "deployment/{name} is paused. Review its pending changes, then resume it (rollout resume)."
+                ));
+                *action = action.clone().without_command();
+            }
+        }
+    }
+
+    /// Omits commands that change a workload owned by an operator, which would revert them. The
+    /// change belongs in the custom resource.
+    fn check_operators(&self, plan: &mut Plan) {
+        let owned = plan
+            .actions
+            .iter()
+            .filter_map(|action| action.inner().workload())
+            .find_map(|object| {
+                let workload = self
+                    .input
+                    .workloads(object.kind)
+                    .get(&object.namespace, &object.name)?;
+                Some((object.kind.object(&object.name), workload.operator()?))
+            });
+        let Some((workload, owner)) = owned else {
+            return;
+        };
+        plan.warn(localized!(
+            "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
+            "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
+        ));
+        for action in plan
+            .actions
+            .iter_mut()
+            .filter(|action| action.workload().is_some())
+        {
+            *action = action.clone().without_command();
+        }
+    }
+
+    /// Omits commands that depend on the deletion of a PVC with another controller's finalizer,
+    /// because that deletion may never finish.
+    fn check_finalizers(&self, plan: &mut Plan) {
+        let held = plan
+            .actions
+            .iter()
+            .filter_map(Action::awaited_claim)
+            .find_map(|object| {
+                let claim = self.input.claims.get(&object.namespace, &object.name)?;
+                Some((claim.name(), claim.meta.foreign_finalizers()?))
+            });
+        let Some((claim, finalizers)) = held else {
+            return;
+        };
+        plan.warn(localized!(
+            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
+            "PVC {claim} has the finalizer {finalizers}. The PVC is not deleted until the responsible controller removes the finalizer, so check that controller first."
+        ));
+        for action in plan
+            .actions
+            .iter_mut()
+            .filter(|action| !action.is_independent())
+        {
+            *action = action.clone().without_command();
+        }
+    }
+
+    /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the
+    /// input does not show. Returns whether that was necessary.
+    fn retain_claims(&self, plan: &mut Plan) -> bool {
+        let length = plan.actions.len();
+        for action in plan.actions.clone() {
+            let Action::Scale(workload, _) = action.inner() else {
+                continue;
+            };
+            let ObjectRef {
+                kind: Kind::StatefulSet,
+                namespace,
+                name,
+            } = &workload.object
+            else {
+                continue;
+            };
+            plan.warn(
+                match self
+                    .input
+                    .stateful_sets
+                    .get(namespace, name)
+                    .and_then(|set| set.when_scaled.value())
+                {
+                    Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
+                    Some(_) => localized!(
+                        "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                        "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
+                    ),
+                    None => localized!(
+                        "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                        "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
+                    ),
+                },
+            );
+            plan.actions
+                .insert(0, Action::RetainClaims(workload.clone()));
+        }
+        plan.actions.len() > length
+    }
+
+    /// Rebinds the PVs whose PVC disappears as a side effect.
+    fn restore_claims(&self, plan: &mut Plan, end: &World) {
+        let before = self.outcome.forecast.world();
+        for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
+            let object = ObjectRef::from_object(claim);
+            let disappears = old.bound
+                && !before.is_claim_lost(id)
+                && end.claim(id).is_some_and(|claim| claim.removed);
+            // A pod that has exited but is still Terminating is replaced, unless it belongs to a
+            // Job.
+            let replaced = |pod: &Pod| {
+                pod.meta.deleted.is_some()
+                    && self
+                        .input_owner(pod)
+                        .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
+            };
+            let needed = self.consumers(claim).any(|pod| {
+                (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
+            });
+            // It is deleted only some time after its Job has failed.
+            let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
+            if !disappears
+                || !needed
+                || owned_by_job
+                || plan.has(&Action::DeleteClaim(object.clone()))
+            {
+                continue;
+            }
+            let Some(volume) = non_empty(&claim.volume).filter(|_| !self.is_unbound(claim)) else {
+                continue;
+            };
+            if plan.cannot_rebind.iter().any(|name| name == volume) {
+                continue;
+            }
+            plan.actions.insert(
+                0,
+                Action::ReserveVolume(VolumeRef {
+                    name: volume.into(),
+                    claim: object.clone(),
+                }),
+            );
+            let name = claim.name();
+            if let Some(consumer) = self.template_consumer(claim) {
+                if self.input.controller_of(consumer).is_none() {
+                    let file = script::file(&object);
+                    plan.actions.insert(
+                        0,
+                        Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)),
+                    );
+                    plan.warn(localized!(
+                        "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
+                        "This fix assumes that PVC {name} was created from volumeClaimTemplates that still match its PV. If the PVC is not recreated automatically, create it from {file}."
+                    ));
+                }
+                plan.actions.push(Action::AwaitClaim(object));
+                plan.describe(localized!(
+                    "先に claimRef.uid を削除しておくと、StatefulSet が再作成する PVC {name} は同じ PV に再バインドされます。",
+                    "Clear the PV's claimRef.uid first, so that the PV is bound again when the StatefulSet recreates PVC {name}."
+                ));
+            } else {
+                plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
+                plan.describe(localized!(
+                    "事前に PVC {name} をファイルに保存して PV の claimRef.uid を削除し、最後に PVC を再作成して再バインドする。",
+                    "Before you start, save PVC {name} to a file and clear the PV's claimRef.uid. Afterwards, recreate the PVC, which rebinds the PV."
+                ));
+            }
+        }
+    }
+
+    /// Recreates the pods without a controller that disappear as a side effect.
+    fn restore_pods(&self, plan: &mut Plan, end: &World) {
+        let before = self.outcome.forecast.world();
+        let mut names = Vec::new();
+        for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
+            let object = ObjectRef::from_object(pod);
+            // On an unreachable node, a Terminating pod was evicted. Elsewhere it was deleted on
+            // purpose.
+            let evicted = old
+                .node_id()
+                .and_then(|node| before.node(node))
+                .is_some_and(|node| !node.ready());
+            let blocks_goal = matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
+            let wanted = !old.is_finished()
+                && if evicted {
+                    !blocks_goal
+                } else {
+                    old.is_active()
+                };
+            let saved = plan.actions.iter().any(
+                |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
+            );
+            if old.owner.is_some() || !wanted || saved || object.pod(end).is_some() {
+                continue;
+            }
+            let manifest = Manifest::Pod(object, PodEdit::Reschedule);
+            match self.input_owner(pod) {
+                Some(None) => plan.recreate(manifest),
+                None if !evicted => {
+                    plan.actions.insert(0, Action::Save(manifest.clone()));
+                    plan.actions
+                        .push(Action::Create(manifest).without_command());
+                }
+                _ => continue,
+            }
+            names.push(pod.name());
+        }
+        if !names.is_empty() {
+            let names = format_list(&names);
+            plan.describe(localized!(
+                "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
+                "For pods that have no controller ({names}), save their manifests beforehand and recreate them afterwards."
+            ));
+        }
+    }
+
+    /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has
+    /// `deleted` it.
+    fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
+        self.input
+            .volumes
+            .get("", volume)
+            .is_some_and(|pv| pv.reclaim.is(ReclaimPolicy::Retain))
+            || deleted.iter().any(|(_, loss)| loss.volume == volume)
+    }
+
+    /// Returns the scheduled pods that are gone in `end`.
+    fn terminated_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
+        let pods = self
+            .outcome
+            .forecast
+            .world()
+            .pods()
+            .zip(self.cluster().pods.iter());
+        pods.filter(|((id, old), _)| {
+            old.node_id().is_some() && end.pod(*id).is_some_and(|pod| pod.removed)
+        })
+        .map(|(_, pod)| pod)
+    }
+
+    fn shares_claim(&self, id: PodId, other: &Pod) -> bool {
+        self.pod(id)
+            .is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
+    }
+}
+
+impl Plan {
+    fn has(&self, action: &Action) -> bool {
+        self.actions
+            .iter()
+            .any(|existing| existing.inner() == action)
+    }
+
+    fn describe(&mut self, sentence: Text) {
+        self.sentence = std::mem::take(&mut self.sentence).and(&sentence);
+    }
+
+    fn recreate(&mut self, manifest: Manifest) {
+        self.actions.insert(0, Action::Save(manifest.clone()));
+        self.actions.push(Action::Create(manifest));
+    }
+}

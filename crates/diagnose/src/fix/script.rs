@@ -1,0 +1,520 @@
+//! Renders actions as commands for a POSIX shell.
+//!
+//! Names come from untrusted input. An action has no command if one of its names could have a
+//! special meaning to the shell, to JSON or to kubectl.
+
+use crate::diagnostic::ManualStep;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::shell::{cluster_options, is_plain};
+use std::cell::Cell;
+use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
+
+/// How long a command waits before it fails, in seconds.
+pub(super) const TIMEOUT: u64 = 180;
+
+/// Leaves only the namespace and name in the `claimRef` of a PV.
+const RESERVE: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
+
+/// The commands of a fix.
+pub(super) struct Script {
+    /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a
+    /// whole.
+    pub(super) text: Option<String>,
+    /// The manual steps that the fix needs beyond the commands.
+    pub(super) manual_steps: Vec<ManualStep>,
+    /// Whether a command lacks `-n` because the input shows no namespace.
+    pub(super) namespace_unknown: bool,
+    /// Whether the commands pause until the user has restarted a node.
+    pub(super) waits_for_node: bool,
+    /// The steps whose commands are omitted because they depend on manual steps.
+    pub(super) deferred: Vec<Action>,
+}
+
+impl Script {
+    pub(super) fn new(input: &ObservedState, actions: &[Action]) -> Script {
+        let kubectl = Kubectl {
+            input,
+            options: cluster_options(input),
+            namespace_unknown: Cell::new(false),
+        };
+        let printable = actions
+            .iter()
+            .take_while(|action| kubectl.commands(action).is_some())
+            .count();
+        // Omit destructive commands if a later manual step still needs a decision from the user.
+        let open_ended = actions[printable..]
+            .iter()
+            .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
+        // A repair lets a Terminating pod finish, so its PV has to be reserved by then.
+        let repairs = actions.iter().any(|action| manual_step(action).is_repair());
+        let withheld = |action: &Action| {
+            open_ended
+                && action.is_destructive()
+                && !(repairs && matches!(action, Action::ReserveVolume(_)))
+        };
+        let printable = actions[..printable]
+            .iter()
+            .take_while(|action| !withheld(action))
+            .count();
+        let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
+        let mut printed: Vec<_> = prefix
+            .iter()
+            .chain(rest.iter().filter(|action| action.is_independent()))
+            .collect();
+        while printed
+            .pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_)))
+            .is_some()
+        {}
+
+        let restarts = |action: &Action| matches!(action, Action::RestartNode(_));
+        let omitted = rest.iter().filter(|action| {
+            !matches!(action, Action::AwaitClaim(_))
+                && (!action.is_independent() || kubectl.commands(action).is_none())
+        });
+        let is_deferred =
+            |action: &&Action| !restarts(action) && kubectl.commands(action).is_some();
+        let deferred = omitted.clone().filter(is_deferred).cloned().collect();
+        let mut manual_steps: Vec<_> = prefix
+            .iter()
+            .filter(|action| restarts(action))
+            .chain(omitted)
+            .map(manual_step)
+            .collect();
+        manual_steps.dedup();
+
+        kubectl.namespace_unknown.set(false);
+        let lines: Vec<String> = printed
+            .iter()
+            .filter_map(|action| kubectl.commands(action))
+            .flatten()
+            .collect();
+        Script {
+            deferred,
+            text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
+            manual_steps,
+            namespace_unknown: kubectl.namespace_unknown.get(),
+            waits_for_node: printed.into_iter().any(restarts),
+        }
+    }
+}
+
+fn manual_step(action: &Action) -> ManualStep {
+    use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
+    match action {
+        Action::RestartNode(_) => ManualStep::StartNode,
+        Action::Manual(effect) => match **effect {
+            Command::Repair(
+                Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_),
+            ) => ManualStep::RepairDriver,
+            Command::RegisterNode(_) => ManualStep::AddNode,
+            Command::DeleteQuota(..) => ManualStep::RaiseQuota,
+            _ => ManualStep::Other,
+        },
+        Action::CreateMissingClaim(_) => ManualStep::CreateClaim,
+        _ => ManualStep::Other,
+    }
+}
+
+/// Returns the length of the longest prefix, up to `end`, that does not start to recreate an object
+/// without finishing.
+fn complete_prefix(actions: &[Action], end: usize) -> usize {
+    let recreated_later = |object: &ObjectRef| {
+        actions[end..].iter().any(|later| match later.inner() {
+            Action::Create(manifest) => manifest.object() == object,
+            Action::DeleteClaim(claim) => claim == object,
+            _ => false,
+        })
+    };
+    let unfinished = actions[..end].iter().position(|action| match action {
+        Action::Save(manifest) => recreated_later(manifest.object()),
+        Action::CheckPending(claim) | Action::CheckBound(VolumeRef { claim, .. }) => {
+            recreated_later(claim)
+        }
+        _ => false,
+    });
+    unfinished.map_or(end, |start| complete_prefix(actions, start))
+}
+
+struct Kubectl<'a> {
+    input: &'a ObservedState,
+    /// The cluster options, such as ` --context prod`.
+    options: String,
+    namespace_unknown: Cell<bool>,
+}
+
+impl Kubectl<'_> {
+    fn commands(&self, action: &Action) -> Option<Vec<String>> {
+        let arguments = match action {
+            Action::RetainVolume(volume) => patch(
+                &self.volume(volume)?,
+                r#"{"persistentVolumeReclaimPolicy":"Retain"}"#,
+            ),
+            Action::ReserveVolume(volume) => return self.reserve(volume),
+            Action::AssignReleased(volume) => return self.assign_released(volume),
+            Action::RebindReleased(volume) => return self.rebind_released(volume),
+            Action::CheckBound(volume) => format!(
+                "wait {} --for=jsonpath='{{.spec.volumeName}}'={} --timeout=10s",
+                self.object(&volume.claim)?,
+                name(&volume.name)?
+            ),
+            Action::SetDefaultClass(class) => format!(
+                "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
+                name(class)?
+            ),
+            Action::CheckPending(claim) => {
+                return Some(vec![self.check_phase(&self.object(claim)?, "Pending")]);
+            }
+            Action::Save(manifest) => {
+                return self.save(manifest.object(), "merge", &manifest_patch(manifest)?);
+            }
+            Action::Create(manifest) => {
+                let wait = format!(
+                    "wait {} --for=delete --timeout={TIMEOUT}s",
+                    self.object(manifest.object())?
+                );
+                return Some(vec![self.command(&wait), self.create(manifest.object())?]);
+            }
+            Action::DeleteClaim(claim) => format!("delete {} --wait=false", self.object(claim)?),
+            Action::AwaitClaim(_) => return Some(Vec::new()),
+            Action::DeletePod(pod) => format!(
+                "delete {} --wait=false --ignore-not-found",
+                self.object(pod)?
+            ),
+            Action::ForceDeletePod(pod) => {
+                format!(
+                    "delete {} --force --grace-period=0 --wait=false",
+                    self.object(pod)?
+                )
+            }
+            Action::Cordon(node) => format!("cordon {}", name(node)?),
+            Action::Uncordon(node) => format!("uncordon {}", name(node)?),
+            Action::TaintOutOfService(node) => {
+                format!(
+                    "taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite",
+                    name(node)?
+                )
+            }
+            Action::RemoveTaint { node, key } => {
+                format!(
+                    "taint nodes {} {}-",
+                    name(node)?,
+                    is_plain(key).then_some(key)?
+                )
+            }
+            Action::RestartNode(node) => {
+                format!(
+                    "wait node {} --for=condition=Ready --timeout=10m",
+                    name(node)?
+                )
+            }
+            Action::Scale(workload, replicas) => {
+                format!(
+                    "scale {} --replicas={replicas}",
+                    self.object(&workload.object)?
+                )
+            }
+            Action::RetainClaims(workload) => patch(
+                &self.object(&workload.object)?,
+                r#"{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}"#,
+            ),
+            Action::UseRecreateStrategy(workload) => patch(
+                &self.object(&workload.object)?,
+                r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#,
+            ),
+            Action::EditTemplate(workload, edit) => patch(
+                &self.object(&workload.object)?,
+                &format!(r#"{{"template":{{"spec":{{{}}}}}}}"#, pod_fields(edit)?),
+            ),
+            Action::RollBack { workload, history } => {
+                return self.roll_back(&workload.object, history);
+            }
+            Action::SetTemplateClass {
+                workload,
+                index,
+                class,
+            } => {
+                return self.set_template_class(&workload.object, *index, class);
+            }
+            Action::CreateMissingClaim(_) | Action::WithoutCommand(_) | Action::Manual(_) => {
+                return None;
+            }
+        };
+        Some(vec![self.command(&arguments)])
+    }
+
+    fn command(&self, arguments: &str) -> String {
+        format!("kubectl {arguments}{}", self.options)
+    }
+
+    /// Returns the namespace flag, such as ` -n shop`.
+    fn namespace(&self, object: &ObjectRef) -> Option<String> {
+        if object.namespace.is_empty() {
+            self.namespace_unknown.set(true);
+            return Some(String::new());
+        }
+        Some(format!(" -n {}", name(&object.namespace)?))
+    }
+
+    /// Returns the arguments that select an object, such as `pod web-0 -n shop`.
+    fn object(&self, object: &ObjectRef) -> Option<String> {
+        Some(format!(
+            "{} {}{}",
+            object.kind.short_name(),
+            name(&object.name)?,
+            self.namespace(object)?
+        ))
+    }
+
+    /// Returns a shell word that expands to a field of a live object.
+    fn lookup(&self, object: &str, path: &str) -> String {
+        format!(
+            "\"$({})\"",
+            self.command(&format!("get {object} -o jsonpath='{{{path}}}'"))
+        )
+    }
+
+    fn volume(&self, volume: &VolumeRef) -> Option<String> {
+        if placeholder::is_placeholder(&volume.name) {
+            return Some(format!(
+                "pv {}",
+                self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")
+            ));
+        }
+        Some(format!("pv {}", name(&volume.name)?))
+    }
+
+    /// Reserves a PV, after checking that its PVC is still being deleted. On a second run, the
+    /// patch would make the PVC's successor Lost.
+    fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
+        let claim = self
+            .input
+            .claims
+            .get(&volume.claim.namespace, &volume.claim.name);
+        let field = match claim {
+            Some(claim) if claim.meta.deleted.is_none() && claim.owner.is_some() => {
+                r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
+            }
+            _ => ".metadata.deletionTimestamp",
+        };
+        Some(vec![
+            format!(
+                "test -n {}",
+                self.lookup(&self.object(&volume.claim)?, field)
+            ),
+            self.command(&patch(&self.volume(volume)?, RESERVE)),
+        ])
+    }
+
+    /// Fails if the object has changed its phase since the input was captured.
+    fn check_phase(&self, object: &str, phase: &str) -> String {
+        self.command(&format!(
+            "wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"
+        ))
+    }
+
+    /// Points the `claimRef` at the PVC. If it were only cleared, any other Pending PVC could take
+    /// the PV and its data.
+    fn assign_released(
+        &self,
+        VolumeRef {
+            name: volume,
+            claim,
+        }: &VolumeRef,
+    ) -> Option<Vec<String>> {
+        let namespace = match name(&claim.namespace) {
+            Some(namespace) => namespace.into(),
+            None => format!(
+                "'{}'",
+                self.lookup(&self.object(claim)?, ".metadata.namespace")
+            ),
+        };
+        let (volume, claim) = (format!("pv {}", name(volume)?), name(&claim.name)?);
+        let reference = format!(
+            r#"{{"claimRef":{{"namespace":"{namespace}","name":"{claim}","uid":null,"resourceVersion":null}}}}"#
+        );
+        Some(vec![
+            self.check_phase(&volume, "Released"),
+            self.command(&patch(&volume, &reference)),
+        ])
+    }
+
+    /// Creates the PVC first, so that the PV stays untouched if that fails.
+    fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
+        const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
+        let (object, claim) = (
+            format!("pv {}", name(&volume.name)?),
+            name(&volume.claim.name)?,
+        );
+        // The tag keeps kubectl from taking flow-style YAML for JSON.
+        let template = format!(
+            r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
+        );
+        let render = self.command(&format!("get {object} -o go-template='{template}'"));
+        let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
+        let phase = self.input.volumes.get("", &volume.name)?.status.display()?;
+        Some(vec![
+            self.check_phase(&object, name(&phase)?),
+            format!("{render} | {create}"),
+            self.command(&patch(&object, RESERVE)),
+        ])
+    }
+
+    /// Saves a manifest. It goes through a variable so that a second run, after the object is gone,
+    /// cannot truncate the only copy. The file is private because a pod spec can have credentials
+    /// in `env`.
+    ///
+    /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the
+    /// original is deleted. It fails on any message except those that the original itself causes.
+    fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
+        let copy = format!(
+            "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
+            self.object(object)?
+        );
+        let dry_run = self.command(&format!(
+            "create --dry-run=server -f {}{}",
+            file(object),
+            self.namespace(object)?
+        ));
+        Some(vec![
+            format!("manifest=$({})", self.command(&copy)),
+            format!(
+                r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
+                file(object)
+            ),
+            // kubectl also fails with `AlreadyExists`, so its exit status must not count under
+            // `pipefail`.
+            format!(
+                "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
+            ),
+        ])
+    }
+
+    fn create(&self, object: &ObjectRef) -> Option<String> {
+        Some(self.command(&format!(
+            "create -f {}{}",
+            file(object),
+            self.namespace(object)?
+        )))
+    }
+
+    fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
+        let (target, namespace) = (
+            workload.kind.object(name(&workload.name)?),
+            self.namespace(workload)?,
+        );
+        // kubectl rejects an empty value, so a failed lookup rolls nothing back.
+        let lookup =
+            |kind, path| Some(self.lookup(&format!("{kind} {}{namespace}", name(history)?), path));
+        let revision = match self
+            .input
+            .replica_sets
+            .get(&workload.namespace, history)
+            .and_then(|set| set.revision)
+        {
+            _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
+            Some(revision) => revision.to_string(),
+            None => lookup(
+                "replicaset",
+                r".metadata.annotations.deployment\.kubernetes\.io/revision",
+            )?,
+        };
+        Some(vec![self.command(&format!(
+            "rollout undo {target}{namespace} --to-revision={revision}"
+        ))])
+    }
+
+    fn set_template_class(
+        &self,
+        set: &ObjectRef,
+        index: usize,
+        class: &str,
+    ) -> Option<Vec<String>> {
+        let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
+        let mut commands = self.save(
+            set,
+            "json",
+            &format!(
+                r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
+                name(class)?
+            ),
+        )?;
+        commands.push(self.command(&format!(
+            "delete {} --cascade=orphan --timeout={TIMEOUT}s",
+            self.object(set)?
+        )));
+        commands.push(self.create(set)?);
+        Some(commands)
+    }
+}
+
+/// Returns the file to which an object's manifest is saved.
+pub(super) fn file(object: &ObjectRef) -> String {
+    let parts = [
+        "tsunagu",
+        &object.namespace,
+        object.kind.short_name(),
+        &object.name,
+        "yaml",
+    ];
+    parts
+        .into_iter()
+        .filter(|part| !part.is_empty())
+        .collect::<Vec<_>>()
+        .join(".")
+}
+
+fn name(name: &str) -> Option<&str> {
+    (is_plain(name) && !name.is_empty() && !name.contains(['/', ',', '='])).then_some(name)
+}
+
+fn patch(object: &str, spec: &str) -> String {
+    format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
+}
+
+/// Returns the members of a merge patch for a pod's `spec`.
+fn pod_fields(edit: &PodEdit) -> Option<String> {
+    let selector = match edit {
+        PodEdit::Reschedule => String::new(),
+        PodEdit::Selector { remove, host } => {
+            let removed = remove.iter().filter(|key| host.is_none() || *key != HOSTNAME);
+            let removed = removed.map(|key| is_plain(key).then(|| format!(r#""{key}":null"#)));
+            let added = host.iter().map(|host| Some(format!(r#""{HOSTNAME}":"{}""#, name(host)?)));
+            format!(r#","nodeSelector":{{{}}}"#, removed.chain(added).collect::<Option<Vec<_>>>()?.join(","))
+        }
+        PodEdit::RemoveNodeAffinity => {
+            r#","affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":null}}"#.into()
+        }
+        PodEdit::Unconstrain => return None,
+    };
+    Some(format!(r#""nodeName":null{selector}"#))
+}
+
+/// Returns the patch that prepares a saved manifest for creation. The API server itself resets the
+/// UID, the timestamps and the status.
+fn manifest_patch(manifest: &Manifest) -> Option<String> {
+    // `kubectl create` would store the whole live object in this annotation, and the next
+    // `kubectl apply` would then try to remove immutable fields.
+    const LAST_APPLIED: &str = r#""kubectl.kubernetes.io/last-applied-configuration":null"#;
+    const UNBOUND: &str =
+        r#""pv.kubernetes.io/bind-completed":null,"volume.kubernetes.io/selected-node":null"#;
+    Some(match manifest {
+        // A pod cannot be created with the containers that `kubectl debug` has added.
+        Manifest::Pod(_, edit) => {
+            format!(
+                r#"{{"metadata":{{"annotations":{{{LAST_APPLIED}}}}},"spec":{{{},"ephemeralContainers":null}}}}"#,
+                pod_fields(edit)?
+            )
+        }
+        Manifest::Claim(_, ClaimEdit::Rebind) => {
+            format!(
+                r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#
+            )
+        }
+        Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
+            r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
+            name(class)?
+        ),
+    })
+}

@@ -1,0 +1,471 @@
+//! Runs the actions of a fix in the simulator and collects the results.
+
+use super::script::TIMEOUT;
+use crate::convert::name;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::simulation::Outcome;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
+    StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    observed,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+
+/// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes
+/// 12 minutes.
+const SETTLE: Millis = Millis::minutes(30);
+
+/// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
+/// only partitioned.
+pub(super) struct Trial {
+    /// When the goal is reached.
+    pub(super) ready: Eta,
+    pub(super) losses: BTreeSet<DataLoss>,
+    /// The running pods that are terminated and not replaced.
+    pub(super) stopped: BTreeSet<PodId>,
+    /// The running pods that are terminated and replaced.
+    pub(super) restarted: BTreeSet<PodId>,
+    /// A final state in which something is still blocked, and the goal that it has not reached.
+    pub(super) stuck: Option<(World, Goal)>,
+}
+
+impl Trial {
+    /// Returns `None` if a step is rejected or times out.
+    pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
+        let (mut times, mut stuck) = (Vec::new(), None);
+        let (mut losses, mut stopped, mut restarted) =
+            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        for before in outcome.forecast.worlds() {
+            let mut run = Simulation::run(before, actions)?;
+            let limit = SETTLE + outcome.hypothesis.timings.container_stop.latest;
+            let reached = run.world.run_until(limit, |world| {
+                world.is_goal_reached(outcome.goal, before)
+                    || awaits_first_pod(world, before, outcome.goal)
+            });
+            let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
+            let mut time = run.world.now();
+            if reached && run.world.run_until(limit, recovers) {
+                time = run.world.now();
+            }
+            times.push(reached.then(|| time - before.now()));
+
+            let end = run.settled();
+            losses.extend(losses_between(before, &end));
+            for (id, pod) in before
+                .pods()
+                .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running))
+            {
+                let count = |world: &World| {
+                    world
+                        .pods()
+                        .filter(|(_, other)| is_running(other) && related(pod, other))
+                        .count()
+                };
+                if count(&end) < count(before) {
+                    &mut stopped
+                } else {
+                    &mut restarted
+                }
+                .insert(id);
+            }
+            let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
+            let unreached = (!reached).then_some(outcome.goal);
+            let goal = unreached
+                .filter(|goal| !end.goal_blockers(*goal).is_empty())
+                .or(waiting)
+                .or(unreached);
+            stuck = stuck.or(goal.map(|goal| (end, goal)));
+        }
+        Some(Trial {
+            ready: Eta::from_runs(&times),
+            losses,
+            stopped,
+            restarted,
+            stuck,
+        })
+    }
+}
+
+/// Returns the data lost between two states, including volumes whose deletion was already pending
+/// and still is.
+pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
+    let doomed = before
+        .volumes()
+        .filter(|(id, _)| after.is_pending_deletion(*id));
+    let doomed = doomed.map(|(volume, _)| DataLoss {
+        volume,
+        kind: LossKind::PendingDeletion,
+    });
+    doomed.chain(after.data_loss_since(before)).collect()
+}
+
+/// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as
+/// it can get.
+fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
+    let Goal::Claim(id) = goal else { return false };
+    let unused = |world: &World| {
+        let current = before
+            .claim(id)
+            .and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
+        let chain = current
+            .map(|id| world.goal_blockers(Goal::Claim(id)))
+            .unwrap_or_default();
+        matches!(&chain[..], [blocker] if blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none())
+    };
+    unused(world) && !unused(before)
+}
+
+fn is_running(pod: &Pod) -> bool {
+    pod.ready && pod.is_active()
+}
+
+/// Whether two pods belong to one workload, or one was recreated from the other.
+pub(super) fn related(pod: &Pod, other: &Pod) -> bool {
+    match pod.owner.zip(other.owner) {
+        Some((pod, other)) => pod.workload == other.workload,
+        None => pod.name == other.name && pod.spec.namespace == other.spec.namespace,
+    }
+}
+
+/// Returns a pod that is not Ready and belongs to the workload of the goal's pod or of a consumer
+/// of its PVC. Failing that, returns one of those pods whose workload lacks replicas.
+fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
+    let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
+        Goal::Pod(goal) => goal == *id,
+        Goal::Claim(claim) => before
+            .claim(claim)
+            .is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name)),
+        Goal::Volume(_) => false,
+    };
+    let mut waiting = world
+        .pods()
+        .filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
+    let lacks_replicas = |(_, pod): &(PodId, &Pod)| {
+        let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
+        workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
+    };
+    let waiting = waiting.find(|(_, pod)| {
+        before
+            .pods()
+            .filter(is_affected)
+            .any(|(_, own)| related(own, pod))
+    });
+    waiting
+        .or_else(|| before.pods().filter(is_affected).find(lacks_replicas))
+        .map(|(id, _)| id)
+}
+
+/// A simulated cluster to which actions have been applied.
+pub(crate) struct Simulation<'a> {
+    before: &'a World,
+    world: World,
+    /// The simulator's commands that lead from `before` to `world`.
+    pub(crate) commands: Vec<Command>,
+}
+
+impl<'a> Simulation<'a> {
+    /// Returns `None` if a step is rejected or times out.
+    pub(crate) fn run(before: &'a World, actions: &[Action]) -> Option<Simulation<'a>> {
+        let mut simulation = Simulation {
+            before,
+            world: before.clone(),
+            commands: Vec::new(),
+        };
+        actions
+            .iter()
+            .try_for_each(|action| simulation.perform(action))?;
+        Some(simulation)
+    }
+
+    /// Returns the state after the controllers have finished.
+    pub(super) fn settled(mut self) -> World {
+        self.world.run_until(SETTLE, |_| false);
+        self.world
+    }
+
+    fn apply(&mut self, command: Command) -> Option<()> {
+        let rejected = match &command {
+            Command::CreatePod(pod) => self.world.rejecting_quota(pod, &[]),
+            Command::CreateClaim(claim) => {
+                let no_pod = PodSpec {
+                    namespace: claim.namespace.clone(),
+                    ..PodSpec::new(claim.name.clone(), Vec::new())
+                };
+                self.world
+                    .rejecting_quota(&no_pod, std::slice::from_ref(claim))
+            }
+            _ => None,
+        };
+        if rejected.is_some() {
+            return None;
+        }
+        self.world.apply(&command).ok()?;
+        self.commands.push(command);
+        Some(())
+    }
+
+    fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
+        let start = self.world.now();
+        let met = self.world.run_until(Millis::secs(TIMEOUT), condition);
+        self.commands
+            .push(Command::Advance(self.world.now() - start));
+        met.then_some(())
+    }
+
+    fn perform(&mut self, action: &Action) -> Option<()> {
+        let node = |node: &str| self.before.node_named(&name(node)?);
+        let volume = |volume: &str| self.before.volume_named(&name(volume)?);
+        let command = match action {
+            Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
+            Action::RetainVolume(pv) => {
+                Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain)
+            }
+            Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
+            Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
+            Action::RebindReleased(pv) => {
+                let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
+                let VolumeSpec {
+                    name,
+                    class,
+                    size,
+                    access_modes: modes,
+                    block,
+                    ..
+                } = self.before.volume(id)?.spec.clone();
+                let spec = ClaimSpec {
+                    class,
+                    size,
+                    access_modes: modes,
+                    block,
+                    ..observed::Claim::bound(namespace, claim, name).spec
+                };
+                self.apply(Command::CreateClaim(spec))?;
+                Command::ClearClaimRef(id, true)
+            }
+            Action::SetDefaultClass(class) => {
+                // The simulator cannot change a StorageClass, so a copy becomes the default.
+                let class = self.class(class)?;
+                Command::CreateStorageClass(StorageClass {
+                    name: name(&placeholder::numbered(placeholder::CLASS, 2))?,
+                    is_default: true,
+                    ..class
+                })
+            }
+            Action::CheckPending(claim) => {
+                return (!self.world.claim(claim.claim(&self.world)?)?.bound).then_some(());
+            }
+            Action::Save(_) | Action::CheckBound(_) => return Some(()),
+            Action::Create(Manifest::Pod(pod, edit)) => {
+                self.wait(|world| pod.pod(world).is_none())?;
+                Command::CreatePod(edited(&self.before.pod(pod.pod(self.before)?)?.spec, edit))
+            }
+            Action::Create(Manifest::Claim(claim, edit)) => return self.create_claim(claim, edit),
+            Action::DeleteClaim(claim) => {
+                let id = claim.claim(&self.world)?;
+                self.apply(Command::DeleteClaim(id))?;
+                return self.wait(|world| claim.claim(world) != Some(id));
+            }
+            Action::AwaitClaim(claim) => return self.await_claim(claim),
+            Action::DeletePod(pod) => {
+                return pod
+                    .pod(&self.world)
+                    .map_or(Some(()), |id| self.apply(Command::DeletePod(id)));
+            }
+            Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
+            Action::Cordon(name) => Command::Cordon(node(name)?),
+            Action::Uncordon(name) => Command::Uncordon(node(name)?),
+            Action::TaintOutOfService(name) => {
+                Command::TaintOutOfService(node(name)?, TaintEffect::NoExecute)
+            }
+            Action::RemoveTaint { node: name, key } if key == Taint::OUT_OF_SERVICE => {
+                Command::RemoveOutOfServiceTaint(node(name)?)
+            }
+            Action::RemoveTaint { node: name, key } => {
+                Command::RemoveTaint(node(name)?, key.as_str().into())
+            }
+            Action::RestartNode(name) => {
+                let id = node(name)?;
+                self.apply(Command::PowerOn(id))?;
+                Command::Connect(id)
+            }
+            Action::Scale(workload, replicas) => {
+                Command::Scale(self.workload(workload)?, *replicas)
+            }
+            Action::RetainClaims(workload) => {
+                self.update(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
+            }
+            Action::UseRecreateStrategy(workload) => {
+                Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
+            }
+            Action::EditTemplate(workload, edit) => self.edit_template(workload, edit)?,
+            Action::RollBack { workload, .. } => self.roll_back(workload)?,
+            Action::SetTemplateClass {
+                workload,
+                index,
+                class,
+            } => {
+                let class = self.class(class)?.name;
+                self.update(workload, |spec| {
+                    if let Some(template) = spec.claim_templates.get_mut(*index) {
+                        template.class = Some(class);
+                    }
+                })?
+            }
+            Action::CreateMissingClaim(claim) => {
+                let (namespace, claim) = claim.model_name()?;
+                let class = Some(
+                    self.class(&placeholder::numbered(placeholder::CLASS, 1))?
+                        .name,
+                );
+                Command::CreateClaim(ClaimSpec {
+                    class,
+                    ..observed::Claim::pending(namespace, claim).spec
+                })
+            }
+            Action::WithoutCommand(action) => return self.perform(action),
+            Action::Manual(effect) => Command::clone(effect),
+        };
+        self.apply(command)
+    }
+
+    fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
+        Some(
+            self.before
+                .pod(workload.pod.pod(self.before)?)?
+                .owner?
+                .workload,
+        )
+    }
+
+    fn update(
+        &self,
+        workload: &WorkloadRef,
+        change: impl FnOnce(&mut WorkloadSpec),
+    ) -> Option<Command> {
+        let id = self.workload(workload)?;
+        let current = self.world.workload(id)?;
+        let mut spec = current.spec.clone();
+        change(&mut spec);
+        Some(Command::ReplaceWorkload(id, spec.into(), current.revision))
+    }
+
+    fn edit_template(&self, workload: &WorkloadRef, edit: &PodEdit) -> Option<Command> {
+        let id = self.workload(workload)?;
+        let current = self.world.workload(id)?;
+        let newest = current
+            .old_templates
+            .iter()
+            .map(|(revision, _)| *revision)
+            .fold(current.revision, u32::max);
+        let spec = WorkloadSpec {
+            template: edited(&current.template, edit),
+            ..current.spec.clone()
+        };
+        Some(Command::ReplaceWorkload(id, spec.into(), newest + 1))
+    }
+
+    fn roll_back(&self, workload: &WorkloadRef) -> Option<Command> {
+        let owner = self.before.pod(workload.pod.pod(self.before)?)?.owner?;
+        let current = self.world.workload(owner.workload)?;
+        let spec = WorkloadSpec {
+            template: PodSpec::clone(current.template_of(owner.revision)),
+            ..current.spec.clone()
+        };
+        Some(Command::ReplaceWorkload(
+            owner.workload,
+            spec.into(),
+            owner.revision,
+        ))
+    }
+
+    /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
+    fn class(&mut self, class: &str) -> Option<StorageClass> {
+        let name = name(class)?;
+        if !self.world.classes().iter().any(|class| class.name == name) {
+            self.apply(Command::CreateStorageClass(working_class(name.clone())?))?;
+        }
+        self.world
+            .classes()
+            .iter()
+            .find(|class| class.name == name)
+            .cloned()
+    }
+
+    fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
+        let mut spec = self.before.claim(claim.claim(self.before)?)?.spec.clone();
+        if let ClaimEdit::Provision(class) = edit {
+            spec = ClaimSpec {
+                class: Some(self.class(class)?.name),
+                volume_name: None,
+                selector: Vec::new(),
+                ..spec
+            };
+        }
+        self.wait(|world| claim.claim(world).is_none())?;
+        self.apply(Command::CreateClaim(spec))
+    }
+
+    /// Creates the PVC on behalf of a StatefulSet whose `volumeClaimTemplates` are not in the
+    /// simulation.
+    fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
+        let has_template = self.world.workloads().any(|(_, set)| {
+            set.spec.claim_templates.iter().any(|template| {
+                claim
+                    .name
+                    .starts_with(&format!("{}-{}-", template.name, set.name()))
+            })
+        });
+        if has_template {
+            Some(())
+        } else {
+            self.create_claim(claim, &ClaimEdit::Rebind)
+        }
+    }
+}
+
+fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
+    let mut spec = PodSpec {
+        node_name: None,
+        ..spec.clone()
+    };
+    match edit {
+        PodEdit::Reschedule => {}
+        PodEdit::Selector { remove, host } => {
+            spec.node_selector
+                .retain(|label| !remove.iter().any(|key| **key == *label.key));
+            spec.node_selector
+                .extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
+        }
+        PodEdit::RemoveNodeAffinity => Arc::make_mut(&mut spec.scheduling).node_affinity = None,
+        PodEdit::Unconstrain => {
+            spec.node_selector.clear();
+            let scheduling = Arc::make_mut(&mut spec.scheduling);
+            scheduling.node_affinity = None;
+            scheduling.pod_affinity.clear();
+            scheduling.pod_anti_affinity.clear();
+            scheduling.spread.clear();
+            scheduling.host_ports.clear();
+        }
+    }
+    spec
+}
+
+/// Returns a StorageClass whose volumes are provisioned immediately and are accessible from every
+/// node.
+pub(super) fn working_class(class: Name) -> Option<StorageClass> {
+    Some(StorageClass {
+        name: class,
+        driver: name(placeholder::DRIVER)?,
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
+    })
+}

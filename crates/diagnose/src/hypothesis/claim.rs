@@ -1,0 +1,234 @@
+//! Builds hypotheses for a PVC that is stuck Terminating, is expanding or is Lost, and for the pods
+//! that use it.
+
+use super::objects::{assume, observed_or_default, reported};
+use super::question::Question;
+use super::{HypothesisBuilder, Symptom};
+use crate::evidence::{ClaimState, Expansion, PodLifecycle};
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition};
+
+impl HypothesisBuilder<'_> {
+    pub(super) fn blocked_claim(&mut self, claim: &Claim) -> ClaimId {
+        match self.evidence.claim_state(claim) {
+            ClaimState::Pending => self.pending_subject(claim),
+            ClaimState::Lost => self.lost_claim(claim.name(), None),
+            ClaimState::Terminating => self.terminating_claim(claim),
+            ClaimState::Expanding(expansion) => self.expanding_claim(claim, &expansion),
+            ClaimState::Bound => self.add_bound_claim(claim.name(), None).0,
+        }
+    }
+
+    /// Returns the pods that mount a PVC, whether they are in the input or only named.
+    pub(super) fn consumers(&self, claim: &str) -> Vec<Pod> {
+        let named = self
+            .observed
+            .claims
+            .get(self.namespace, placeholder::observed_name(claim))
+            .and_then(|claim| claim.used_by.as_ref());
+        let Some(named) = named.filter(|named| !named.value.is_empty()) else {
+            return self
+                .evidence
+                .index
+                .consumers(self.namespace, claim)
+                .cloned()
+                .collect();
+        };
+        let consumer = |name: &String| {
+            let mut pod = observed_or_default(&self.observed.pods, self.namespace, name);
+            pod.meta.line = named.line;
+            pod
+        };
+        named.value.iter().map(consumer).collect()
+    }
+
+    /// Adds a Pending PVC that is itself the subject, and the pod that it may be waiting for.
+    fn pending_subject(&mut self, claim: &Claim) -> ClaimId {
+        let name = claim.name();
+        let id = self.pending_claim(name, None);
+        if !self.has_delayed_binding(id) {
+            return id;
+        }
+        let event = self.evidence.latest_event(
+            claim,
+            &[
+                MessageKind::WaitForFirstConsumer,
+                MessageKind::WaitForPodScheduled,
+            ],
+        );
+        // Every such PVC gets one `WaitForFirstConsumer` event when it is created.
+        let outdated = claim.status.is_none()
+            && (self.observed.truncated
+                || !claim.meta.name.is_empty()
+                    && event.is_some_and(|event| {
+                        event.first_seen.min_age_secs <= event.last_seen.min_age_secs
+                    }));
+        let consumer = self
+            .consumers(name)
+            .into_iter()
+            .find(|pod| !pod.finished())
+            .or_else(|| {
+                let named = event.and_then(|event| event.message.get("pod"));
+                let named = named.or_else(|| {
+                    (outdated && self.assume_unlikely(Question::ClaimUsed(name.into())))
+                        .then_some(placeholder::OTHER_POD)
+                });
+                Some(observed_or_default(
+                    &self.observed.pods,
+                    self.namespace,
+                    named?,
+                ))
+            });
+        if let Some(mut consumer) = consumer {
+            consumer.claims = consumer.claims.or(Some(Vec::from_iter(fact(name, 0))));
+            let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
+                && self
+                    .evidence
+                    .latest_event(&consumer, &[MessageKind::Scheduled])
+                    .is_none();
+            let pod = if bypasses_scheduler {
+                self.add_neighbor(&consumer)
+            } else {
+                self.unscheduled(&consumer)
+            };
+            self.mount(pod, name);
+        }
+        id
+    }
+
+    pub(super) fn lost_claim(&mut self, name: &str, volume: Option<&str>) -> ClaimId {
+        let id = self.add_claim(name, ClaimStatus::Lost);
+        let claim = self.claim(id);
+        if non_empty(&claim.volume).is_none() {
+            claim.volume = fact(volume.unwrap_or(placeholder::VOLUME), 0);
+        }
+        id
+    }
+
+    fn terminating_claim(&mut self, claim: &Claim) -> ClaimId {
+        let name = claim.name();
+        let (id, _) = self.add_bound_claim(name, None);
+        let mut consumers = self.consumers(name);
+        consumers.retain(|consumer| self.evidence.lifecycle(consumer) != PodLifecycle::Unscheduled);
+        consumers.sort_by_key(|consumer| {
+            (
+                self.evidence.lifecycle(consumer) == PodLifecycle::Terminating,
+                consumer.finished(),
+            )
+        });
+        if consumers.is_empty() {
+            if claim.meta.foreign_finalizers().is_some() {
+                self.finalizer(Operation::FinalizeClaim(id), claim);
+            } else if !self.evidence.is_known_unused(claim)
+                && self.assume_likely(Question::ClaimUsed(name.into()))
+            {
+                consumers.push(observed_or_default(
+                    &self.observed.pods,
+                    self.namespace,
+                    placeholder::OTHER_POD,
+                ));
+            } else {
+                self.may_fail(
+                    Operation::FinalizeClaim(id),
+                    Question::Blocked(Kind::Pvc, name.into()),
+                );
+            }
+        }
+        for (index, consumer) in consumers.iter().enumerate() {
+            let all_terminating =
+                index == 0 && self.evidence.lifecycle(consumer) == PodLifecycle::Terminating;
+            let pod = if all_terminating {
+                self.blocked_pod(consumer)
+            } else {
+                self.add_neighbor(consumer)
+            };
+            self.mount(pod, name);
+        }
+        id
+    }
+
+    fn expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
+        let name = claim.name();
+        let (id, volume) = self.add_bound_claim(name, None);
+        // The sizes may be unknown, and only their order matters.
+        let (small, large) = ("1Gi", "2Gi");
+        assume(
+            &mut self.volume(volume).capacity,
+            if expansion.controller_expanded {
+                large
+            } else {
+                small
+            },
+        );
+        // The topology of the PV is irrelevant to expansion.
+        (self.volume(volume).affinity, self.volume(volume).topology) = (None, None);
+        let found = self.claim(id);
+        found.capacity = Some(Fact::new(small.into(), 0));
+        found.request = Some(Fact::new(large.into(), expansion.line));
+        found.conditions = Vec::from_iter(
+            fact(
+                ResizeCondition::FileSystemResizePending.as_str(),
+                expansion.line,
+            )
+            .filter(|_| expansion.controller_expanded),
+        );
+        let mut consumers = self.consumers(name);
+        let terminating = consumers
+            .iter()
+            .any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Terminating);
+        consumers.retain(|consumer| {
+            !matches!(
+                self.evidence.lifecycle(consumer),
+                PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Terminating
+            )
+        });
+        let any_running = consumers
+            .iter()
+            .any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Running);
+        if let Some(symptom) = expansion
+            .failed
+            .map(Symptom::from)
+            .or(expansion.error_condition.map(reported))
+        {
+            // Some drivers reject expansion only while the volume is in use.
+            let freed = terminating && consumers.is_empty();
+            let persistent =
+                !freed || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
+            self.failure(Operation::Expand(id), symptom, persistent);
+            consumers.clear();
+            consumers.push(observed_or_default(
+                &self.observed.pods,
+                self.namespace,
+                placeholder::OTHER_POD,
+            ));
+        } else if consumers.is_empty()
+            && expansion.controller_expanded
+            && self.evidence.is_known_idle(claim)
+        {
+            return id;
+        } else if consumers.is_empty() && self.assume_likely(Question::ClaimUsed(name.into())) {
+            consumers.push(observed_or_default(
+                &self.observed.pods,
+                self.namespace,
+                placeholder::OTHER_POD,
+            ));
+        } else if !any_running
+            || expansion
+                .since
+                .is_none_or(|since| since > super::SLOW_CALL_SECS)
+            || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name)
+        {
+            self.may_fail(
+                Operation::Expand(id),
+                Question::Blocked(Kind::Pvc, name.into()),
+            );
+        }
+        if let Some(consumer) = consumers.first() {
+            let pod = self.add_neighbor(consumer);
+            self.mount(pod, name);
+        }
+        id
+    }
+}

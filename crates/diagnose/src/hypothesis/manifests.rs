@@ -1,0 +1,215 @@
+//! Rebuilds a hypothesis from the manifests in the input. A hypothesis has just enough objects to
+//! explain one problem, but a fix also affects the other replicas, their volumes and the other pods
+//! of a node.
+
+use super::pod::unmounting_since;
+use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
+use crate::convert::{Index, Slice};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Node, Object, Observation, ObservedState, Pod, PodStatus, Table,
+    VolumeStatus, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::observed::ClusterSnapshot;
+use tsunagu_model::cluster::{Operation, PodId};
+
+/// Larger workloads are too slow to simulate for every fix of every pod.
+const MAX_PODS: usize = 64;
+/// In a larger cluster, only the nodes of the hypothesis and those in use are simulated.
+const MAX_NODES: usize = 24;
+
+impl Hypothesis {
+    /// Returns this hypothesis with its objects taken unchanged from the input, and everything that
+    /// depends on them.
+    ///
+    /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
+    pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, ClusterSnapshot)> {
+        let slice = self
+            .slice(index)
+            .filter(|slice| has_manifests(index, slice))?;
+        let sets = slice.pods.iter().filter_map(|pod| {
+            index
+                .observed
+                .stateful_sets
+                .get(&pod.meta.namespace, pod.controller()?.1)
+        });
+        let cluster = ObservedState {
+            pods: table(&slice.pods),
+            claims: table(&slice.claims),
+            volumes: table(&slice.volumes),
+            nodes: table(&slice.nodes),
+            classes: index.observed.classes.clone(),
+            stateful_sets: table(&sets.collect::<Vec<_>>()),
+            attachments: self.cluster.attachments.clone(),
+            ..ObservedState::default()
+        };
+        let failures = self
+            .failures
+            .iter()
+            .filter(|failure| !matches!(failure.symptom, Symptom::Unobserved));
+        // The simulator would otherwise let a sibling start whose containers keep failing.
+        let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
+            pod.status
+                .value()
+                .is_some_and(PodStatus::is_error_or_backoff)
+                && !pod.finished()
+        });
+        // It would also let a pod terminate whose unmount is long overdue.
+        let limit = (self.timings.unmount.latest + self.timings.node_status_update.latest)
+            .as_secs_ceil()
+            + SLOW_CALL_SECS;
+        let unmounting = (0..).zip(&slice.pods).filter(|(_, pod)| {
+            unmounting_since(pod).is_some_and(|since| since.min_age_secs > Some(limit))
+                && slice
+                    .nodes
+                    .iter()
+                    .any(|node| !node.is_not_ready() && pod.node_name() == Some(&node.meta.name))
+        });
+        let stuck = crashing
+            .map(|(position, _)| Operation::Start(PodId::from_index(position)))
+            .chain(
+                unmounting
+                    .map(|(position, _)| PodId::from_index(position))
+                    .filter(|id| self.failure(Operation::FinalizePod(*id)).is_none())
+                    .map(Operation::Unmount),
+            )
+            .filter(|operation| self.failure(*operation).is_none())
+            .map(|operation| Failure {
+                operation,
+                symptom: Symptom::State,
+                persistent: true,
+            });
+        let hypothesis = Hypothesis {
+            cluster,
+            failures: failures.cloned().chain(stuck).collect(),
+            timings: self.timings.clone(),
+            head_start: self.head_start,
+            ..Hypothesis::default()
+        };
+        Some((hypothesis, index.snapshot(&slice)?))
+    }
+
+    fn slice<'s>(&self, index: &Index<'s>) -> Option<Slice<'s>> {
+        let (input, cluster) = (index.observed, &self.cluster);
+        let pods = originals(cluster.pods.iter(), &input.pods)?;
+        let claims = originals(cluster.claims.iter(), &input.claims)?;
+        let volumes = originals(cluster.volumes.iter(), &input.volumes)?;
+        let nodes = originals(
+            cluster
+                .nodes
+                .iter()
+                .filter(|node| !placeholder::is_placeholder(&node.meta.name)),
+            &input.nodes,
+        )?;
+        // Such a pod is not expected to recover on another node.
+        if let Some((Kind::DaemonSet | Kind::Node, _)) =
+            pods.first().and_then(|pod| pod.controller())
+        {
+            return None;
+        }
+
+        let users = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
+        // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being
+        // deleted.
+        let unreachable = |pod: &&Pod| {
+            nodes
+                .iter()
+                .any(|node| node.is_not_ready() && pod.node_name() == Some(&node.meta.name))
+        };
+        let terminating = input
+            .claims
+            .iter()
+            .filter(|claim| claim.meta.deleted.is_some());
+        let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
+        let bystanders = terminating.chain(owned).flat_map(users).filter(unreachable);
+        let wanted = pods
+            .iter()
+            .copied()
+            .chain(claims.iter().copied().flat_map(users))
+            .chain(bystanders);
+        let mut slice = index.slice(wanted.collect(), None);
+        if slice.pods.len() > MAX_PODS {
+            return None;
+        }
+        let released = pods.iter().flat_map(|pod| {
+            pod.claim_names()
+                .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
+        });
+        put_first(released.take(1).collect(), &mut slice.volumes);
+        put_first(pods, &mut slice.pods);
+        // Events can name a PVC that no longer exists.
+        slice.claims.retain(|claim| claim.status.is_some());
+        put_first(claims, &mut slice.claims);
+        // An available PV of another StorageClass may be meant for someone else.
+        slice.volumes.retain(|volume| {
+            !volume.status.is(VolumeStatus::Available)
+                || non_empty(&volume.claim).is_some()
+                || slice.claims.iter().any(|claim| {
+                    text(&claim.volume) == Some(&volume.meta.name)
+                        || text(&claim.class) == text(&volume.class)
+                })
+        });
+        put_first(volumes, &mut slice.volumes);
+        if slice.nodes.len() > MAX_NODES {
+            let attachments = slice
+                .volumes
+                .iter()
+                .flat_map(|volume| index.attachments(&volume.meta.name));
+            let attached = attachments.filter_map(|attachment| text(&attachment.node));
+            let used: Vec<&str> = slice
+                .pods
+                .iter()
+                .filter_map(|pod| pod.node_name())
+                .chain(attached)
+                .collect();
+            slice
+                .nodes
+                .retain(|node| used.contains(&node.meta.name.as_str()));
+        }
+        put_first(nodes, &mut slice.nodes);
+        Some(slice)
+    }
+}
+
+fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
+    let claim_is_complete = |claim: &&Claim| match index.volume_of(claim) {
+        Some(volume) => volume.provisioned.is_some(),
+        None if non_empty(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),
+        None => !index.observed.classes.is_empty(),
+    };
+    !slice.nodes.is_empty()
+        && slice
+            .nodes
+            .iter()
+            .all(|node: &&Node| node.status.is_some() && !node.labels.is_empty())
+        && slice
+            .pods
+            .iter()
+            .all(|pod| pod.terminal.is_some() && pod.claims.is_some())
+        && slice
+            .claims
+            .iter()
+            .all(|claim| claim.request.is_some() && claim_is_complete(claim))
+}
+
+fn originals<'a, 's, T: Object + 'a>(
+    copies: impl Iterator<Item = &'a T>,
+    input: &'s Table<T>,
+) -> Option<Vec<&'s T>> {
+    copies
+        .map(|copy| input.get(&copy.meta().namespace, &copy.meta().name))
+        .collect()
+}
+
+fn put_first<'s, T>(first: Vec<&'s T>, all: &mut Vec<&'s T>) {
+    all.retain(|item| !first.iter().any(|other| std::ptr::eq(*item, *other)));
+    all.splice(..0, first);
+}
+
+fn table<T: Object>(objects: &[&T]) -> Table<T> {
+    let mut table = Table::default();
+    for &object in objects {
+        table.insert(object.clone());
+    }
+    table
+}

@@ -1,0 +1,367 @@
+//! Adds objects to a hypothesis as they were observed, with typical values for what is missing.
+
+use super::question::Question;
+use super::{HypothesisBuilder, Symptom};
+use crate::convert::affinity;
+use crate::evidence::{NodeHealth, PodLifecycle, owner};
+use tsunagu_kubectl::message::Message;
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation, Owner, Pod,
+    Table, Volume, VolumeStatus, When, fact, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{
+    ClaimId, HOSTNAME, Label, NodeSelectorTerm, Operation, PodId, Requirement, VolumeId,
+};
+use tsunagu_model::place::NodeId;
+
+/// Creates a fact that no input line supports.
+pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
+    Some(Fact { value, line: 0 })
+}
+
+/// Sets a fact to `value`, even if the input says otherwise. Keeps its line number if it already
+/// has that value.
+pub(super) fn assume<T: PartialEq>(field: &mut Option<Fact<T>>, value: impl Into<T>) {
+    let value = value.into();
+    if field.value() != Some(&value) {
+        *field = assumed(value);
+    }
+}
+
+/// Returns an object from the input, or else a default object with only its name set.
+pub(super) fn observed_or_default<T: Object>(table: &Table<T>, namespace: &str, name: &str) -> T {
+    let observed_name = if [placeholder::POD, placeholder::CLAIM].contains(&name) {
+        ""
+    } else {
+        name
+    };
+    let mut object = table
+        .get(namespace, observed_name)
+        .cloned()
+        .unwrap_or_default();
+    let meta = object.meta_mut();
+    (meta.namespace, meta.name) = (namespace.into(), name.into());
+    object
+}
+
+/// Converts an error in the status of an object into a symptom.
+pub(super) fn reported(error: &Fact<String>) -> Symptom {
+    Symptom::Message(Message::parse(&error.value), (error.line, error.line))
+}
+
+impl HypothesisBuilder<'_> {
+    pub(super) fn pod(&mut self, id: PodId) -> &mut Pod {
+        &mut self.hypothesis.cluster.pods[id.index()]
+    }
+
+    pub(super) fn claim(&mut self, id: ClaimId) -> &mut Claim {
+        &mut self.hypothesis.cluster.claims[id.index()]
+    }
+
+    pub(super) fn volume(&mut self, id: VolumeId) -> &mut Volume {
+        &mut self.hypothesis.cluster.volumes[id.index()]
+    }
+
+    pub(super) fn node(&mut self, id: NodeId) -> &mut Node {
+        &mut self.hypothesis.cluster.nodes[id.index()]
+    }
+
+    /// Adds a pod. `node` is empty if it is not scheduled.
+    pub(super) fn add_pod(&mut self, observed: &Pod, state: PodLifecycle, node: &str) -> PodId {
+        if let Some(index) = self.hypothesis.cluster.pods.position(observed.name()) {
+            return PodId::from_index(index);
+        }
+        let mut pod = observed.clone();
+        (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), observed.name().into());
+        pod.meta.line = observed.lines().0;
+        // Many names end in a number. Assume a StatefulSet, which fixes may scale, only if a PVC is
+        // also named after the pod.
+        let cluster = &self.hypothesis.cluster;
+        let likely = |owner: &Owner| {
+            owner.kind != Kind::StatefulSet
+                || cluster.pods.is_empty()
+                || cluster
+                    .claims
+                    .iter()
+                    .any(|claim| claim.name().ends_with(observed.name()))
+        };
+        pod.owner = pod
+            .owner
+            .or_else(|| assumed(Some(owner(observed.name()).filter(likely)?)));
+        // The blocked pod is of the newest revision, even if a pod of the old revision was created
+        // after it.
+        let same_version = self
+            .hypothesis
+            .cluster
+            .pods
+            .iter()
+            .next()
+            .is_none_or(|first| first.owner.value() == pod.owner.value());
+        pod.meta.creation_timestamp.min_age_secs = Some(if same_version {
+            pod.meta
+                .creation_timestamp
+                .min_age_secs
+                .unwrap_or(0)
+                .min(u32::MAX.into())
+        } else {
+            u64::MAX
+        });
+
+        pod.claims.get_or_insert_with(|| {
+            self.evidence
+                .claims_of(observed)
+                .iter()
+                .filter_map(|claim| fact(claim.name(), 0))
+                .collect()
+        });
+        assume(&mut pod.node, node);
+        match state {
+            PodLifecycle::Running => (pod.running, pod.ready) = (Some(true), assumed(true)),
+            PodLifecycle::Terminating => {
+                pod.running.get_or_insert(true);
+                pod.terminal = None;
+                pod.meta
+                    .deleted
+                    .get_or_insert(Fact {
+                        value: When::default(),
+                        line: 0,
+                    })
+                    .value
+                    .min_age_secs
+                    .get_or_insert(0);
+            }
+            PodLifecycle::Finished | PodLifecycle::Stopped => pod.terminal = Some(true),
+            _ => (pod.running, pod.ready) = (Some(false), None),
+        }
+
+        self.add_node(node);
+        PodId::from_index(self.hypothesis.cluster.pods.insert(pod))
+    }
+
+    pub(super) fn mount(&mut self, pod: PodId, claim: &str) {
+        let pod = self.pod(pod);
+        if !pod.mounts(claim) {
+            pod.claims.get_or_insert_default().extend(fact(claim, 0));
+        }
+    }
+
+    pub(super) fn mounted_claims(&mut self, pod: PodId) -> Vec<String> {
+        self.pod(pod).claim_names().map(Into::into).collect()
+    }
+
+    /// Adds a node. Returns `None` if it has been deleted.
+    pub(super) fn add_node(&mut self, name: &str) -> Option<NodeId> {
+        if name.is_empty() || self.evidence.node_health(name) == NodeHealth::Deleted {
+            return None;
+        }
+        let nodes = &mut self.hypothesis.cluster.nodes;
+        Some(NodeId::from_index(nodes.position(name).unwrap_or_else(
+            || {
+                let node = observed_or_default(&self.observed.nodes, "", name);
+                nodes.insert(Node {
+                    status: node.status.clone().or(assumed(NodeStatus::READY)),
+                    ..node
+                })
+            },
+        )))
+    }
+
+    pub(super) fn add_claim(&mut self, name: &str, status: ClaimStatus) -> ClaimId {
+        let mut claim = observed_or_default(&self.observed.claims, self.namespace, name);
+        claim.meta.line = claim
+            .status
+            .as_ref()
+            .map_or(claim.meta.line, |status| status.line);
+        if claim.status.is(ClaimStatus::Terminating) {
+            claim.meta.deleted = claim.meta.deleted.or(assumed(When::default()));
+        }
+        assume(&mut claim.status, status);
+        ClaimId::from_index(self.hypothesis.cluster.claims.insert(claim))
+    }
+
+    /// Adds a bound PVC and its PV. The PV is named `volume` unless the input shows another name.
+    pub(super) fn add_bound_claim(
+        &mut self,
+        name: &str,
+        volume: Option<&str>,
+    ) -> (ClaimId, VolumeId) {
+        let known = self
+            .hypothesis
+            .cluster
+            .claims
+            .position(name)
+            .map(ClaimId::from_index);
+        let id = known.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
+        let placeholder = placeholder::numbered(placeholder::VOLUME, id.index());
+        let claim = self.claim(id);
+        let volume = non_empty(&claim.volume)
+            .or(volume)
+            .map_or(placeholder, Into::into);
+        assume(&mut claim.volume, &volume);
+        let (modes, owner) = (claim.modes.clone(), format!("{}/{name}", self.namespace));
+        let volume_id = self.add_volume(&volume);
+        let volume = self.volume(volume_id);
+        assume(&mut volume.status, VolumeStatus::Bound);
+        assume(&mut volume.claim, &owner);
+        volume.modes = volume.modes.take().or(modes);
+        (id, volume_id)
+    }
+
+    /// Adds a PV and its VolumeAttachments from the input.
+    pub(super) fn add_volume(&mut self, name: &str) -> VolumeId {
+        if let Some(index) = self.hypothesis.cluster.volumes.position(name) {
+            return VolumeId::from_index(index);
+        }
+        let mut volume = observed_or_default(&self.observed.volumes, "", name);
+        if volume.status.is(VolumeStatus::Terminating) {
+            volume.meta.deleted = volume.meta.deleted.or(assumed(When::default()));
+        }
+        // Assume that the claimRef is to this namespace, unless both namespaces are known and
+        // differ.
+        if let Some(owner) = volume
+            .claim
+            .as_mut()
+            .filter(|owner| !owner.value.is_empty())
+        {
+            let (namespace, claim) = owner.value.split_once('/').unwrap_or(("", &owner.value));
+            if namespace.is_empty() || self.namespace.is_empty() {
+                owner.value = format!("{}/{claim}", self.namespace);
+            }
+        }
+        let id = VolumeId::from_index(self.hypothesis.cluster.volumes.insert(volume));
+        for attachment in self
+            .evidence
+            .index
+            .attachments(name)
+            .iter()
+            .take(super::MAX_NEIGHBORS)
+        {
+            let Some(node) = non_empty(&attachment.node) else {
+                continue;
+            };
+            *self.attach(id, node) = (*attachment).clone();
+            if let Some(when) = self.evidence.index.released(attachment) {
+                self.hypothesis
+                    .cluster
+                    .released
+                    .insert((name.into(), node.into()), when);
+            }
+            if let Some(error) = &attachment.detach_error {
+                let age = attachment
+                    .meta
+                    .deleted
+                    .as_ref()
+                    .and_then(|since| since.value.max_age());
+                let persistent = age.is_none_or(|age| age > super::FIRST_ATTEMPT_SECS)
+                    || self.assume_likely(Question::DetachFails);
+                self.failure(Operation::Detach(id), reported(error), persistent);
+            }
+        }
+        id
+    }
+
+    /// Returns the VolumeAttachment of a PV to a node. If there is none, adds one that is attached.
+    pub(super) fn attach(&mut self, volume: VolumeId, node: &str) -> &mut Attachment {
+        self.add_node(node);
+        let volume = self.volume(volume).meta.name.clone();
+        let attachment =
+            self.hypothesis
+                .cluster
+                .attachments
+                .entry("", &format!("{volume} {node}"), 0);
+        assume(&mut attachment.volume, &volume);
+        assume(&mut attachment.node, node);
+        attachment.attached = attachment.attached.take().or(assumed(true));
+        attachment
+    }
+
+    /// Returns the PVs of a pod. Its PVCs are assumed to be bound, unless they were already added
+    /// in another phase.
+    pub(super) fn volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
+        let mut names = self.mounted_claims(pod);
+        names.retain(|name| {
+            let known = self.hypothesis.cluster.claims.get("", name);
+            self.missing_claim.as_ref() != Some(name)
+                && known.is_none_or(|claim| claim.status.is(ClaimStatus::Bound))
+        });
+        names
+            .iter()
+            .map(|name| self.add_bound_claim(name, None).1)
+            .collect()
+    }
+
+    /// Returns the PV that a message about a pod refers to, and the name of its PVC.
+    pub(super) fn referenced_volume(
+        &mut self,
+        pod: PodId,
+        volume: Option<&str>,
+    ) -> (String, VolumeId) {
+        let names = self.mounted_claims(pod);
+        let volume_name = |name: &str| {
+            non_empty(
+                &self
+                    .hypothesis
+                    .cluster
+                    .claims
+                    .get("", name)
+                    .or(self.observed.claims.get(self.namespace, name))?
+                    .volume,
+            )
+        };
+        let placeholder = placeholder::numbered(
+            placeholder::CLAIM,
+            self.hypothesis.cluster.claims.iter().len(),
+        );
+        let by_volume = || {
+            self.observed
+                .claims
+                .iter()
+                .find(|claim| volume.is_some() && text(&claim.volume) == volume)
+        };
+        let claim = (names
+            .iter()
+            .map(String::as_str)
+            .find(|name| volume.is_none() || volume_name(name) == volume))
+        .or_else(|| by_volume().map(Claim::name))
+        .or_else(|| {
+            names
+                .iter()
+                .map(String::as_str)
+                .find(|name| volume_name(name).is_none())
+        })
+        .unwrap_or(&placeholder);
+        self.mount(pod, claim);
+        (claim.into(), self.add_bound_claim(claim, volume).1)
+    }
+
+    /// Makes the PV accessible only from this node.
+    pub(super) fn pin(&mut self, volume: VolumeId, node: &str) {
+        let labels = self
+            .observed
+            .nodes
+            .get("", node)
+            .into_iter()
+            .flat_map(|node| &node.labels);
+        let host = labels
+            .filter(|(key, _)| key == HOSTNAME)
+            .map(|(_, host)| host.as_str())
+            .next();
+        let volume = self.volume(volume);
+        let existing = affinity(volume)
+            .into_iter()
+            .flatten()
+            .take(1)
+            .flat_map(|term| term.expressions);
+        let expressions = existing
+            .filter(|requirement| *requirement.key != *HOSTNAME)
+            .chain([Requirement::from_label(Label::new(
+                HOSTNAME,
+                host.unwrap_or(node),
+            ))]);
+        volume.affinity = Some(vec![NodeSelectorTerm {
+            expressions: expressions.collect(),
+            has_match_fields: false,
+        }]);
+    }
+}

@@ -1,0 +1,462 @@
+//! Builds hypotheses for a scheduled pod that does not start, does not terminate, or is on a node
+//! that may be down.
+
+use super::objects::{assume, assumed};
+use super::question::Question;
+use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
+use crate::evidence::{NodeHealth, PodLifecycle};
+use tsunagu_kubectl::message::{Fault, Message, MessageKind};
+use tsunagu_kubectl::observed::{
+    AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
+    Observation, ObservedEffect, Pod, PodStatus, When, is_multi_node, lines, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{Operation, PodId};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+
+/// How long a pod may take to start, including the image pull, before it is suspect, in seconds.
+const SLOW_START_SECS: u64 = 60;
+/// A longer grace period exceeds the forecast horizon.
+const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
+
+impl HypothesisBuilder<'_> {
+    pub(super) fn blocked_pod(&mut self, pod: &Pod) -> PodId {
+        let state = self.evidence.lifecycle(pod);
+        if state == PodLifecycle::Unscheduled {
+            return self.unscheduled(pod);
+        }
+        let node = self.resolve_node(pod, placeholder::NODE);
+        let id = self.add_pod(pod, state, &node);
+        if state == PodLifecycle::Terminating
+            && pod.running == Some(false)
+            && pod.meta.foreign_finalizers().is_some()
+        {
+            self.finalizer(Operation::FinalizePod(id), pod);
+            return id;
+        }
+        let in_doubt = state == PodLifecycle::Terminating
+            || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
+        if !self.node_reachable(&node, Some(pod), in_doubt) {
+            // Most pods with a PVC have a controller.
+            if self.pod(id).owner.is_none() {
+                self.assume_controller(id);
+            }
+            if pod.claims.is_none() {
+                self.referenced_volume(id, None);
+            }
+            self.maybe_out_of_service(pod, &node, None);
+            return id;
+        }
+        match (state, self.add_node(&node)) {
+            (PodLifecycle::Scheduled, Some(node)) => self.starting(pod, id, node),
+            (PodLifecycle::Terminating, _) => self.terminating(pod, id),
+            (PodLifecycle::Failing, _) => self.container_failure(pod, id),
+            _ => {}
+        }
+        id
+    }
+
+    /// Returns the name of a pod's node, or `placeholder` if it is unknown.
+    pub(super) fn resolve_node(&mut self, pod: &Pod, placeholder: &'static str) -> String {
+        let (node, _) = self.evidence.node_of(pod);
+        if pod.node_name().is_none() && !node.is_empty() {
+            self.hypothesis.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
+        }
+        placeholder::name_or(&node, placeholder).into()
+    }
+
+    /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
+    /// to be, unless it is `in_doubt`.
+    pub(super) fn node_reachable(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
+        let Some(id) = self.add_node(name) else {
+            self.hypothesis.head_start += self
+                .hypothesis
+                .timings
+                .orphaned_pod_gc
+                .earliest
+                .as_secs_ceil();
+            return false;
+        };
+        let lost = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
+        let reachable = match self.evidence.node_health(name) {
+            NodeHealth::Unknown
+                if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) =>
+            {
+                false
+            }
+            NodeHealth::Unknown => {
+                !in_doubt || self.branch(Question::NodeReachable(name.into()), lost.is_none())
+            }
+            state => state == NodeHealth::Ready,
+        };
+        if !reachable {
+            let node = self.node(id);
+            if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
+                node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
+            }
+            // Do not evict pods unless the input shows their eviction.
+            node.last_transition.min_age_secs.get_or_insert(0);
+        }
+        reachable
+    }
+
+    /// Considers an out-of-service taint, because a table of nodes does not show taints. `replaced`
+    /// is the age of the pod's replacement in seconds.
+    pub(super) fn maybe_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
+        if let Some(id) = self.add_node(node)
+            && self.node(id).taints.is_none()
+            && (self.evidence.deleted_early(pod, replaced)
+                || self
+                    .hypothesis
+                    .answer_to(&Question::NodeReachable(node.into()))
+                    .is_some())
+            && self.assume_unlikely(Question::OutOfService(node.into()))
+        {
+            let taint = NodeTaint {
+                key: OUT_OF_SERVICE.into(),
+                value: String::new(),
+                effect: ObservedEffect::NoExecute,
+            };
+            self.node(id).taints = Some(Vec::from_iter(assumed(taint)));
+        }
+    }
+
+    fn terminating(&mut self, pod: &Pod, id: PodId) {
+        let deleted = pod
+            .meta
+            .deleted
+            .as_ref()
+            .and_then(|deleted| deleted.value.max_age());
+        let limit = self.grace_period(pod) + self.release_secs();
+        if let Some(event) = self
+            .evidence
+            .latest_event(pod, &[MessageKind::UnmountFailed])
+        {
+            self.fails(Operation::Unmount(id), event.into());
+        } else if let Some(since) = unmounting_since(pod).filter(|since| {
+            since.min_age_secs > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil())
+        }) {
+            if since.min_age_secs > Some(self.release_secs() + SLOW_CALL_SECS)
+                || self.assume_likely(Question::UnmountFails(pod.name().into()))
+            {
+                self.fails(Operation::Unmount(id), Symptom::State);
+            }
+        } else if deleted.is_none_or(|ago| ago > limit)
+            // The latest timestamp in a dump may be this pod's own, however old it is.
+            || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
+        {
+            self.may_fail(
+                Operation::Unmount(id),
+                Question::Blocked(Kind::Pod, pod.name().into()),
+            );
+        }
+    }
+
+    /// Returns how many seconds the containers of a terminating pod may take to stop.
+    pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
+        let grace = Millis::secs(pod.constraints.grace_period_seconds.into());
+        if grace > MAX_GRACE_PERIOD {
+            self.hypothesis.unexplored = Some(Question::PodRuns(pod.name().into()));
+        }
+        let stop = &mut self.hypothesis.timings.container_stop.latest;
+        *stop = (*stop).max(grace.min(MAX_GRACE_PERIOD));
+        stop.as_secs_ceil()
+    }
+
+    /// Returns the seconds from the exit of a pod's last container until its node reports the
+    /// volume as no longer in use.
+    pub(super) fn release_secs(&self) -> u64 {
+        (self.hypothesis.timings.unmount.latest + self.hypothesis.timings.node_status_update.latest)
+            .as_secs_ceil()
+    }
+
+    fn container_failure(&mut self, pod: &Pod, id: PodId) {
+        let image = || {
+            self.evidence
+                .newest(pod, |event| event.message.get("image").is_some())
+        };
+        // A crashing container already has its image and its configuration, whatever older events
+        // say.
+        let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
+        let event = self
+            .evidence
+            .latest_event(pod, &[MessageKind::ConfigMissing])
+            .or_else(image)
+            .filter(|_| !ran);
+        self.assume_attached(id);
+        self.fails(
+            Operation::Start(id),
+            event.map_or(Symptom::State, Symptom::from),
+        );
+    }
+
+    /// Attaches the volumes of a pod to its node, unless they already have an attachment.
+    fn assume_attached(&mut self, id: PodId) {
+        let node = self.pod(id).node_name().unwrap_or_default().to_owned();
+        for volume in self.volumes_of(id) {
+            let cluster = &self.hypothesis.cluster;
+            let name = cluster.volumes[volume.index()].meta.name.as_str();
+            if !cluster
+                .attachments
+                .iter()
+                .any(|attachment| text(&attachment.volume) == Some(name))
+            {
+                self.attach(volume, &node);
+            }
+        }
+    }
+
+    fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let mut errors = self.evidence.volume_errors(pod);
+        errors.truncate(MAX_NEIGHBORS);
+        // Handle attach errors first, because a mount error assumes that the volume is attached. A
+        // missing Secret comes last, so that it does not hide a storage error.
+        errors.sort_by_key(|event| {
+            (
+                matches!(
+                    event.message.kind,
+                    MessageKind::MountFailed | MessageKind::ConfigMissing
+                ),
+                event.message.missing_object().is_some(),
+            )
+        });
+        errors
+            .iter()
+            .for_each(|event| self.volume_error(pod, id, node, event));
+        if !self.check_attachments(pod, id, node, &errors) && errors.is_empty() {
+            self.no_errors(pod, id, node);
+        }
+    }
+
+    /// Checks the VolumeAttachments of the volumes that no event mentions. Returns whether any
+    /// shows a problem.
+    fn check_attachments(
+        &mut self,
+        pod: &Pod,
+        id: PodId,
+        node: NodeId,
+        reported: &[&Event],
+    ) -> bool {
+        let (evidence, mut found_error) = (self.evidence, false);
+        let Some(node_name) = pod.node_name() else {
+            return false;
+        };
+        for claim in evidence.claims_of(pod) {
+            let Some(name) = non_empty(&claim.volume) else {
+                continue;
+            };
+            let shared = is_multi_node(
+                evidence
+                    .index
+                    .volume_of(claim)
+                    .map_or(&claim.modes, |volume| &volume.modes),
+            );
+            match evidence.attachment(name, node_name) {
+                _ if reported.iter().any(|event| {
+                    event
+                        .message
+                        .get("volume")
+                        .is_none_or(|volume| volume == name)
+                }) =>
+                {
+                    continue;
+                }
+                None if !shared && evidence.attached_elsewhere(name, node_name).is_some() => {
+                    self.held_by_other_node(pod, id, Some(name), None)
+                }
+                Some(attachment) if let Some(error) = &attachment.attach_error => {
+                    let (message, lines) = (
+                        Message::parse(&error.value),
+                        lines(&attachment.attach_error),
+                    );
+                    let (_, volume) = self.referenced_volume(id, Some(name));
+                    self.error(
+                        Operation::Attach(volume, node),
+                        &Event {
+                            message,
+                            lines,
+                            first_seen: attachment.meta.creation_timestamp,
+                            ..Event::default()
+                        },
+                    );
+                }
+                _ => continue,
+            }
+            found_error = true;
+        }
+        found_error
+    }
+
+    fn volume_error(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
+        let (message, node_name) = (&event.message, self.node(node).meta.name.clone());
+        self.cite(Kind::Pod, pod.name(), message, event.lines);
+        let volume = message.get("volume");
+        let exclusive = self
+            .observed
+            .volumes
+            .get("", volume.unwrap_or_default())
+            .is_some_and(|pv| pv.modes.is_some() && !is_multi_node(&pv.modes));
+        let held = message.kind.is_multi_attach()
+            || message.kind == MessageKind::AttachFailed
+                && (message.fault == Fault::HeldElsewhere
+                    || exclusive && pod.node_name().is_some())
+                && self
+                    .evidence
+                    .attached_elsewhere(volume.unwrap_or_default(), &node_name)
+                    .is_some();
+        match (message.kind, message.fault) {
+            _ if held => self.held_by_other_node(pod, id, volume, Some(event)),
+            (MessageKind::ConfigMissing, _) => self.container_failure(pod, id),
+            (_, Fault::ClaimUnbound) if let Some(claim) = message.get("claim") => {
+                self.mount(id, claim);
+                if self.observed.claims.get(self.namespace, claim).is_none() {
+                    self.pending_claim(claim, Some(VolumeBindingMode::WaitForFirstConsumer));
+                }
+                self.no_errors(pod, id, node);
+            }
+            (_, Fault::SinglePod) => {
+                self.single_pod_claim(pod, id);
+                self.assume_attached(id);
+            }
+            (_, Fault::WrongTopology) => {
+                let (_, volume) = self.referenced_volume(id, volume);
+                self.add_node(placeholder::OTHER_NODE);
+                self.pin(volume, placeholder::OTHER_NODE);
+            }
+            (_, Fault::AttachmentDeleted) => {
+                let (_, volume) = self.referenced_volume(id, volume);
+                self.attach(volume, &node_name).meta.deleted = assumed(When::default());
+                self.error(Operation::Detach(volume), event);
+            }
+            (MessageKind::AttachFailed, _) => {
+                let (_, volume) = self.referenced_volume(id, volume);
+                self.attach(volume, &node_name).attached = assumed(false);
+                self.error(Operation::Attach(volume, node), event);
+            }
+            _ => {
+                self.assume_attached(id);
+                self.error(Operation::Mount(id), event);
+            }
+        }
+    }
+
+    /// Handles a starting pod for which no event reports a volume error.
+    fn no_errors(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let (evidence, node_name) = (self.evidence, self.node(node).meta.name.clone());
+        let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
+        let claims = evidence.claims_of(pod);
+        // The scheduler does not bind a pod until its PVCs are bound.
+        for claim in claims
+            .iter()
+            .filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
+        {
+            self.pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
+        }
+        let mounted = evidence.mounted(pod);
+        if let Some(event) =
+            mounted.filter(|event| event.message.kind == MessageKind::SandboxFailed)
+        {
+            self.assume_attached(id);
+            return self.error(Operation::Start(id), event);
+        }
+        if let Some(event) = evidence
+            .latest_event(pod, &[MessageKind::ChangingOwnership])
+            .filter(|_| mounted.is_none())
+        {
+            self.assume_attached(id);
+            // The kubelet reports its progress every minute while it is changing ownership.
+            let stalled = event.is_outdated()
+                && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
+            return self.failure(
+                Operation::Mount(id),
+                if stalled {
+                    Symptom::Unobserved
+                } else {
+                    event.into()
+                },
+                stalled,
+            );
+        }
+        let mut attachments = claims
+            .iter()
+            .filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name));
+        let (attachment, attaching) = (
+            attachments.clone().next().is_some(),
+            attachments.any(|attachment| !attachment.is_attached()),
+        );
+        let timeout = evidence.latest_event(pod, &[MessageKind::MountTimeout]);
+        if let Some(event) = timeout {
+            self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
+        }
+        let timings = &mut self.hypothesis.timings;
+        let (slow, slow_after_secs) = if attaching {
+            (&mut timings.attach, SLOW_CALL_SECS)
+        } else {
+            (&mut timings.container_start, SLOW_START_SECS)
+        };
+        (slow.typical, slow.latest) =
+            (Millis::secs(slow_after_secs), Millis::secs(slow_after_secs));
+        let since = scheduled
+            .and_then(|event| event.last_seen.max_age())
+            .or(pod.meta.creation_timestamp.max_age());
+        let warning = evidence.newest(pod, |event| {
+            event.is_unrecognized_failure() && event.reason != "FailedScheduling"
+        });
+        let recent =
+            timeout.or(warning).is_none() && since.is_some_and(|since| since < slow_after_secs);
+        if let Some(event) = scheduled.filter(|_| recent) {
+            self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
+        }
+        // The absence of errors counts only if the input has all of the pod's events.
+        let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
+        let attached = evidence
+            .latest_event(pod, &[MessageKind::Attached])
+            .or(mounted)
+            .is_some();
+        // The Multi-Attach event is emitted once, and expires after an hour.
+        if let [claim] = claims[..]
+            && claim.modes.is(AccessMode::ReadWriteOnce)
+            && evidence
+                .index
+                .volume_of(claim)
+                .is_none_or(|volume| evidence.attachable(volume))
+            && !(recent || attached || attachment || self.observed.lists(Kind::VolumeAttachment))
+            && pod.node_name().is_some()
+            && evidence.consumer_on_other_node(pod, claim.name()).is_some()
+            && (all_events || self.assume_likely(Question::AttachedElsewhere))
+        {
+            return self.held_by_other_node(pod, id, non_empty(&claim.volume), None);
+        }
+        // There is no evidence that an attachment to another node blocks these volumes.
+        for volume in self.volumes_of(id) {
+            assume(
+                &mut self.volume(volume).modes,
+                AccessModeList::of([AccessMode::ReadWriteMany]),
+            );
+        }
+        if attached && !attaching {
+            self.assume_attached(id);
+        }
+        // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
+        // from the node.
+        let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
+        if !(recent && all_events && checked) {
+            self.may_fail(
+                Operation::Start(id),
+                Question::Blocked(Kind::Pod, pod.name().into()),
+            );
+        }
+    }
+}
+
+/// Returns the time since which a deleted pod with a PVC has had no running container. From then
+/// on, the kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in
+/// pkg/kubelet/kubelet.go).
+pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
+    pod.claim_names().next()?;
+    [pod.finished_at?, pod.meta.deleted.as_ref()?.value]
+        .into_iter()
+        .min_by_key(|when| when.min_age_secs)
+}

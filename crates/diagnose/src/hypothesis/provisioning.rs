@@ -1,0 +1,446 @@
+//! Builds hypotheses for an unbound PVC: its StorageClass, the PVs that it could bind to, and the
+//! state of its provisioner.
+
+use super::objects::{assume, assumed, observed_or_default};
+use super::question::Question;
+use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
+use crate::convert::affinity;
+use tsunagu_kubectl::message::{Fault, MessageKind};
+use tsunagu_kubectl::observed::{
+    AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation, Parsed,
+    Size, StorageClass, Volume, VolumeMode, VolumeStatus, When, fact, lines, non_empty, text,
+};
+use tsunagu_kubectl::parse::KubectlArgs;
+use tsunagu_kubectl::placeholder::{self, NOWHERE};
+use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// The seconds within which the PV controller binds a matching PV, or a provisioner reports that it
+/// has started.
+const PROMPT_RESPONSE_SECS: u64 = 20;
+
+impl HypothesisBuilder<'_> {
+    /// Adds a Pending PVC. `binding` is the binding mode of its StorageClass, if the state of a pod
+    /// implies it.
+    pub(super) fn pending_claim(
+        &mut self,
+        name: &str,
+        binding: Option<VolumeBindingMode>,
+    ) -> ClaimId {
+        if let Some(index) = self.hypothesis.cluster.claims.position(name) {
+            return ClaimId::from_index(index);
+        }
+        let (evidence, claim) = (
+            self.evidence,
+            observed_or_default(&self.observed.claims, self.namespace, name),
+        );
+        let rejection = evidence.latest_event(
+            &claim,
+            &[MessageKind::VolumeTaken, MessageKind::VolumeMismatch],
+        );
+        let provisioner = evidence.latest_event(
+            &claim,
+            &[
+                MessageKind::ExternalProvisioning,
+                MessageKind::Provisioning,
+                MessageKind::ProvisioningFailed,
+            ],
+        );
+        let first_consumer = evidence.latest_event(
+            &claim,
+            &[
+                MessageKind::WaitForFirstConsumer,
+                MessageKind::WaitForPodScheduled,
+            ],
+        );
+        let classless =
+            evidence.latest_event(&claim, &[MessageKind::ClassMissing, MessageKind::NoClass]);
+        let classless = classless.filter(|event| {
+            !provisioner
+                .into_iter()
+                .chain(first_consumer)
+                .any(|other| event.is_older_than(other))
+        });
+        // The PV controller's error stays in the event list for an hour after the PVC is bound.
+        let outdated = claim.status.is_none()
+            && !placeholder::is_placeholder(name)
+            && classless.is_some_and(|event| {
+                event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
+            });
+        if outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
+            return self.add_bound_claim(name, None).0;
+        }
+        let id = self.add_claim(name, ClaimStatus::Pending);
+        self.claim(id).selected_node = None;
+        if let Some(event) = rejection.or(classless).or(provisioner).or(first_consumer) {
+            self.cite(Kind::Pvc, name, &event.message, event.lines);
+        }
+        let blocked = Question::Blocked(Kind::Pvc, name.into());
+        if let Some(volume) = non_empty(&claim.volume).or_else(|| rejection?.message.get("volume"))
+        {
+            self.named_volume(id, volume, rejection);
+            self.may_fail(Operation::Provision(id), blocked);
+            return id;
+        }
+        // Once provisioning is requested, a node has already been selected.
+        let requested = provisioner.is_some() || claim.selected_node.is_some();
+        self.add_class(
+            id,
+            classless,
+            first_consumer
+                .map(|_| VolumeBindingMode::WaitForFirstConsumer)
+                .or(binding),
+        );
+        if let Some(class) = self.class_of(id).filter(|_| requested) {
+            assume(
+                &mut class.binding,
+                Parsed::Known(VolumeBindingMode::Immediate),
+            );
+            if provisioner.is_some_and(|event| event.message.text.contains(NO_PROVISIONER)) {
+                assume(&mut class.provisioner, NO_PROVISIONER);
+            }
+        }
+        let dynamic = self.class_of(id).is_some_and(|class| !class.is_static());
+        if !dynamic {
+            self.add_candidates(id);
+        }
+        match provisioner {
+            Some(event) if dynamic => self.provisioning(&claim, id, event),
+            _ if self.has_delayed_binding(id) => {}
+            _ => self.may_fail(Operation::Provision(id), blocked),
+        }
+        id
+    }
+
+    fn class_of(&mut self, claim: ClaimId) -> Option<&mut StorageClass> {
+        let cluster = &mut self.hypothesis.cluster;
+        cluster
+            .classes
+            .get_mut("", non_empty(&cluster.claims[claim.index()].class)?)
+    }
+
+    pub(super) fn has_delayed_binding(&mut self, claim: ClaimId) -> bool {
+        self.class_of(claim)
+            .is_some_and(|class| class.binding.is(VolumeBindingMode::WaitForFirstConsumer))
+    }
+
+    /// Adds the StorageClass of a PVC, unless a list or an error from the PV controller shows that
+    /// it does not exist.
+    fn add_class(
+        &mut self,
+        id: ClaimId,
+        error: Option<&Event>,
+        binding: Option<VolumeBindingMode>,
+    ) {
+        let (observed, claim) = (self.observed, self.claim(id).clone());
+        let in_event = self
+            .evidence
+            .events_of(&claim)
+            .find_map(|event| event.message.get("class"));
+        // A StorageClass that was fetched by name need not be the only one, nor that of this PVC.
+        let fits = |class: &&StorageClass| {
+            !observed
+                .commands
+                .iter()
+                .any(|command| KubectlArgs::parse(command).name == class.meta.name)
+                && binding
+                    .zip(class.binding.value())
+                    .is_none_or(|(wanted, actual)| *actual == wanted)
+        };
+        let mut classes = observed
+            .classes
+            .iter()
+            .filter(|_| claim.class.is_none())
+            .filter(fits);
+        let only = classes.next().filter(|_| classes.next().is_none());
+        // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
+        // after.
+        let settled = lines(&claim.status).0 > 0
+            && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
+                || observed.lists(Kind::Pv) && claim.request.is_some());
+        let name = non_empty(&claim.class).or(in_event);
+        if name.is_none() && (error.is_some() || claim.class.is_some() && settled) {
+            return assume(&mut self.claim(id).class, "");
+        }
+        // Whether a selector is an error depends on the StorageClass, which would be a guess.
+        if name.is_none()
+            && claim
+                .selector
+                .as_ref()
+                .is_some_and(|selector| !selector.value.is_empty())
+        {
+            self.hypothesis.unexplored = Some(Question::DefaultClass);
+        }
+        let name = name
+            .or(only.map(|class| class.meta.name.as_str()))
+            .unwrap_or(placeholder::CLASS);
+        assume(&mut self.claim(id).class, name);
+        let missing = error.is_some_and(|event| event.message.kind == MessageKind::ClassMissing)
+            || !placeholder::is_placeholder(name)
+                && observed.lists(Kind::StorageClass)
+                && !observed.truncated;
+        if observed.classes.get("", name).is_none() && missing {
+            return;
+        }
+        let mut class = observed_or_default(&observed.classes, "", name);
+        class.provisioner = class
+            .provisioner
+            .or(claim.provisioner)
+            .or(fact(placeholder::DRIVER, 0));
+        class.binding = class
+            .binding
+            .or(binding.map(Parsed::Known).and_then(assumed));
+        // Without node labels, only the scheduler's message can show that `allowedTopologies`
+        // excludes every node.
+        class.topology = class
+            .topology
+            .filter(|_| observed.nodes.iter().any(|node| !node.labels.is_empty()));
+        class.default = None;
+        self.hypothesis.cluster.classes.insert(class);
+    }
+
+    /// Adds a PV, filling in the unknown fields of the PV and the PVC so that they match.
+    fn add_matching_volume(&mut self, id: ClaimId, name: &str) -> VolumeId {
+        let volume_id = self.add_volume(name);
+        let claim = self.claim(id);
+        claim.request = claim.request.take().or(assumed(Size::from("1")));
+        let claim = claim.clone();
+        let volume = self.volume(volume_id);
+        // A PV that is Released and still exists is being retained.
+        assume(&mut volume.reclaim, Parsed::Known(ReclaimPolicy::Retain));
+        volume.capacity = volume.capacity.take().or(claim.request);
+        match_unless_both_observed(
+            &mut volume.modes,
+            claim.modes.filter(|modes| !modes.value.is_empty()),
+        );
+        match_unless_both_observed(&mut volume.volume_mode, claim.volume_mode);
+        match_unless_both_observed(&mut volume.class, claim.class);
+        volume_id
+    }
+
+    /// Adds the PV that a PVC names in `volumeName`, as the PV controller's error describes it.
+    fn named_volume(&mut self, id: ClaimId, name: &str, rejection: Option<&Event>) {
+        assume(&mut self.claim(id).volume, name);
+        let observed_volume = self.observed.volumes.get("", name);
+        if observed_volume.is_none() && self.observed.would_list(Kind::Pv, name) {
+            return;
+        }
+        let volume_id = self.add_matching_volume(id, name);
+        let Some(event) = rejection else { return };
+        let line = event.lines.0;
+        if event.message.kind == MessageKind::VolumeTaken {
+            if observed_volume.is_none_or(|volume| volume.status.is_none()) {
+                let released = self.assume_likely(Question::VolumeReleased(name.into()));
+                self.volume(volume_id).status = assumed(if released {
+                    VolumeStatus::Released
+                } else {
+                    VolumeStatus::Bound
+                });
+                self.volume(volume_id).claim = fact(format!("/{}", placeholder::OTHER_CLAIM), line);
+            }
+            return;
+        }
+        let block = self.claim(id).volume_mode.is(VolumeMode::Block);
+        let class = text(&self.claim(id).class).map(String::from);
+        match event.message.fault {
+            Fault::TooSmall => self.claim(id).request = assumed(Size::from("1Ei")),
+            Fault::VolumeMode => {
+                let other = if block {
+                    VolumeMode::Filesystem
+                } else {
+                    VolumeMode::Block
+                };
+                assume(
+                    &mut self.volume(volume_id).volume_mode,
+                    Parsed::Known(other),
+                )
+            }
+            Fault::AccessMode => {
+                self.claim(id).modes = assumed(AccessModeList::of([
+                    AccessMode::ReadWriteMany,
+                    AccessMode::ReadWriteOncePod,
+                ]))
+            }
+            Fault::OtherClass if text(&self.volume(volume_id).class) == class.as_deref() => {
+                self.volume(volume_id).class = fact(placeholder::CLASS, 0)
+            }
+            Fault::VolumeDeleted => self.volume(volume_id).meta.deleted = assumed(When::default()),
+            _ => {}
+        }
+    }
+
+    /// Adds the statically provisioned PVs that a PVC might bind to.
+    fn add_candidates(&mut self, id: ClaimId) -> Vec<VolumeId> {
+        let claim = self.claim(id).clone();
+        let is_static = |volume: &&Volume| {
+            matches!(
+                volume.status.value(),
+                Some(VolumeStatus::Available | VolumeStatus::Released)
+            ) && volume.provisioned != Some(true)
+                && !volume.meta.name.starts_with("pvc-")
+        };
+        // A PV of another StorageClass may be meant for someone else, unless it is reserved for
+        // this PVC.
+        let related = |volume: &&Volume| {
+            text(&volume.class)
+                .zip(text(&claim.class))
+                .is_none_or(|(actual, wanted)| {
+                    actual == wanted || placeholder::is_placeholder(wanted)
+                })
+                || text(&volume.claim)
+                    .is_some_and(|owner| owner == format!("{}/{}", self.namespace, claim.name()))
+        };
+        let mut volumes: Vec<&Volume> = self
+            .observed
+            .volumes
+            .iter()
+            .filter(is_static)
+            .filter(related)
+            .collect();
+        volumes.sort_by_key(|volume| non_empty(&volume.claim).is_some());
+        if volumes.len() > MAX_NEIGHBORS
+            && claim.meta.creation_timestamp.min_age_secs < Some(PROMPT_RESPONSE_SECS)
+            && !self.has_delayed_binding(id)
+        {
+            self.hypothesis.unexplored = Some(Question::ClaimPending(claim.name().into()));
+        }
+        // A matching PV would have been bound by now, so the PVC has a requirement that the input
+        // does not show.
+        if claim.selector.is_none()
+            && claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
+            && !self.has_delayed_binding(id)
+            && !volumes.is_empty()
+            && volumes.iter().all(|volume| {
+                volume
+                    .meta
+                    .creation_timestamp
+                    .min_age_secs
+                    .is_none_or(|ago| ago >= PROMPT_RESPONSE_SECS)
+            })
+        {
+            self.claim(id).selector =
+                assumed(vec![Requirement::from_label(Label::new(HOSTNAME, NOWHERE))]);
+        }
+        volumes
+            .iter()
+            .take(MAX_NEIGHBORS)
+            .map(|volume| self.add_matching_volume(id, &volume.meta.name))
+            .collect()
+    }
+
+    /// Handles a PVC for which the scheduler could not find or provision a PV on any node.
+    pub(super) fn no_volume_to_bind(&mut self, id: ClaimId) {
+        let Some(class) = self.class_of(id).cloned() else {
+            return;
+        };
+        let name = &class.meta.name;
+        let is_static = name.contains("local")
+            || self.observed.volumes.iter().any(|volume| {
+                text(&volume.class) == Some(name) && !volume.meta.name.starts_with("pvc-")
+            });
+        let provisions = match text(&class.provisioner) {
+            Some(placeholder::DRIVER) => {
+                self.branch(Question::ClassProvisions(name.clone()), !is_static)
+            }
+            provisioner => provisioner != Some(NO_PROVISIONER),
+        };
+        let class = self.hypothesis.cluster.classes.entry("", name, 0);
+        assume(
+            &mut class.binding,
+            Parsed::Known(VolumeBindingMode::WaitForFirstConsumer),
+        );
+        if provisions {
+            class.topology = assumed(vec![(HOSTNAME.into(), vec![NOWHERE.into()])]);
+            return;
+        }
+        assume(&mut class.provisioner, NO_PROVISIONER);
+        let claim_is_complete = self.claim(id).selector.is_some();
+        for volume in self.add_candidates(id) {
+            if !claim_is_complete || affinity(self.volume(volume)).is_none() {
+                self.pin(volume, NOWHERE);
+            }
+        }
+    }
+
+    /// Handles a PVC whose provisioning was requested. The provisioner's events and the elapsed
+    /// time show whether it works.
+    fn provisioning(&mut self, claim: &Claim, id: ClaimId, requested: &Event) {
+        let (evidence, operation) = (self.evidence, Operation::Provision(id));
+        if let Some(failed) = evidence.latest_event(claim, &[MessageKind::ProvisioningFailed]) {
+            return self.error(operation, failed);
+        }
+        // The pod that uses the PVC has been unschedulable for just as long.
+        let unbound = || {
+            evidence
+                .events_of(self.hypothesis.cluster.pods.iter().next().and_then(|pod| {
+                    self.observed
+                        .pods
+                        .get(self.namespace, placeholder::observed_name(pod.name()))
+                })?)
+                .filter(|event| event.message.kind == MessageKind::Unschedulable)
+                .filter_map(|event| event.first_seen.min_age_secs)
+                .max()
+        };
+        let (own, before): (Vec<_>, Vec<_>) = evidence.events_of(claim).partition(|event| {
+            matches!(
+                event.message.kind,
+                MessageKind::ExternalProvisioning | MessageKind::Provisioning
+            )
+        });
+        // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
+        let at_once = before.is_empty() && claim.selected_node.is_none();
+        let since = own
+            .iter()
+            .filter_map(|event| event.first_seen.min_age_secs)
+            .max()
+            .max(
+                claim
+                    .meta
+                    .creation_timestamp
+                    .min_age_secs
+                    .or_else(unbound)
+                    .filter(|_| at_once),
+            );
+        let all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
+            && self
+                .observed
+                .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
+        let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
+        let repeated = requested
+            .last_seen
+            .min_age_secs
+            .is_none_or(|last| requested.first_seen.min_age_secs > Some(last.saturating_add(60)));
+        let works = match since {
+            _ if started.is_some() => {
+                (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)
+            }
+            // Every dynamically provisioned PVC gets this event, so it proves nothing without an
+            // age.
+            None => None,
+            // The provisioner's own event may have been cut off.
+            Some(_) if !all_events && !repeated => None,
+            Some(since) if since < PROMPT_RESPONSE_SECS => claim
+                .meta
+                .creation_timestamp
+                .max_age()
+                .is_some_and(|age| age < PROMPT_RESPONSE_SECS)
+                .then_some(true),
+            _ => Some(false),
+        };
+        if works == Some(true) {
+            self.hypothesis.timings.provision.latest = Millis::secs(SLOW_CALL_SECS);
+        } else {
+            let persistent = works.is_some()
+                || self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into()));
+            self.failure(operation, started.unwrap_or(requested).into(), persistent);
+        }
+    }
+}
+
+/// Copies a PVC's field to the PV, so that they can differ only if the input shows both.
+fn match_unless_both_observed<T>(volume: &mut Option<Fact<T>>, claim: Option<Fact<T>>) {
+    if volume.is_none() || claim.is_none() {
+        *volume = claim;
+    }
+}

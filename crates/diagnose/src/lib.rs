@@ -1,0 +1,39 @@
+//! Diagnoses pods, PVCs and PVs that are stuck on storage, and predicts the effect of an action.
+//!
+//! The input is the observed state that `tsunagu_kubectl` parses. Each stage uses only the ones
+//! before it:
+//!
+//! 1. `evidence` derives the current state of each object from its fields and events.
+//! 2. `hypothesis` builds a small, complete cluster for each way to fill the gaps in the input.
+//! 3. `simulation` runs each hypothesis in the model, after `convert` has translated it.
+//! 4. `fix` proposes and verifies fixes, and `explain` turns the result into a `diagnostic`.
+//! 5. `triage` selects the objects to diagnose and ranks the diagnostics.
+//! 6. `report` renders them.
+//!
+//! [`what_if()`] uses the same conversion and model to check a drain, deletion or rollout
+//! beforehand.
+
+mod convert;
+mod diagnostic;
+mod evidence;
+mod explain;
+mod fix;
+mod hypothesis;
+mod report;
+mod shell;
+mod simulation;
+mod text;
+mod triage;
+mod what_if;
+
+pub use diagnostic::{
+    Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason,
+    ManualStep,
+};
+pub use report::{
+    Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState,
+    VolumeOverview, diagnose_all, diagnose_objects, minimize, overview, pictures,
+    storage_diagnostics,
+};
+pub use simulation::Resolution;
+pub use what_if::{Action, DrainOptions, PodOutcome, Runs, Verdict, WhatIf, what_if};

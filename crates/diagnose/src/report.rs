@@ -1,0 +1,15 @@
+//! Renders the results: localized diagnostics, diagrams, a cluster overview, and minimized input
+//! for sharing.
+
+mod localized;
+mod next_step;
+mod overview;
+mod picture;
+mod share;
+
+pub use localized::{diagnose_all, diagnose_objects, storage_diagnostics};
+pub use overview::{NodeOverview, VolumeOverview, overview};
+pub use picture::{
+    Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures,
+};
+pub use share::{Names, minimize};

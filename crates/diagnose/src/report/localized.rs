@@ -1,0 +1,73 @@
+//! The entry points that diagnose the observed state and return the diagnostics in one language.
+
+use super::next_step::next_steps;
+use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
+use crate::shell::cluster_options;
+use crate::triage;
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::ObservedState;
+
+/// Diagnoses every blocked object, in one language.
+#[must_use]
+pub fn diagnose_all(observed: &ObservedState, lang: Lang) -> Diagnostics {
+    Diagnostics::new(&triage::diagnostics(observed), observed, lang)
+}
+
+/// Diagnoses the given objects, such as `pod/web-0`, `pvc/data` or `pv/old`, whether or not they
+/// are blocked.
+///
+/// # Errors
+/// Returns the first object that is not in the input.
+pub fn diagnose_objects<'o>(
+    observed: &ObservedState,
+    objects: &[&'o str],
+    lang: Lang,
+) -> Result<Diagnostics, &'o str> {
+    let diagnostics: Result<Vec<_>, _> = objects
+        .iter()
+        .map(|object| triage::diagnose_object(observed, object).ok_or(*object))
+        .collect();
+    Ok(Diagnostics::new(&diagnostics?, observed, lang))
+}
+
+/// Diagnoses every blocked PVC, PV and pod with a PVC. Problems that will not recover without
+/// action come first.
+#[must_use]
+pub fn storage_diagnostics(observed: &ObservedState, lang: Lang) -> Vec<LocalizedDiagnostic> {
+    Diagnostics::new(&triage::storage_diagnostics(observed), observed, lang).items
+}
+
+impl Diagnostics {
+    fn new(items: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
+        let mut steps: Vec<LocalizedNextStep> = Vec::new();
+        for step in items
+            .iter()
+            .flat_map(|diagnostic| next_steps(diagnostic, observed))
+        {
+            let localized_step = LocalizedNextStep {
+                command: step.command.clone(),
+                shows: step.shows.get(lang).into(),
+            };
+            if !steps
+                .iter()
+                .any(|known| known.command == localized_step.command)
+            {
+                steps.push(localized_step);
+            }
+        }
+        let items: Vec<LocalizedDiagnostic> = items
+            .iter()
+            .map(|diagnostic| diagnostic.localized(lang))
+            .collect();
+        let cluster = cluster_options(observed);
+        let commands = steps.iter_mut().map(|steps| &mut steps.command);
+        commands
+            .filter(|command| command.starts_with("kubectl"))
+            .for_each(|command| *command += &cluster);
+        Diagnostics {
+            items,
+            next_steps: steps,
+            unparsed_lines: observed.unparsed_lines.clone(),
+        }
+    }
+}

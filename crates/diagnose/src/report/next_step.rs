@@ -1,0 +1,144 @@
+//! Prevents a diagnostic from asking for output that the input already contains.
+
+use crate::diagnostic::{Diagnostic, NextStep};
+use crate::shell::in_namespace;
+use crate::simulation::Resolution;
+use crate::text::localized;
+use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
+use tsunagu_kubectl::parse::KubectlArgs;
+
+/// Returns the commands to suggest for a diagnostic. If it is inconclusive and the input already
+/// has everything it asks for, suggests a dump of the namespace, and after that a watch.
+pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<NextStep> {
+    let is_new = |step: &NextStep| !has_output(observed, &step.command);
+    let new: Vec<NextStep> = diagnostic
+        .next_steps
+        .iter()
+        .filter(|step| is_new(step))
+        .cloned()
+        .collect();
+    let Some(first) = diagnostic
+        .next_steps
+        .first()
+        .filter(|_| new.is_empty() && diagnostic.resolution == Resolution::Unknown)
+    else {
+        return new;
+    };
+    let namespace = in_namespace(&diagnostic.namespace);
+    let dump = NextStep::new(
+        &format!("kubectl get pod,pvc,pv,node,volumeattachment,event{namespace} -o yaml"),
+        first.shows.clone(),
+    );
+    let watch = NextStep::new(
+        &format!("kubectl get event{namespace} -w"),
+        localized!(
+            "数分のうちに状況が変わるか",
+            "whether anything changes in the next few minutes"
+        ),
+    );
+    dump.into_iter()
+        .chain(watch)
+        .filter(is_new)
+        .take(1)
+        .collect()
+}
+
+/// Whether the input has everything that a kubectl command would print.
+fn has_output(observed: &ObservedState, command: &str) -> bool {
+    let wanted = KubectlArgs::parse(command);
+    // Events and nodes together come from a dump, in which a kind without objects leaves no trace.
+    let dump = observed.lists(Kind::Event) && observed.lists(Kind::Node) && wanted.kinds.len() > 1;
+    let has_kind = |&kind: &Kind| {
+        was_run(observed, &wanted, kind)
+            || !wanted.watch
+                && has_objects(observed, &wanted, kind)
+                    .unwrap_or(dump && kind != Kind::StorageClass)
+    };
+    !observed.truncated && !wanted.kinds.is_empty() && wanted.kinds.iter().all(has_kind)
+}
+
+/// Whether a command line in the input covers `wanted` for one kind.
+fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bool {
+    let namespaced = matches!(kind, Kind::Pod | Kind::Pvc | Kind::Event);
+    observed
+        .commands
+        .iter()
+        .filter(|command| !command.contains('|'))
+        .map(|command| KubectlArgs::parse(command))
+        .any(|run| {
+            let scope = !namespaced
+                || run.all_namespaces
+                || !wanted.all_namespaces
+                    && (run.namespace.is_empty()
+                        || in_namespace(run.namespace) == in_namespace(wanted.namespace));
+            let objects = if run.name.is_empty() {
+                !run.filtered
+            } else {
+                run.name == wanted.name
+            };
+            let format = run.output == wanted.output
+                || matches!(
+                    (run.output, wanted.output),
+                    ("yaml" | "json", _) | ("wide", "")
+                );
+            run.verb == wanted.verb
+                && run.kinds.contains(&kind)
+                && scope
+                && objects
+                && format
+                && (run.watch || !wanted.watch)
+        })
+}
+
+/// Whether the input shows the wanted objects in the wanted detail. `None` if it has no trace of
+/// the kind.
+fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> Option<bool> {
+    match kind {
+        _ if wanted.verb == "logs" || wanted.all_namespaces => Some(false),
+        Kind::Pod => shows(observed, wanted, &observed.pods, |pod| {
+            pod.status.is_some() && (wanted.output != "wide" || pod.node.is_some())
+        }),
+        Kind::Pvc => shows(observed, wanted, &observed.claims, |claim| {
+            claim.status.is_some() && claim.class.is_some()
+        }),
+        Kind::Pv => shows(observed, wanted, &observed.volumes, |volume| {
+            volume.status.is_some() && volume.modes.is_some()
+        }),
+        Kind::Node => shows(observed, wanted, &observed.nodes, |node| {
+            node.status.is_some()
+        }),
+        Kind::StorageClass => shows(observed, wanted, &observed.classes, |class| {
+            class.provisioner.is_some()
+        }),
+        Kind::VolumeAttachment => shows(observed, wanted, &observed.attachments, |attachment| {
+            attachment.attached.is_some()
+        }),
+        _ => observed.lists(kind).then_some(true),
+    }
+}
+
+/// Implements [`has_objects`] for one table. `has_row` returns whether the columns of `kubectl get`
+/// are known for an object.
+fn shows<T: Object>(
+    observed: &ObservedState,
+    wanted: &KubectlArgs<'_>,
+    table: &Table<T>,
+    has_row: impl Fn(&T) -> bool,
+) -> Option<bool> {
+    let has_events = observed.all_events_complete || !matches!(T::KIND, Kind::Pod | Kind::Pvc);
+    let shown = |object: &T| match (wanted.verb, wanted.output) {
+        ("describe", _) => object.meta().described || object.meta().has_manifest && has_events,
+        (_, "yaml") => object.meta().has_manifest && has_row(object),
+        _ => has_row(object),
+    };
+    if !wanted.name.is_empty() {
+        return Some(table.get(wanted.namespace, wanted.name).is_some_and(shown));
+    }
+    let listed = observed.lists(T::KIND)
+        && observed
+            .last_row
+            .as_ref()
+            .is_none_or(|(kind, _)| *kind != T::KIND);
+    (listed || !table.is_empty())
+        .then(|| (listed || wanted.verb == "describe") && table.iter().all(shown))
+}

@@ -1,0 +1,168 @@
+//! Anonymizes object names.
+
+use std::cell::RefCell;
+use tsunagu_kubectl::message::reason_phrases;
+
+/// How objects are named in a minimized input.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Names {
+    /// The names from the input.
+    Kept,
+    /// Pseudonyms, from which the real names cannot be recovered.
+    Replaced,
+}
+
+/// Kubernetes words that occur in names and keys. Diagnostics depend on them, and they are the same
+/// in every cluster.
+const COMMON_WORDS: &str = "kubernetes k8s io beta csi pv pvc node nodes default scheduler topology zone region \
+    hostname no provisioner protection external attacher volume finalizer out of service nodeshutdown \
+    unreachable not ready unschedulable role control plane NoSchedule NoExecute http https one";
+
+/// The words in the filter messages of the scheduler's plugins (pkg/scheduler/framework/plugins).
+const SCHEDULER_WORDS: &str = "node(s) node nodes pod pods pod's didn't did not no match had has have were is are in \
+    to the that due of with and or by for one more another same name mode access already in-use using \
+    affinity anti-affinity affinity/selector selector rules topology spread constraints volume volumes \
+    persistent persistentvolume's persistentvolumeclaim persistentvolumeclaims pvc(s) pv(s) conflict available \
+    unavailable zone find found bind bound unbound immediate non-existent exceed max count readwriteoncepod \
+    enough free storage ready unschedulable untolerated taint taints taint(s) tolerate insufficient cpu memory \
+    too many ports requested satisfy existing nvidia.com/gpu amd.com/gpu";
+
+const PSEUDONYMS: [&str; 16] = [
+    "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak",
+    "pine", "rowan", "spruce", "teak", "yew",
+];
+
+/// The characters of generated name suffixes (apimachinery, pkg/util/rand).
+const GENERATED_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+
+/// Replaces names word by word, so that `data-web-0` still matches `web-0`. The replacement for a
+/// word depends only on how many distinct words came before it.
+pub(super) struct Anonymizer {
+    names: Names,
+    words: RefCell<Vec<String>>,
+}
+
+impl Anonymizer {
+    pub(super) fn new(names: Names) -> Anonymizer {
+        Anonymizer {
+            names,
+            words: RefCell::default(),
+        }
+    }
+
+    /// Anonymizes a name, an address, a label or a list of them.
+    pub(super) fn anonymize(&self, name: &str) -> String {
+        if self.names == Names::Kept {
+            return name.to_owned();
+        }
+        let is_separator = |c: char| !c.is_alphanumeric();
+        // A single small number is an ordinal. Several numbers may be an address.
+        let numbers = name
+            .split(is_separator)
+            .filter(|word| word.parse::<u32>().is_ok())
+            .count();
+        let piece = |piece: &str| {
+            let (word, gap) = piece.split_at(piece.trim_end_matches(is_separator).len());
+            let ordinal = numbers == 1 && word.parse::<u8>().is_ok();
+            let keep =
+                word.is_empty() || ordinal || COMMON_WORDS.split(' ').any(|common| common == word);
+            if keep {
+                piece.to_owned()
+            } else {
+                self.word(word) + gap
+            }
+        };
+        name.split_inclusive(is_separator).map(piece).collect()
+    }
+
+    fn word(&self, word: &str) -> String {
+        let mut words = self.words.borrow_mut();
+        let index = words
+            .iter()
+            .position(|known| known == word)
+            .unwrap_or_else(|| {
+                words.push(word.to_owned());
+                words.len() - 1
+            });
+        if matches!(word.len(), 5 | 8..=10)
+            && word.bytes().all(|byte| GENERATED_ALPHABET.contains(&byte))
+        {
+            // Keep it looking generated, because that identifies the pod of a Deployment.
+            let base = GENERATED_ALPHABET.len();
+            let char_at = |position: usize| {
+                GENERATED_ALPHABET[(index / base.pow(position as u32 % 3) + 7 * position) % base]
+                    as char
+            };
+            return (0..word.len()).map(char_at).collect();
+        }
+        match index / PSEUDONYMS.len() {
+            _ if word.bytes().all(|byte| byte.is_ascii_hexdigit())
+                && word.contains(char::is_numeric) =>
+            {
+                // Larger than any ordinal.
+                (256 + index).to_string()
+            }
+            0 => PSEUDONYMS[index].to_owned(),
+            round => format!("{}{round}", PSEUDONYMS[index % PSEUDONYMS.len()]),
+        }
+    }
+
+    /// Returns the anonymized value for a placeholder of a message pattern.
+    pub(super) fn placeholder_value(&self, placeholder: &str, text: &str) -> String {
+        let first = |text: &str| {
+            text.split_whitespace()
+                .next()
+                .unwrap_or_default()
+                .to_owned()
+        };
+        match placeholder {
+            "reasons" => self.reasons(text),
+            "free" | "total" | "count" => {
+                text.rsplit(|c: char| !c.is_ascii_digit()).take(1).collect()
+            }
+            "step" | "kind" => first(text),
+            "node" if text == "one node" => text.to_owned(),
+            // A placeholder at the end of a pattern also captures all the text after the name.
+            _ => {
+                let names = text
+                    .split_whitespace()
+                    .take_while(|word| word.ends_with(','))
+                    .count()
+                    + 1;
+                text.split_whitespace()
+                    .take(names)
+                    .map(|name| self.anonymize(name))
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            }
+        }
+    }
+
+    /// Keeps only the scheduler's own words, numbers and anonymized taints.
+    fn reasons(&self, text: &str) -> String {
+        let end = ["preemption:", "no new claims"]
+            .iter()
+            .filter_map(|words| text.find(words))
+            .min();
+        let word = |word: &str| {
+            let (trimmed, punctuation) = word.split_at(word.trim_end_matches([',', '.']).len());
+            let mut known = SCHEDULER_WORDS
+                .split(' ')
+                .chain(reason_phrases().flat_map(|phrase| phrase.split(' ')));
+            if trimmed.parse::<u16>().is_ok()
+                || known.any(|known| known.eq_ignore_ascii_case(trimmed))
+            {
+                word.to_owned()
+            } else if word.contains(['{', '}']) {
+                self.anonymize(word)
+            } else {
+                format!("…{punctuation}")
+            }
+        };
+        text[..end.unwrap_or(text.len())]
+            .split_whitespace()
+            .map(word)
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+}

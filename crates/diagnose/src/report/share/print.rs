@@ -1,0 +1,588 @@
+//! Prints facts as `kubectl get` rows and `kubectl describe` lines. Unknown fields get no column or
+//! line.
+
+use super::anonymize::Anonymizer;
+use crate::diagnostic::LocalizedDiagnostic;
+use tsunagu_kubectl::message::Message;
+use tsunagu_kubectl::observed::{
+    self, Kind, Meta, Object, Observation, ObservedState, Table, When, text,
+};
+use tsunagu_kubectl::print::{age, table};
+use tsunagu_model::time::Millis;
+
+/// The maximum number of objects per kind. Those that the diagnostic names come first.
+const MAX_OBJECTS: usize = 30;
+
+type Cell = (&'static str, Option<String>);
+
+/// A piece of output that can be dropped independently.
+pub(super) struct Item {
+    /// Whether the diagnostic names the object.
+    pub(super) needed: bool,
+    output: Output,
+}
+
+enum Output {
+    Row {
+        kind: Kind,
+        name: String,
+        header: Vec<&'static str>,
+        cells: Vec<String>,
+    },
+    Text(String),
+}
+
+/// Prints the items, merging rows with the same columns into one table. A trailing `prompt` shows
+/// that no event was cut off.
+pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> String {
+    let same_table = |a: &Item, b: &Item| match (&a.output, &b.output) {
+        (Output::Row { header: a, .. }, Output::Row { header: b, .. }) => a == b,
+        _ => false,
+    };
+    let mut listed = Vec::new();
+    let output = |items: &[Item]| match &items[0].output {
+        Output::Text(text) => text.clone(),
+        Output::Row { kind, header, .. } => {
+            let rows = items.iter().filter_map(|item| match &item.output {
+                Output::Row { name, cells, .. } => Some((name.as_str(), cells)),
+                Output::Text(_) => None,
+            });
+            let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
+            // A second complete list would replace the first.
+            let complete = observed.lists(*kind) && !listed.contains(kind);
+            listed.push(*kind);
+            let selection = if complete || *kind == Kind::Event {
+                "-A".into()
+            } else {
+                names.join(" ")
+            };
+            format!(
+                "$ kubectl get {} {selection}\n{}",
+                kind.short_name(),
+                table(header, rows, "  ")
+            )
+        }
+    };
+    let end = if prompt { "\n$\n" } else { "" };
+    items
+        .chunk_by(same_table)
+        .map(output)
+        .collect::<Vec<_>>()
+        .join("\n")
+        + end
+}
+
+/// Returns every item that may be relevant to a diagnostic.
+pub(super) fn items(
+    observed: &ObservedState,
+    diagnostic: &LocalizedDiagnostic,
+    names: &Anonymizer,
+) -> Vec<Item> {
+    if diagnostic.object == "etcd" {
+        return vec![Item {
+            needed: true,
+            output: Output::Text(etcd(&observed.etcd, names)),
+        }];
+    }
+    let objects = diagnostic
+        .because
+        .iter()
+        .flat_map(|reason| &reason.objects)
+        .chain([&diagnostic.object]);
+    let named: Vec<_> = objects
+        .filter_map(|object| object.split_once('/'))
+        .collect();
+    let mut related: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
+    for pod in related
+        .clone()
+        .into_iter()
+        .filter_map(|name| observed.pods.get(&diagnostic.namespace, name))
+    {
+        related.extend(
+            pod.claims
+                .iter()
+                .flatten()
+                .map(|claim| claim.value.as_str())
+                .chain(text(&pod.node)),
+        );
+    }
+    for claim in related
+        .clone()
+        .into_iter()
+        .filter_map(|name| observed.claims.get(&diagnostic.namespace, name))
+    {
+        related.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
+    }
+    for item in observed.attachments.iter() {
+        if text(&item.volume).is_some_and(|volume| related.contains(&volume)) {
+            related.push(&item.meta.name);
+        }
+    }
+    let mut out = Printer {
+        names,
+        named,
+        related,
+        items: Vec::new(),
+    };
+    out.each(&observed.pods, Printer::pod);
+    out.each(&observed.claims, Printer::claim);
+    out.each(&observed.volumes, Printer::volume);
+    out.each(&observed.nodes, Printer::node);
+    out.each(&observed.classes, Printer::class);
+    out.each(&observed.attachments, Printer::attachment);
+    for kind in observed
+        .listed
+        .iter()
+        .filter(|kind| !matches!(kind, Kind::Other | Kind::Event))
+    {
+        if !out.items.iter().any(
+            |item| matches!(item.output, Output::Row { kind: row_kind, .. } if row_kind == *kind),
+        ) {
+            out.text(format!(
+                "$ kubectl get {} -A\nNo resources found\n",
+                kind.short_name()
+            ));
+        }
+    }
+    out.items
+        .sort_by_key(|item| matches!(item.output, Output::Text(_)));
+    out.events(observed, diagnostic);
+    out.items
+}
+
+struct Printer<'s> {
+    names: &'s Anonymizer,
+    /// The kinds and names of the objects that the diagnostic names.
+    named: Vec<(&'s str, &'s str)>,
+    /// The names of those objects and of the objects that they refer to.
+    related: Vec<&'s str>,
+    items: Vec<Item>,
+}
+
+impl Printer<'_> {
+    fn each<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
+        let mut all: Vec<&T> = table
+            .iter()
+            .filter(|item| !item.meta().name.is_empty())
+            .collect();
+        all.sort_by_key(|item| !self.related.contains(&item.meta().name.as_str()));
+        all.into_iter()
+            .take(MAX_OBJECTS)
+            .for_each(|item| print(self, item));
+    }
+
+    fn name(&self, name: Option<&str>) -> Option<String> {
+        cell_text(name.map(|name| self.names.anonymize(name)).as_deref())
+    }
+
+    /// Formats values one per line, as `describe` prints labels.
+    fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
+        cell_text(Some(
+            &all.map(|item| self.names.anonymize(&item))
+                .collect::<Vec<_>>()
+                .join("\n    "),
+        ))
+    }
+
+    fn message(&self, message: &Message) -> Option<String> {
+        message.reformat(&|placeholder, text| self.names.placeholder_value(placeholder, text))
+    }
+
+    fn text(&mut self, text: String) {
+        self.items.push(Item {
+            needed: false,
+            output: Output::Text(text),
+        });
+    }
+
+    fn namespace(&self, namespace: &str) -> Option<String> {
+        (!namespace.is_empty()).then(|| self.names.anonymize(namespace))
+    }
+
+    /// Adds a table row. An object that appears only in events has no first cell, and gets no row.
+    fn row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
+        if cells[0].1.is_none() {
+            return;
+        }
+        let name = self.names.anonymize(&meta.name);
+        let first = [
+            ("NAMESPACE", self.namespace(&meta.namespace)),
+            ("NAME", Some(format!("{name}{suffix}"))),
+        ];
+        let all = first
+            .into_iter()
+            .chain(cells.iter().cloned())
+            .chain([("AGE", Some(ago(meta.creation_timestamp)))]);
+        let (header, cells) = all
+            .filter_map(|(column, cell)| Some((column, cell?)))
+            .unzip();
+        let needed = self.named.contains(&(kind.short_name(), &meta.name));
+        self.items.push(Item {
+            needed,
+            output: Output::Row {
+                kind,
+                name,
+                header,
+                cells,
+            },
+        });
+    }
+
+    fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
+        let name = self.names.anonymize(&meta.name);
+        let command = format!("$ kubectl describe {} {name}\n", kind.short_name());
+        let first = [
+            ("Name", Some(name)),
+            ("Namespace", self.namespace(&meta.namespace)),
+            (
+                "Status",
+                meta.deleted
+                    .as_ref()
+                    .map(|since| format!("Terminating (lasts {})", ago(since.value))),
+            ),
+            (
+                "Finalizers",
+                meta.finalizers
+                    .as_ref()
+                    .map(|all| format!("[{}]", self.names.anonymize(&all.value.join(" ")))),
+            ),
+        ];
+        let lines = first
+            .iter()
+            .chain(entries)
+            .filter_map(|(key, value)| Some(format!("{key}: {}\n", value.as_ref()?)));
+        self.text(command + &lines.collect::<String>());
+    }
+
+    fn pod(&mut self, pod: &observed::Pod) {
+        let ready = pod
+            .ready
+            .as_ref()
+            .map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
+        let node = self.name(text(&pod.node));
+        let cells = [
+            ("STATUS", cell_text(pod.status.display().as_deref())),
+            ("READY", Some(ready.into())),
+            ("NODE", node.clone()),
+        ];
+        self.row(Kind::Pod, &pod.meta, "", &cells);
+        let owner = pod.controller();
+        let claim = |claim: &observed::Fact<String>| {
+            format!("\n  ClaimName: {}", self.names.anonymize(&claim.value))
+        };
+        let selector = pod
+            .selector
+            .iter()
+            .map(|item| format!("{}={}", item.value.0, item.value.1));
+        let entries = [
+            ("Node", node),
+            (
+                "Controlled By",
+                owner.map(|(kind, name)| {
+                    format!("{}/{}", kind.short_name(), self.names.anonymize(name))
+                }),
+            ),
+            (
+                "Conditions",
+                pod.node_unreachable
+                    .as_ref()
+                    .map(|_| "\n  Ready False\n  ContainersReady True".into()),
+            ),
+            (
+                "Volumes",
+                pod.claims
+                    .as_ref()
+                    .map(|all| all.iter().map(claim).collect()),
+            ),
+            (
+                "Node-Selectors",
+                self.list(selector).filter(|_| !pod.selector.is_empty()),
+            ),
+            (
+                "Scheduling Gates",
+                pod.gates
+                    .as_ref()
+                    .map(|all| self.names.anonymize(&all.value.join(", "))),
+            ),
+        ];
+        self.describe(Kind::Pod, &pod.meta, &entries);
+    }
+
+    fn claim(&mut self, claim: &observed::Claim) {
+        let cells = [
+            ("STATUS", cell_text(claim.status.display().as_deref())),
+            ("VOLUME", self.name(text(&claim.volume))),
+            ("CAPACITY", cell_text(claim.capacity.display().as_deref())),
+            ("ACCESS MODES", cell_text(claim.modes.display().as_deref())),
+            ("STORAGECLASS", self.name(text(&claim.class))),
+            (
+                "VOLUMEMODE",
+                cell_text(claim.volume_mode.display().as_deref()),
+            ),
+        ];
+        self.row(Kind::Pvc, &claim.meta, "", &cells);
+        let entries = [
+            (
+                "Annotations",
+                self.name(text(&claim.selected_node))
+                    .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
+            ),
+            ("Access Modes", cell_text(claim.modes.display().as_deref())),
+            (
+                "Used By",
+                claim
+                    .used_by
+                    .as_ref()
+                    .and_then(|all| self.list(all.value.iter().cloned())),
+            ),
+        ];
+        self.describe(Kind::Pvc, &claim.meta, &entries);
+    }
+
+    fn volume(&mut self, volume: &observed::Volume) {
+        let (modes, reclaim) = (
+            cell_text(volume.modes.display().as_deref()),
+            cell_text(volume.reclaim.display().as_deref()),
+        );
+        let cells = [
+            ("STATUS", cell_text(volume.status.display().as_deref())),
+            ("CAPACITY", cell_text(volume.capacity.display().as_deref())),
+            ("ACCESS MODES", modes.clone()),
+            ("RECLAIM POLICY", reclaim.clone()),
+            ("CLAIM", self.name(text(&volume.claim))),
+            ("STORAGECLASS", self.name(text(&volume.class))),
+            (
+                "VOLUMEMODE",
+                cell_text(volume.volume_mode.display().as_deref()),
+            ),
+        ];
+        self.row(Kind::Pv, &volume.meta, "", &cells);
+        let term = |(index, (key, values)): (usize, &(String, Vec<String>))| {
+            let values: Vec<String> = values
+                .iter()
+                .map(|value| self.names.anonymize(value))
+                .collect();
+            format!(
+                "\n  Term {index}: {} in [{}]",
+                self.names.anonymize(key),
+                values.join(", ")
+            )
+        };
+        let terms = volume
+            .topology
+            .as_ref()
+            .map(|all| all.value.iter().enumerate().map(term).collect());
+        let entries = [
+            ("Access Modes", modes),
+            ("Reclaim Policy", reclaim),
+            ("Node Affinity", terms),
+        ];
+        self.describe(Kind::Pv, &volume.meta, &entries);
+    }
+
+    fn node(&mut self, node: &observed::Node) {
+        let roles = cell_text(Some("<unknown>"));
+        self.row(
+            Kind::Node,
+            &node.meta,
+            "",
+            &[
+                ("STATUS", cell_text(node.status.display().as_deref())),
+                ("ROLES", roles.clone()),
+            ],
+        );
+        let topology_labels = node
+            .labels
+            .iter()
+            .filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
+        let entries = [
+            ("Roles", roles),
+            (
+                "Labels",
+                self.list(topology_labels.map(|(key, value)| format!("{key}={value}"))),
+            ),
+            (
+                "Taints",
+                node.taints
+                    .as_ref()
+                    .and_then(|all| self.list(all.iter().map(|item| item.value.to_string()))),
+            ),
+        ];
+        self.describe(Kind::Node, &node.meta, &entries);
+    }
+
+    fn class(&mut self, class: &observed::StorageClass) {
+        let cells = [
+            ("PROVISIONER", self.name(text(&class.provisioner))),
+            (
+                "VOLUMEBINDINGMODE",
+                cell_text(class.binding.display().as_deref()),
+            ),
+            (
+                "ALLOWVOLUMEEXPANSION",
+                class.allow_expansion.map(|allowed| allowed.to_string()),
+            ),
+        ];
+        self.row(
+            Kind::StorageClass,
+            &class.meta,
+            if class.default == Some(true) {
+                " (default)"
+            } else {
+                ""
+            },
+            &cells,
+        );
+    }
+
+    fn attachment(&mut self, attachment: &observed::Attachment) {
+        let cells = [
+            ("ATTACHER", self.name(text(&attachment.driver))),
+            ("PV", self.name(text(&attachment.volume))),
+            ("NODE", self.name(text(&attachment.node))),
+            (
+                "ATTACHED",
+                attachment
+                    .attached
+                    .as_ref()
+                    .map(|attached| attached.value.to_string()),
+            ),
+        ];
+        self.row(Kind::VolumeAttachment, &attachment.meta, "", &cells);
+        let error = |_| format!("\n  Message: {}", Message::OMITTED);
+        let entries = [
+            ("Attacher", self.name(text(&attachment.driver))),
+            ("Attach Error", text(&attachment.attach_error).map(error)),
+            ("Detach Error", text(&attachment.detach_error).map(error)),
+        ];
+        self.describe(Kind::VolumeAttachment, &attachment.meta, &entries);
+    }
+
+    fn events(&mut self, observed: &ObservedState, diagnostic: &LocalizedDiagnostic) {
+        let is_cited = |event: &observed::Event| {
+            let mut all = diagnostic.because.iter().flat_map(|reason| &reason.lines);
+            all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
+        };
+        let mut events: Vec<_> = observed.events.iter().rev().collect();
+        events.sort_by_cached_key(|event| {
+            (
+                !is_cited(event),
+                !self.related.contains(&event.name.as_str()),
+            )
+        });
+        events.truncate(2 * MAX_OBJECTS);
+        events.sort_by_key(|event| event.lines);
+        for event in events {
+            let Some(message) = self.message(&event.message) else {
+                continue;
+            };
+            let reason = if event.reason.is_empty() {
+                "Unknown"
+            } else {
+                &event.reason
+            };
+            let cells = [
+                ("NAMESPACE", self.namespace(&event.namespace)),
+                ("LAST SEEN", Some(ago(event.last_seen))),
+                ("FIRST SEEN", Some(ago(event.first_seen))),
+                (
+                    "TYPE",
+                    Some(
+                        if reason.contains("Failed") {
+                            "Warning"
+                        } else {
+                            "Normal"
+                        }
+                        .into(),
+                    ),
+                ),
+                ("REASON", Some(reason.into())),
+                (
+                    "OBJECT",
+                    Some(format!(
+                        "{}/{}",
+                        event.kind.short_name(),
+                        self.names.anonymize(&event.name)
+                    )),
+                ),
+                ("MESSAGE", Some(message)),
+            ];
+            let (header, cells) = cells
+                .into_iter()
+                .filter_map(|(column, cell)| Some((column, cell?)))
+                .unzip();
+            let output = Output::Row {
+                kind: Kind::Event,
+                name: String::new(),
+                header,
+                cells,
+            };
+            self.items.push(Item {
+                needed: false,
+                output,
+            });
+        }
+    }
+}
+
+/// Prints the etcd members and endpoints. IDs, versions and sizes were not recorded, so they are
+/// placeholders.
+fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
+    let mut text = String::new();
+    if !etcd.members.is_empty() {
+        text += "$ etcdctl member list\n";
+    }
+    for (member, id) in etcd.members.iter().zip(1..) {
+        let (name, learner) = (names.anonymize(&member.name), member.learner);
+        text += &match member.started {
+            true => format!(
+                "{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"
+            ),
+            false => format!("{name}, unstarted, , https://{name}:2380, , {learner}\n"),
+        };
+    }
+    if !etcd.endpoints.is_empty() {
+        text += "\n$ etcdctl endpoint status\n";
+    }
+    for endpoint in etcd.endpoints.iter().filter(|endpoint| !endpoint.up) {
+        text += &format!(
+            "Failed to get the status of endpoint {} (no answer)\n",
+            names.anonymize(&endpoint.address)
+        );
+    }
+    for (endpoint, id) in etcd
+        .endpoints
+        .iter()
+        .filter(|endpoint| endpoint.up)
+        .zip(1..)
+    {
+        let (address, error) = (
+            names.anonymize(&endpoint.address),
+            if endpoint.leaderless {
+                "etcdserver: no leader"
+            } else {
+                ""
+            },
+        );
+        text += &match endpoint.healthy {
+            true => format!("{address} is healthy: successfully committed proposal\n"),
+            false => {
+                format!(
+                    "{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n",
+                    endpoint.is_leader, endpoint.learner
+                )
+            }
+        };
+    }
+    text.trim_start().to_owned()
+}
+
+/// Formats a cell, printing `<none>` if it is empty.
+fn cell_text(word: Option<&str>) -> Option<String> {
+    word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
+}
+
+fn ago(when: When) -> String {
+    when.min_age_secs
+        .map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
+}

@@ -1,0 +1,62 @@
+//! Builds suggested commands and checks that they are safe to paste into a shell.
+
+use tsunagu_kubectl::observed::ObservedState;
+
+/// The options of the commands that [`is_safe`] accepts.
+const OPTIONS: &[&str] = &[
+    "-n",
+    "-o",
+    "-w",
+    "-A",
+    "--previous",
+    "--all-containers",
+    "--cluster",
+];
+
+/// Whether a word needs no quoting and is not an option.
+pub(crate) fn is_plain(word: &str) -> bool {
+    !word.starts_with('-')
+        && word
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
+}
+
+/// Returns whether a command is safe to suggest. Its names come from untrusted input, so none may
+/// have a special meaning to a shell or be an option.
+pub(crate) fn is_safe(command: &str) -> bool {
+    command
+        .split(' ')
+        .all(|word| is_plain(word) || OPTIONS.contains(&word))
+}
+
+/// Returns ` -n shop` if the namespace is known. This includes `default`, which need not be the
+/// namespace of the current context.
+pub(crate) fn in_namespace(namespace: &str) -> String {
+    if namespace.is_empty() {
+        String::new()
+    } else {
+        format!(" -n {namespace}")
+    }
+}
+
+/// Returns the options that direct kubectl to the cluster that the input came from, such as
+/// ` --context prod`.
+pub(crate) fn cluster_options(input: &ObservedState) -> String {
+    let options = [
+        ("kubeconfig", &input.kubeconfig),
+        ("context", &input.context),
+    ];
+    options
+        .iter()
+        .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
+        .collect()
+}
+
+/// Quotes any text as a single shell word.
+pub(crate) fn quoted(word: &str) -> String {
+    if is_plain(word) {
+        word.into()
+    } else {
+        format!("'{}'", word.replace('\'', r"'\''"))
+    }
+}

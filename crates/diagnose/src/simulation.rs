@@ -1,0 +1,477 @@
+//! Simulates each [`Hypothesis`] forward. If all of them resolve the same way, that is the
+//! diagnosis. Otherwise it depends on the questions that distinguish them.
+
+pub(crate) mod coverage;
+pub(crate) mod data_loss;
+
+use crate::convert;
+use crate::evidence::{Evidence, Subject};
+use crate::hypothesis::{Hypothesis, Question, Symptom};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+use tsunagu_kubectl::observed::{Claim, Node, Pod, Volume, non_empty};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
+    VolumePhase, World,
+};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
+
+/// Long enough for every controller to reconcile once, but too short for any call to complete.
+const RECONCILE_TICK: Millis = Millis(300);
+
+/// Whether a problem resolves if no action is taken.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Resolution {
+    /// It will not recover without action.
+    Never,
+    /// It resolves on its own.
+    #[serde(rename = "itself")]
+    Automatic,
+    /// Nothing is blocked.
+    Healthy,
+    /// The input is not enough to tell.
+    #[default]
+    Unknown,
+}
+
+/// The result of simulating one hypothesis.
+pub(crate) struct Outcome {
+    pub(crate) hypothesis: Rc<Hypothesis>,
+    pub(crate) goal: Goal,
+    pub(crate) forecast: Rc<Forecast>,
+    pub(crate) resolution: Resolution,
+    /// The earliest and latest time to resolution in seconds, if it resolves on its own.
+    pub(crate) within: Option<[u64; 2]>,
+    /// The blockers, from the goal to the root cause.
+    pub(crate) chain: Vec<Blocker>,
+    /// The simulated state that `chain` refers to.
+    pub(crate) world: World,
+}
+
+impl Outcome {
+    /// Simulates a hypothesis. Returns `None` if it is inconsistent.
+    fn new(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
+        let snapshot = convert::snapshot(&hypothesis.cluster)?;
+        Outcome::simulate(hypothesis, snapshot, goal)
+    }
+
+    /// Simulates the same goal in the cluster as its manifests describe it. Returns `None` if there
+    /// are no manifests, or if they lead to a different resolution.
+    pub(crate) fn observed(&self, index: &convert::Index<'_>) -> Option<Outcome> {
+        let (hypothesis, snapshot) = self.hypothesis.observed(index)?;
+        Outcome::simulate(hypothesis, snapshot, self.goal)
+            .filter(|observed| observed.resolution == self.resolution)
+    }
+
+    fn simulate(
+        hypothesis: Hypothesis,
+        mut snapshot: cluster::observed::ClusterSnapshot,
+        goal: Goal,
+    ) -> Option<Outcome> {
+        snapshot.timings = hypothesis.timings.clone();
+        let mut forecast = Forecast::from_snapshot(&snapshot).ok()?;
+        for failure in &hypothesis.failures {
+            forecast = forecast.with_command(&Command::Stall(failure.operation))?;
+            if !failure.persistent {
+                forecast = forecast.with_command(&Command::Repair(failure.operation))?;
+            }
+        }
+        let (resolution, within) = match forecast.eta(goal) {
+            Eta::Never => (Resolution::Never, None),
+            Eta::Uncertain(from, to) => (
+                Resolution::Unknown,
+                Some([from.as_secs_ceil(), to.as_secs_ceil()]),
+            ),
+            Eta::Within(from, to) => (
+                Resolution::Automatic,
+                Some([
+                    from.as_secs_ceil().saturating_sub(hypothesis.head_start),
+                    to.as_secs_ceil(),
+                ]),
+            ),
+        };
+        let mut world = forecast.world().clone();
+        let mut chain = world.goal_blockers(goal);
+        // Some blockers appear only once the controllers have started, but `WaitForFirstConsumer`
+        // is over by then.
+        if chain
+            .first()
+            .is_none_or(|blocker| blocker.rule != Rule::WaitForFirstConsumer)
+        {
+            world.apply(&Command::Advance(RECONCILE_TICK)).ok()?;
+            chain = world.goal_blockers(goal);
+        }
+        // The PV controller's error remains until its next sync finds a matching PV.
+        chain.pop_if(|blocker| {
+            resolution == Resolution::Automatic
+                && matches!(
+                    blocker.rule,
+                    Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
+                )
+        });
+        // The current blocker is not yet the permanent one.
+        if resolution == Resolution::Never
+            && !chain
+                .last()
+                .is_some_and(|blocker| blocker.resolution.is_never())
+        {
+            let mut later = world.clone();
+            later.apply(&Command::Settle(HORIZON)).ok()?;
+            let later_chain = later.goal_blockers(goal);
+            if !later_chain.is_empty() {
+                (world, chain) = (later, later_chain);
+            }
+        }
+        Some(Outcome {
+            hypothesis: hypothesis.into(),
+            goal,
+            forecast: forecast.into(),
+            resolution,
+            within,
+            chain,
+            world,
+        })
+    }
+
+    /// Returns the outcome for a goal in a later state of this simulation.
+    pub(crate) fn with_state(&self, world: World, goal: Goal) -> Outcome {
+        let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
+        let mut chain = world.goal_blockers(goal);
+        // The pod itself may run while its workload lacks replicas.
+        if let (Goal::Pod(id), []) = (goal, &chain[..])
+            && let Some(owner) = world.pod(id).and_then(|pod| pod.owner)
+        {
+            chain = world.workload_blockers(owner.workload);
+        }
+        Outcome {
+            hypothesis,
+            forecast,
+            goal,
+            chain,
+            world,
+            ..*self
+        }
+    }
+
+    /// Returns the name of a pod for use in messages.
+    pub(crate) fn pod_name(&self, id: cluster::PodId) -> &str {
+        self.hypothesis
+            .cluster
+            .pods
+            .iter()
+            .nth(id.index())
+            .map_or(placeholder::NEXT_POD, Pod::name)
+    }
+
+    /// Returns the objects of a blocker, with its other pod in place of the pod.
+    pub(crate) fn other_objects(&self, blocker: &Blocker) -> Objects {
+        self.objects(&ObjectRefs {
+            pod: blocker.refs.other_pod,
+            ..blocker.refs.clone()
+        })
+    }
+
+    /// Returns whether a blocker is a failure that was only hypothesized, with no evidence in the
+    /// input.
+    pub(crate) fn is_unobserved(&self, blocker: &Blocker) -> bool {
+        let failure = blocker
+            .refs
+            .operation
+            .and_then(|operation| self.hypothesis.failure(operation));
+        failure.is_some_and(|failure| matches!(failure.symptom, Symptom::Unobserved))
+    }
+
+    /// Returns the blocker that the user can act on. This is the last one, ignoring secondary
+    /// blockers: a rollout that keeps a pod, or the nodes that a volume rules out when the others
+    /// are at their volume limit.
+    pub(crate) fn root_blocker(&self) -> Option<&Blocker> {
+        let mut blockers = self
+            .chain
+            .iter()
+            .rev()
+            .filter(|blocker| blocker.rule != Rule::RolloutWaiting);
+        blockers
+            .clone()
+            .find(|blocker| blocker.rule == Rule::MaxVolumeCount)
+            .or_else(|| blockers.next())
+    }
+
+    /// Returns the PV that the blocker's PVC names, or else the closest match, and the rule that
+    /// prevents binding.
+    pub(crate) fn volume_mismatch(&self, blocker: &Blocker) -> Option<(VolumeId, &Volume, Rule)> {
+        // Ignore PVs that were provisioned during the simulation.
+        let lookup = |name, rule| {
+            let id = self.world.volume_named(name)?;
+            Some((
+                id,
+                self.hypothesis.cluster.volumes.iter().nth(id.index())?,
+                rule,
+            ))
+        };
+        let unbound = |id: &ClaimId| {
+            blocker.rule == Rule::NoVolumeToBind
+                && self.world.claim(*id).is_some_and(|claim| !claim.bound)
+        };
+        let id = blocker
+            .refs
+            .claim
+            .or_else(|| self.claims(blocker).find(unbound))?;
+        let claim = self
+            .world
+            .claim(id)
+            .filter(|claim| !claim.bound && blocker.rule != Rule::Stalled)?;
+        if let Some(name) = &claim.spec.volume_name {
+            return lookup(name, blocker.rule);
+        }
+        // The scheduler also rejects an available PV because of its node affinity, which the PV
+        // controller does not check.
+        let released = |volume: &cluster::Volume| {
+            blocker.rule == Rule::NoVolumeToBind
+                && volume.phase == VolumePhase::Released
+                && volume.spec.class == claim.spec.class
+        };
+        let static_provisioning = matches!(
+            blocker.rule,
+            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
+        );
+        let others = self.world.mismatched_volumes(id).filter(|(volume, _)| {
+            released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
+        });
+        // A PV of another StorageClass may be meant for someone else. The later the failed check,
+        // the closer the match.
+        let (volume, rule) = others
+            .filter(|(volume, _)| volume.spec.class == claim.spec.class)
+            .max_by_key(|(_, rule)| *rule)?;
+        lookup(&volume.spec.name, rule)
+    }
+
+    /// Returns the referenced objects as they appear in the input. Objects created during the
+    /// simulation have no name.
+    pub(crate) fn objects(&self, refs: &ObjectRefs) -> Objects {
+        let cluster = &self.hypothesis.cluster;
+        let pod = refs.pod.map(|id| cluster.pods.iter().nth(id.index()));
+        let mut objects = Objects {
+            pod: pod.flatten().cloned().unwrap_or_default(),
+            claim: refs
+                .claim
+                .and_then(|id| cluster.claims.iter().nth(id.index()))
+                .cloned()
+                .unwrap_or_default(),
+            volume: refs
+                .volume
+                .and_then(|id| cluster.volumes.iter().nth(id.index()))
+                .cloned()
+                .unwrap_or_default(),
+            node: refs.node.map(|id| self.node(id)).unwrap_or_default(),
+        };
+        objects.pod.meta.name =
+            placeholder::name_or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
+        objects.volume.meta.name =
+            placeholder::name_or(&objects.volume.meta.name, placeholder::VOLUME).into();
+        objects
+    }
+
+    /// Returns a node of the input. For a deleted node, only the name remains, in a pod or a
+    /// VolumeAttachment.
+    pub(crate) fn node(&self, id: NodeId) -> Node {
+        let cluster = &self.hypothesis.cluster;
+        cluster
+            .nodes
+            .iter()
+            .nth(id.index())
+            .cloned()
+            .unwrap_or_else(|| {
+                let mut names = cluster.pods.iter().filter_map(Pod::node_name).chain(
+                    cluster
+                        .attachments
+                        .iter()
+                        .filter_map(|attachment| non_empty(&attachment.node)),
+                );
+                let name = names.find(|name| {
+                    convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id)
+                });
+                let mut node = Node::default();
+                node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
+                node
+            })
+    }
+
+    /// Returns the blocker's node if it is NotReady, out of service or deleted.
+    pub(crate) fn unavailable_node(&self, blocker: &Blocker) -> Option<NodeId> {
+        blocker.refs.node.filter(|id| {
+            blocker.rule != Rule::Stalled
+                && self
+                    .world
+                    .node(*id)
+                    .is_some_and(|node| !node.ready() || node.out_of_service.is_some())
+        })
+    }
+
+    /// Returns the PVs of the blocker's pod.
+    pub(crate) fn volumes(&self, blocker: &Blocker) -> Vec<&cluster::Volume> {
+        self.claims(blocker)
+            .filter_map(|id| self.world.volume(self.world.claim(id)?.volume?))
+            .collect()
+    }
+
+    /// Returns the PVCs of the blocker's pod.
+    pub(crate) fn claims(&self, blocker: &Blocker) -> impl Iterator<Item = ClaimId> {
+        let pod = blocker
+            .refs
+            .pod
+            .and_then(|id| self.world.pod(id))
+            .into_iter();
+        pod.flat_map(|pod| {
+            pod.spec
+                .claims
+                .iter()
+                .filter_map(|name| self.world.claim_named(&pod.spec.namespace, name))
+        })
+    }
+
+    /// Returns the nodes from which all PVs of the blocker's pod are accessible.
+    pub(crate) fn accessible_nodes(&self, blocker: &Blocker) -> Vec<NodeId> {
+        let volumes = self.volumes(blocker);
+        let accessible = self.world.nodes().filter(|(_, node)| {
+            node.removed_at.is_none()
+                && volumes
+                    .iter()
+                    .all(|volume| volume.spec.is_accessible_from(&node.labels))
+        });
+        accessible.map(|(id, _)| id).collect()
+    }
+}
+
+/// The objects of a blocker. Kinds that it does not refer to have default values.
+pub(crate) struct Objects {
+    pub(crate) pod: Pod,
+    pub(crate) claim: Claim,
+    pub(crate) volume: Volume,
+    pub(crate) node: Node,
+}
+
+/// The results of simulating all hypotheses about one object.
+pub(crate) struct Diagnosis {
+    /// The outcomes, most likely first. Empty if any hypothesis could not be simulated, because the
+    /// rest might agree by chance.
+    pub(crate) outcomes: Vec<Outcome>,
+}
+
+impl Diagnosis {
+    pub(crate) fn new(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnosis {
+        let all = Hypothesis::enumerate(evidence, subject).into_iter();
+        Diagnosis {
+            outcomes: all
+                .map(|(hypothesis, goal)| Outcome::new(hypothesis, goal))
+                .collect::<Option<_>>()
+                .unwrap_or_default(),
+        }
+    }
+
+    pub(crate) fn resolution(&self) -> Resolution {
+        consensus(&self.outcomes).0
+    }
+
+    /// Returns the outcomes that assume this answer to a question.
+    pub(crate) fn assuming(
+        &self,
+        question: &Question,
+        answer: bool,
+    ) -> impl Iterator<Item = &Outcome> + Clone {
+        self.outcomes
+            .iter()
+            .filter(move |outcome| outcome.hypothesis.answer_to(question) == Some(answer))
+    }
+
+    /// Returns the questions whose answer affects `property`. Those that affect the most likely
+    /// outcome come first.
+    pub(crate) fn deciding_questions<T: PartialEq>(
+        &self,
+        property: impl Fn(&Outcome) -> T,
+    ) -> Vec<&Question> {
+        let mut questions: Vec<&Question> = Vec::new();
+        for (question, _) in self
+            .outcomes
+            .iter()
+            .flat_map(|outcome| &outcome.hypothesis.assumed)
+        {
+            if !questions.contains(&question) {
+                questions.push(question);
+            }
+        }
+        let most_likely =
+            |question: &Question, answer| self.assuming(question, answer).next().map(&property);
+        let decides_most_likely =
+            |question: &Question| most_likely(question, true) != most_likely(question, false);
+        questions.sort_by_key(|question| !decides_most_likely(question));
+        questions.retain(|question| {
+            let [yes, no] = [true, false].map(|answer| {
+                self.assuming(question, answer)
+                    .map(&property)
+                    .collect::<Vec<_>>()
+            });
+            decides_most_likely(question)
+                || yes.iter().any(|outcome| !no.contains(outcome))
+                || no.iter().any(|outcome| !yes.contains(outcome))
+        });
+        questions
+    }
+
+    /// Returns the prefix of the causal chain that all outcomes share.
+    pub(crate) fn common_prefix(&self) -> &[Blocker] {
+        let Some(first) = self
+            .outcomes
+            .first()
+            .filter(|first| first.hypothesis.unexplored.is_none())
+        else {
+            return &[];
+        };
+        let shared = |(index, blocker): &(usize, &Blocker)| {
+            self.outcomes.iter().all(|other| {
+                other.chain.get(*index).is_some_and(|candidate| {
+                    (
+                        candidate.rule,
+                        candidate.refs.operation,
+                        other.unavailable_node(candidate).is_some(),
+                    ) == (
+                        blocker.rule,
+                        blocker.refs.operation,
+                        first.unavailable_node(blocker).is_some(),
+                    )
+                })
+            })
+        };
+        &first.chain[..first.chain.iter().enumerate().take_while(shared).count()]
+    }
+}
+
+/// Returns the resolution that the outcomes share, or `Unknown` if they differ, and the time range
+/// in seconds of those that resolve on their own.
+pub(crate) fn consensus<'o>(
+    outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
+) -> (Resolution, Option<[u64; 2]>) {
+    let resolution = outcomes.clone().into_iter().map(|outcome| {
+        if outcome.hypothesis.unexplored.is_some() {
+            Resolution::Unknown
+        } else {
+            outcome.resolution
+        }
+    });
+    let within = outcomes.into_iter().filter_map(|outcome| outcome.within);
+    (
+        resolution
+            .reduce(|merged, outcome| {
+                if merged == outcome {
+                    merged
+                } else {
+                    Resolution::Unknown
+                }
+            })
+            .unwrap_or_default(),
+        within.reduce(|merged, outcome| [merged[0].min(outcome[0]), merged[1].max(outcome[1])]),
+    )
+}

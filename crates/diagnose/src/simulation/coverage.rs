@@ -1,0 +1,600 @@
+//! Finds what the simulation does not cover when a pod is replaced or created.
+//!
+//! The allowlist in `tsunagu_kubectl` finds unknown fields in one manifest. This module follows a
+//! pod to the objects that it depends on, and adds the gaps that only show in combination.
+
+use crate::convert::{Index, is_accessible, workload_key};
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Node, Observation, PER_POD_LABELS, Pod, StorageClass, Volume,
+    non_empty, text,
+};
+use tsunagu_model::cluster::{Requirement, TaintEffect};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
+
+/// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Gap {
+    /// The input has no complete list of this kind.
+    MissingKind(Kind),
+    /// The input refers to this object but does not contain it.
+    MissingObject(String),
+    /// The input covers only these namespaces.
+    LimitedScope(String),
+    /// A List is truncated.
+    Truncated,
+    /// The pods come from `kubectl get` tables or `kubectl describe` output.
+    NoManifests,
+    /// The state of this object contradicts the rest of the input.
+    Inconsistent(String),
+    Field {
+        object: String,
+        path: String,
+    },
+    CustomController {
+        pod: String,
+        owner: String,
+    },
+    /// The workload `object` is owned by a custom resource, whose operator may revert a change.
+    Operator {
+        object: String,
+        owner: String,
+    },
+    /// This pod is about to be scheduled, and competes for the same nodes.
+    Pending(String),
+    OutdatedStatus(String),
+    /// This object is already failing, for a reason outside the simulation.
+    Unhealthy(String),
+    LimitRange {
+        range: String,
+        pod: String,
+    },
+    MissingDriver {
+        node: String,
+        driver: String,
+    },
+    Provisioning {
+        class: String,
+    },
+    Preemption,
+    /// The result depends on which feasible node the scheduler picks.
+    Scoring,
+    ControlPlane {
+        node: String,
+    },
+    ProportionalScaling(String),
+    /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action
+    /// frees.
+    QuotaContender(String),
+    QuotaResync {
+        pod: String,
+    },
+}
+
+impl Gap {
+    pub(crate) fn field(kind: Kind, name: &str, path: &str) -> Gap {
+        Gap::Field {
+            object: kind.object(name),
+            path: path.into(),
+        }
+    }
+
+    pub(crate) fn fields(kind: Kind, name: &str, paths: &[String]) -> impl Iterator<Item = Gap> {
+        paths.iter().map(move |path| Gap::field(kind, name, path))
+    }
+
+    /// Whether a more complete input would close it.
+    pub(crate) fn is_omission(&self) -> bool {
+        matches!(
+            self,
+            Gap::MissingKind(_)
+                | Gap::MissingObject(_)
+                | Gap::LimitedScope(_)
+                | Gap::Truncated
+                | Gap::NoManifests
+        )
+    }
+
+    pub(crate) fn sentence(&self) -> Text {
+        match self {
+            Gap::MissingKind(kind) => {
+                let kind = kind.short_name();
+                localized!(
+                    "入力に {kind} の完全な一覧がありません。",
+                    "The input has no complete list of {kind} objects."
+                )
+            }
+            Gap::MissingObject(object) => {
+                localized!(
+                    "{object} が入力にありません。",
+                    "{object} is missing from the input."
+                )
+            }
+            Gap::LimitedScope(name) => localized!(
+                "入力には Namespace {name} しか含まれていません。ほかの Namespace の Pod も同じノードを使うため、-A を付けて取得してください。",
+                "The input covers only namespace {name}. Pods in other namespaces share the same nodes, so run kubectl get with -A."
+            ),
+            Gap::Truncated => localized!(
+                "入力の YAML または JSON が途中で切れているか、不正な形式です。",
+                "A YAML or JSON document in the input is truncated or malformed."
+            ),
+            Gap::NoManifests => localized!(
+                "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
+                "The pod spec is not in tables or kubectl describe output; use kubectl get -o yaml."
+            ),
+            Gap::Inconsistent(object) => localized!(
+                "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",
+                "The state of {object} cannot be simulated. Run tsunagu why first."
+            ),
+            Gap::Field { object, path } => localized!(
+                "{object}: {path} はシミュレーションの対象外です。",
+                "{object}: {path} is not simulated."
+            ),
+            Gap::CustomController { pod, owner } => localized!(
+                "pod/{pod}: metadata.ownerReferences のコントローラー {owner} はシミュレーションの対象外です。",
+                "pod/{pod} is controlled by {owner} (metadata.ownerReferences), and that kind of controller is not simulated."
+            ),
+            Gap::Operator { object, owner } => localized!(
+                "{object} は {owner} (metadata.ownerReferences) に管理されています。そのオペレーターが変更を元に戻す可能性があります。",
+                "{object} is managed by {owner} (metadata.ownerReferences), whose operator may revert the change."
+            ),
+            Gap::Pending(pod) => localized!(
+                "pod/{pod} はまもなくスケジュールされ、新しい Pod に必要な空きを使う可能性があります。",
+                "pod/{pod} is about to be scheduled and may use the capacity that a new pod needs."
+            ),
+            Gap::OutdatedStatus(object) => localized!(
+                "{object} の status がないか、最新ではありません。",
+                "The status of {object} is missing or out of date."
+            ),
+            Gap::Unhealthy(object) => localized!(
+                "{object} は現在正常ではなく、回復するかどうかは予測できません。tsunagu why で確認してください。",
+                "{object} is currently unhealthy, and the simulation cannot predict whether it will recover. Run tsunagu why for details."
+            ),
+            Gap::LimitRange { range, pod } => localized!(
+                "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",
+                "{pod} does not satisfy spec.limits of limitrange/{range}, so the new pod will probably be rejected."
+            ),
+            Gap::MissingDriver { node, driver } => localized!(
+                "csinode/{node}: spec.drivers に {driver} がありません。ここにスケジュールされた Pod は起動しません。",
+                "csinode/{node} does not list {driver} in spec.drivers. A pod that is scheduled on that node will not start."
+            ),
+            Gap::Provisioning { class } => localized!(
+                "storageclass/{class}: 新しいボリュームをプロビジョニングできるという根拠が入力にありません。",
+                "Nothing in the input shows that storageclass/{class} can provision the new volume."
+            ),
+            Gap::Preemption => localized!(
+                "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
+                "A new pod may preempt lower-priority pods (spec.priority), and the simulation cannot predict which ones."
+            ),
+            Gap::Scoring => localized!(
+                "最も可能性の高い配置では成功しますが、スケジューラーが別のノードや順序を選ぶと失敗します。",
+                "This succeeds with the most likely placement, but fails if the scheduler chooses different nodes or schedules the pods in a different order."
+            ),
+            Gap::ControlPlane { node } => localized!(
+                "node/{node} はコントロールプレーンノードです。etcd と API サーバーへの影響はシミュレーションの対象外です。",
+                "node/{node} is a control plane node. The effect on etcd and the API server is not simulated."
+            ),
+            Gap::ProportionalScaling(object) => localized!(
+                "{object} はロールアウト中です。比例スケーリングはシミュレーションの対象外です。",
+                "{object} is in the middle of a rollout. Proportional scaling is not simulated."
+            ),
+            Gap::QuotaContender(object) => localized!(
+                "{object} は ResourceQuota の空きを待っており、新しい Pod より先にそれを使う可能性があります。",
+                "{object} is waiting for ResourceQuota to become available, and may use that quota before a replacement pod can."
+            ),
+            Gap::QuotaResync { pod } => localized!(
+                "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",
+                "{pod} is Terminating but counts against the ResourceQuota until the next quota resync, which is not simulated."
+            ),
+        }
+    }
+}
+
+/// Collects the gaps around some pods.
+pub(crate) struct Coverage<'a, 's> {
+    index: &'a Index<'s>,
+    pub(crate) gaps: Vec<Gap>,
+    /// How many generic ephemeral volumes are created at the same time, at worst on one node.
+    pub(crate) new_ephemeral_volumes: usize,
+}
+
+impl<'a, 's> Coverage<'a, 's> {
+    pub(crate) fn new(index: &'a Index<'s>) -> Coverage<'a, 's> {
+        Coverage {
+            index,
+            gaps: Vec::new(),
+            new_ephemeral_volumes: 0,
+        }
+    }
+
+    /// Checks the deletion of a pod and the creation of its replacement.
+    pub(crate) fn check_replacement(&mut self, pod: &'s Pod) {
+        self.check_finalizers(pod);
+        let Some((kind, name)) = pod.controller() else {
+            return;
+        };
+        let new = self.index.replacement(pod);
+        match self.index.observed.controller_of(pod) {
+            Some(owner) => self
+                .gaps
+                .extend(Gap::fields(kind, name, &owner.meta.unmodeled)),
+            None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
+            None => self.gaps.push(Gap::CustomController {
+                pod: pod.name().into(),
+                owner: name.into(),
+            }),
+        }
+        if let Some(key) = workload_key(pod).filter(|key| self.index.is_rolling_out(*key)) {
+            match self.index.observed.manifest(key.0, key.1, key.2) {
+                Some(deployment) => {
+                    self.gaps
+                        .extend(Gap::fields(key.0, key.2, &deployment.meta.unmodeled))
+                }
+                None => self.missing(key.0, key.2),
+            }
+            self.index
+                .latest_pod(key)
+                .iter()
+                .for_each(|latest| self.check_new_pod(latest));
+        }
+        self.check_host_path(&new, pod.node_name());
+        self.check_new_pod(&new);
+    }
+
+    /// Checks the `hostPath` volumes of a pod. Only `proven_node`, where its predecessor runs, is
+    /// known to have them.
+    pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
+        if pod.constraints.depends_on_host_path
+            && self
+                .feasible_nodes(pod)
+                .any(|node| proven_node != Some(&node.meta.name))
+        {
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
+        }
+    }
+
+    pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
+        if pod
+            .meta
+            .foreign_finalizers()
+            .is_some_and(|all| all != "batch.kubernetes.io/job-tracking")
+        {
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "metadata.finalizers"));
+        }
+    }
+
+    /// Checks the admission, scheduling and volumes of a pod that is about to be created.
+    pub(crate) fn check_new_pod(&mut self, pod: &Pod) {
+        self.gaps.extend(Gap::fields(
+            Kind::Pod,
+            pod.name(),
+            &pod.constraints.unmodeled,
+        ));
+        if pod.node_name().is_some() && pod.controller().is_none() {
+            // It bypasses the scheduler, and the kubelet's own admission is not simulated.
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
+        }
+        self.check_admission(pod);
+        self.check_nodes(pod);
+        for claim in self.claims(pod) {
+            match self.index.volume_of(claim) {
+                Some(volume) => self.check_volume(volume),
+                None => self.check_provisioning(claim, pod),
+            }
+        }
+        pod.ephemeral_templates
+            .iter()
+            .for_each(|template| self.check_ephemeral(template, pod));
+    }
+
+    fn missing(&mut self, kind: Kind, name: &str) {
+        let listed = self.index.observed.lists(kind);
+        self.gaps.push(if listed {
+            Gap::MissingObject(kind.object(name))
+        } else {
+            Gap::MissingKind(kind)
+        });
+    }
+
+    /// Checks that the input has the PV of a bound PVC.
+    pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
+        let name = non_empty(&claim.volume).filter(|_| {
+            !matches!(
+                claim.status.value(),
+                Some(ClaimStatus::Pending | ClaimStatus::Lost)
+            )
+        });
+        if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
+            self.missing(Kind::Pv, name);
+        }
+    }
+
+    /// Checks that the input has the PVCs and VolumeAttachments that an existing pod uses.
+    pub(crate) fn check_storage_is_complete(&mut self, pod: &Pod) {
+        let observed = self.index.observed;
+        for name in pod.claim_names() {
+            // Without a list, a PVC may only have been inferred from its PV.
+            let Some(claim) = observed
+                .claims
+                .get(&pod.meta.namespace, name)
+                .filter(|_| observed.lists(Kind::Pvc))
+            else {
+                if pod.phase_running || pod.node_name().is_some() && !observed.lists(Kind::Pvc) {
+                    self.missing(Kind::Pvc, name);
+                }
+                continue;
+            };
+            let Some(volume) = self.index.volume_of(claim) else {
+                continue;
+            };
+            let attaches = |driver| {
+                observed
+                    .drivers
+                    .get("", driver)
+                    .is_none_or(|driver| driver.attach_required != Some(false))
+            };
+            if pod.is_ready()
+                && text(&volume.driver).is_some_and(attaches)
+                && self.index.attachments(&volume.meta.name).is_empty()
+            {
+                self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
+                self.gaps.extend(
+                    (!observed.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)),
+                );
+            }
+        }
+    }
+
+    fn claims(&self, pod: &Pod) -> Vec<&'s Claim> {
+        pod.claim_names()
+            .filter_map(|name| self.index.observed.claims.get(&pod.meta.namespace, name))
+            .collect()
+    }
+
+    /// The schedulable nodes that a pod's own constraints and its volumes allow.
+    fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
+        let volumes = Vec::from_iter(
+            self.claims(pod)
+                .into_iter()
+                .filter_map(|claim| self.index.volume_of(claim)),
+        );
+        self.index.observed.nodes.iter().filter(move |node| {
+            node.is_schedulable()
+                && pod.allows(node)
+                && volumes.iter().all(|volume| is_accessible(volume, node))
+        })
+    }
+
+    fn check_admission(&mut self, pod: &Pod) {
+        let observed = self.index.observed;
+        for quota in observed.quotas.in_namespace(&pod.meta.namespace) {
+            self.gaps.extend(Gap::fields(
+                Kind::ResourceQuota,
+                &quota.meta.name,
+                &quota.meta.unmodeled,
+            ));
+            // Without the defaults that its predecessor got, the quota would reject the pod.
+            let limits_compute = quota
+                .hard
+                .iter()
+                .any(|(name, _)| name.ends_with(".cpu") || name.ends_with(".memory"));
+            if limits_compute
+                && pod.constraints.has_limit_range_defaults
+                && !observed.lists(Kind::LimitRange)
+            {
+                self.gaps.push(Gap::MissingKind(Kind::LimitRange));
+            }
+            if quota.status_outdated() {
+                self.gaps.push(Gap::OutdatedStatus(
+                    Kind::ResourceQuota.object(&quota.meta.name),
+                ));
+            }
+        }
+        for range in observed.limit_ranges.in_namespace(&pod.meta.namespace) {
+            self.gaps.extend(Gap::fields(
+                Kind::LimitRange,
+                &range.meta.name,
+                &range.meta.unmodeled,
+            ));
+            if !range.admits_pod(&pod.constraints.resources) {
+                self.gaps.push(Gap::LimitRange {
+                    range: range.meta.name.clone(),
+                    pod: pod.name().into(),
+                });
+            }
+        }
+    }
+
+    fn check_nodes(&mut self, pod: &Pod) {
+        let (index, scheduling) = (self.index, &pod.constraints.scheduling);
+        let drivers = Vec::from_iter(index.drivers_of(pod));
+        if !drivers.is_empty() && !index.observed.lists(Kind::CsiNode) {
+            self.gaps.push(Gap::MissingKind(Kind::CsiNode));
+        }
+        for node in self.feasible_nodes(pod) {
+            let name = &node.meta.name;
+            for driver in drivers.iter().filter(|driver| node.lacks_driver(driver)) {
+                self.gaps.push(Gap::MissingDriver {
+                    node: name.clone(),
+                    driver: (*driver).into(),
+                });
+            }
+            if node.allocatable.is_none() {
+                self.gaps.push(Gap::OutdatedStatus(Kind::Node.object(name)));
+            }
+            let mut evicting = node
+                .custom_taints()
+                .filter(|taint| taint.effect == TaintEffect::NoExecute);
+            if evicting.any(|taint| {
+                scheduling
+                    .toleration(&taint.key, &taint.value, taint.effect)
+                    .is_some_and(|item| item.seconds.is_some())
+            }) {
+                self.gaps.push(Gap::field(
+                    Kind::Pod,
+                    pod.name(),
+                    "spec.tolerations.tolerationSeconds",
+                ));
+            }
+        }
+        // Anti-affinity is symmetric, so the unmodeled terms of other pods apply too.
+        for other in index
+            .observed
+            .pods
+            .iter()
+            .filter(|other| !other.constraints.unmodeled.is_empty())
+        {
+            let mut selectors = other
+                .constraints
+                .scheduling
+                .pod_anti_affinity
+                .iter()
+                .filter_map(|term| term.pods.labels.as_ref());
+            let may_hold = |item: &Requirement| {
+                item.matches(&scheduling.labels) || PER_POD_LABELS.contains(&&*item.key)
+            };
+            if selectors.any(|selector| selector.iter().all(may_hold)) {
+                let paths = other
+                    .constraints
+                    .unmodeled
+                    .iter()
+                    .filter(|path| path.contains("podAntiAffinity"));
+                self.gaps
+                    .extend(paths.map(|path| Gap::field(Kind::Pod, other.name(), path)));
+            }
+        }
+    }
+
+    fn check_volume(&mut self, volume: &Volume) {
+        let (name, attachments) = (&volume.meta.name, self.index.attachments(&volume.meta.name));
+        // With node affinity, a hostPath PV behaves like a local one.
+        let local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
+        if attachments.is_empty() && !local {
+            self.gaps
+                .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodeled));
+        }
+        if attachments.iter().any(|attachment| {
+            attachment.attach_error.is_some() || attachment.detach_error.is_some()
+        }) {
+            self.gaps.push(Gap::Unhealthy(Kind::Pv.object(name)));
+        }
+    }
+
+    fn class_of(&self, claim: &Claim) -> Option<&'s StorageClass> {
+        let observed = self.index.observed;
+        non_empty(&claim.class).map_or(
+            observed.default_class().filter(|_| !claim.classless),
+            |name| observed.classes.get("", name),
+        )
+    }
+
+    /// Looks for evidence that the real driver can provision the PVC. The simulated driver
+    /// provisions anything anywhere.
+    pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
+        let observed = self.index.observed;
+        self.gaps
+            .extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodeled));
+        for range in observed
+            .limit_ranges
+            .in_namespace(&pod.meta.namespace)
+            .filter(|range| range.restricts_claims())
+        {
+            self.gaps.push(Gap::field(
+                Kind::LimitRange,
+                &range.meta.name,
+                "spec.limits (PersistentVolumeClaim)",
+            ));
+        }
+        let Some(class) = self.class_of(claim).filter(|class| !class.is_static()) else {
+            return;
+        };
+        let (name, driver) = (
+            &class.meta.name,
+            text(&class.provisioner).unwrap_or_default(),
+        );
+        self.gaps
+            .extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodeled));
+        if let Some(object) = observed.drivers.get("", driver) {
+            self.gaps
+                .extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodeled));
+        }
+        let precedents = || {
+            observed
+                .volumes
+                .iter()
+                .filter(|volume| text(&volume.class) == Some(name))
+        };
+        let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
+        let is_csi = observed.nodes.iter().any(registered);
+        let proven = precedents().any(|volume| volume.modes.value() == claim.modes.value())
+            || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
+        // An existing PVC that was already handed to the provisioner is evidence to the contrary.
+        if !proven || claim.provisioner.is_some() {
+            self.gaps.push(Gap::Provisioning {
+                class: name.clone(),
+            });
+        }
+        for node in self
+            .feasible_nodes(pod)
+            .filter(|node| is_csi && node.lacks_driver(driver))
+        {
+            self.gaps.push(Gap::MissingDriver {
+                node: node.meta.name.clone(),
+                driver: driver.into(),
+            });
+        }
+        // With Immediate binding the provisioner picks a zone without knowing the pod.
+        let zonal = precedents().all(|volume| volume.affinity.is_some());
+        let fits = |node: &Node| {
+            node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod)
+        };
+        let restricted = || {
+            pod.constraints.scheduling.depends_on_other_pods() || !observed.nodes.iter().all(fits)
+        };
+        if class.binding.is(VolumeBindingMode::Immediate) && zonal && restricted() {
+            self.gaps.push(Gap::field(
+                Kind::StorageClass,
+                name,
+                "volumeBindingMode: Immediate",
+            ));
+        }
+    }
+
+    /// Checks that nothing restricts the PVC of a generic ephemeral volume, because that PVC is not
+    /// simulated.
+    fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
+        let mut quotas = self
+            .index
+            .observed
+            .quotas
+            .in_namespace(&pod.meta.namespace)
+            .flat_map(|quota| quota.hard.iter());
+        let limited = quotas.any(|(name, _)| {
+            name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage")
+        });
+        let class = self.class_of(template);
+        let driver = class
+            .and_then(|class| text(&class.provisioner))
+            .unwrap_or_default();
+        let needed = pod
+            .ephemeral_templates
+            .len()
+            .max(self.new_ephemeral_volumes) as u32;
+        let lacks_slots = |node: &Node| {
+            let attached = self.index.attached(&node.meta.name, driver);
+            node.attach_limit(driver)
+                .is_some_and(|limit| attached.saturating_add(needed) > limit)
+        };
+        if limited
+            || class.is_none_or(|class| class.is_static() || class.topology.is_some())
+            || self.feasible_nodes(pod).any(lacks_slots)
+        {
+            self.gaps
+                .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));
+        }
+        self.check_provisioning(template, pod);
+    }
+}

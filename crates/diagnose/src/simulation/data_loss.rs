@@ -1,0 +1,150 @@
+//! Simulated data loss, described with the names and policies of the input.
+
+use crate::convert;
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, text};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{DataLoss, LossKind, World};
+
+/// Harm to the data on one PV.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Loss {
+    pub(crate) kind: LossKind,
+    /// The name of the PV, or a [`placeholder`].
+    pub(crate) volume: String,
+    /// The name of its PVC, or a placeholder.
+    pub(crate) claim: String,
+    /// Whether it is a generic ephemeral volume, which is meant to be deleted with its pod.
+    pub(crate) ephemeral: bool,
+    reclaim_assumed: bool,
+    retention_assumed: bool,
+}
+
+impl Loss {
+    /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
+    pub(crate) fn new(input: &ObservedState, before: &World, loss: DataLoss) -> Loss {
+        let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
+        let volume = input
+            .volumes
+            .iter()
+            .find(|volume| convert::name(&volume.meta.name).as_ref() == name);
+        let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
+        let claim = input
+            .claims
+            .iter()
+            .find(|claim| text(&claim.volume) == Some(volume_name));
+        Loss {
+            kind: loss.kind,
+            volume: volume_name.into(),
+            claim: claim.map_or(placeholder::CLAIM, Claim::name).into(),
+            ephemeral: claim.is_some_and(|claim| is_ephemeral(input, claim)),
+            reclaim_assumed: volume.is_none_or(|volume| volume.reclaim.is_none()),
+            retention_assumed: claim.is_some_and(|claim| retention_unknown(input, claim)),
+        }
+    }
+
+    /// `pv/NAME` if the PV is deleted, now or later; `pv/?` if the input does not name it.
+    pub(crate) fn deletes(&self) -> Option<String> {
+        self.kind
+            .is_deletion()
+            .then(|| Kind::Pv.object(&self.volume))
+    }
+
+    /// What is lost, followed by the policies that had to be assumed.
+    pub(crate) fn sentence(&self) -> Text {
+        let Text { ja, en } = self.subject();
+        let sentence = match self.kind {
+            LossKind::Deleted => localized!(
+                "{ja} はデータごと削除されます。",
+                "This deletes {en} and its data."
+            ),
+            LossKind::PendingDeletion => localized!(
+                "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
+                "This deletes {en} and its data as soon as no pod uses the PVC."
+            ),
+            LossKind::Replaced => localized!(
+                "Pod は {ja} ではなく、新しい空のボリュームで起動します。",
+                "The pod will start with a new, empty volume instead of {en}."
+            ),
+            LossKind::ConcurrentWriters => localized!(
+                "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
+                "If the old pod is still running, two pods write to {en} at the same time and can corrupt it."
+            ),
+        };
+        self.assumptions()
+            .fold(sentence, |all, next| all.and(&next))
+    }
+
+    /// Returns the warning about a deletion that happens even if no action is taken.
+    pub(crate) fn headline(&self) -> Text {
+        let Text { ja, en } = self.subject();
+        let headline = localized!(
+            "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
+            "Data will be lost: {en} will be deleted as soon as the PVC is gone."
+        );
+        self.assumptions()
+            .fold(headline, |all, next| all.and(&next))
+    }
+
+    /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
+    pub(crate) fn subject(&self) -> Text {
+        match (
+            placeholder::observed_name(&self.volume),
+            placeholder::observed_name(&self.claim),
+        ) {
+            ("", "") => localized!("この PV", "the PV"),
+            ("", claim) => localized!("PVC {claim} の PV", "the PV of PVC {claim}"),
+            (volume, "") => localized!("PV {volume}", "PV {volume}"),
+            (volume, claim) => localized!("PV {volume} (PVC {claim})", "PV {volume} (PVC {claim})"),
+        }
+    }
+
+    /// One sentence for each policy behind a deletion that the input does not show.
+    pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
+        let reclaim = self.reclaim_assumed.then(|| {
+            localized!(
+                "再クレームポリシーが入力にないため、Delete と仮定しています。",
+                "The reclaim policy is not in the input, so Delete is assumed."
+            )
+        });
+        let retention = self.retention_assumed.then(|| {
+            localized!(
+                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、Delete と仮定しています。",
+                "The StatefulSet's persistentVolumeClaimRetentionPolicy is not in the input, so Delete is assumed."
+            )
+        });
+        reclaim
+            .into_iter()
+            .chain(retention)
+            .filter(|_| self.kind.is_deletion())
+    }
+}
+
+fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
+    let mut pods = input
+        .pods
+        .iter()
+        .filter(|pod| pod.meta.namespace == claim.meta.namespace);
+    pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
+}
+
+/// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention
+/// policy.
+fn retention_unknown(input: &ObservedState, claim: &Claim) -> bool {
+    let namespace = &claim.meta.namespace;
+    let users = input
+        .pods
+        .iter()
+        .filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
+    let mut owners = users
+        .filter(|pod| claim.name().ends_with(pod.name()))
+        .filter_map(|pod| pod.controller());
+    let unknown = |name| {
+        input
+            .stateful_sets
+            .get(namespace, name)
+            .is_none_or(|set| set.when_scaled.is_none())
+    };
+    claim.meta.deleted.is_none()
+        && owners.any(|(kind, name)| kind == Kind::StatefulSet && unknown(name))
+}

@@ -1,0 +1,128 @@
+//! Sentences in Japanese and English.
+
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::placeholder::{
+    CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
+    OTHER_POD, POD, SPARE_NODE, VOLUME,
+};
+
+/// A message in both Japanese and English.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Text {
+    /// The Japanese text.
+    pub(crate) ja: String,
+    /// The English text.
+    pub(crate) en: String,
+}
+
+impl Text {
+    pub(crate) fn new(ja: String, en: String) -> Text {
+        let (ja, en) = substitute(ja, en);
+        Text { ja, en }
+    }
+
+    /// Appends another sentence.
+    pub(crate) fn and(self, next: &Text) -> Text {
+        Text {
+            ja: self.ja + &next.ja,
+            en: format!("{} {}", self.en, next.en),
+        }
+    }
+
+    /// Returns the text in `lang`.
+    #[must_use]
+    pub(crate) fn get(&self, lang: Lang) -> &str {
+        match lang {
+            Lang::Ja => &self.ja,
+            Lang::En => &self.en,
+        }
+    }
+}
+
+/// Builds a `Text` from two format strings, Japanese first. Both capture the same variables.
+macro_rules! localized {
+    ($ja:literal, $en:literal $(,)?) => {
+        $crate::text::Text::new(format!($ja), format!($en))
+    };
+}
+pub(crate) use localized;
+
+/// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
+pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> String {
+    let minutes = |seconds: u64| seconds.div_ceil(60);
+    // Round up, because the timings are not more precise than this.
+    let latest = latest.max(1).next_multiple_of(5);
+    let use_seconds = latest <= 90;
+    match (lang, earliest < 60) {
+        (Lang::Ja, _) if use_seconds => format!(" {latest} 秒以内に"),
+        (Lang::En, _) if use_seconds => format!("within {latest} seconds"),
+        (Lang::Ja, true) => format!(" {} 分以内に", minutes(latest)),
+        (Lang::En, true) => format!("within {} minutes", minutes(latest)),
+        (Lang::Ja, false) => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
+        (Lang::En, false) => format!("in {} to {} minutes", earliest / 60, minutes(latest)),
+    }
+}
+
+/// Formats the first three names and counts the rest: `a, b, c (+7)`.
+pub(crate) fn format_list(names: &[&str]) -> String {
+    match names.split_at_checked(3) {
+        Some((first, rest)) if !rest.is_empty() => {
+            format!("{} (+{})", first.join(", "), rest.len())
+        }
+        _ => names.join(", "),
+    }
+}
+
+/// The Japanese and English description of each placeholder. A placeholder that follows its kind is
+/// dropped.
+const DESCRIPTIONS: [(&str, &str, &str); 20] = [
+    ("CSI driver \u{1}driver", "", "CSI driver"),
+    ("CSI ドライバー \u{1}driver", "CSI ドライバー", ""),
+    ("volume \u{1}volume", "", "volume"),
+    ("PVC \u{1}claim", "この PVC", "the PVC"),
+    (
+        "StorageClass \u{1}class",
+        "その StorageClass",
+        "the StorageClass",
+    ),
+    ("PVC \u{1}other-claim", "別の PVC", "another PVC"),
+    ("PV \u{1}volume", "その PV", "the PV"),
+    (POD, "この Pod", "the pod"),
+    (OTHER_POD, "別の Pod", "another pod"),
+    (NEXT_POD, "代わりの Pod", "the replacement pod"),
+    (CLAIM, "この PVC", "the PVC"),
+    (OTHER_CLAIM, "別の PVC", "another PVC"),
+    (VOLUME, "その PV", "the PV"),
+    (CLASS, "その StorageClass", "the StorageClass"),
+    (DRIVER, "ドライバー", "the driver"),
+    (NODE, "Pod のノード", "the pod's node"),
+    (OTHER_NODE, "もう一方のノード", "the other node"),
+    (SPARE_NODE, "別のノード", "another node"),
+    (LOST_NODE, "到達不能なノード", "the unreachable node"),
+    (CORDONED_NODE, "cordon されたノード", "the cordoned node"),
+];
+
+/// Replaces the placeholders in a Japanese and an English sentence with their descriptions.
+fn substitute(mut ja: String, mut en: String) -> (String, String) {
+    if !ja.contains('\u{1}') && !en.contains('\u{1}') {
+        return (ja, en);
+    }
+    // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
+    let capitalize =
+        en.ends_with('.') && DESCRIPTIONS.iter().any(|(name, ..)| en.starts_with(name));
+    (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
+    for (name, japanese, english) in DESCRIPTIONS {
+        // Japanese text has spaces only around Latin characters.
+        if !japanese.starts_with(|c: char| c.is_ascii()) {
+            ja = ja.replace(&format!(" {name}"), name);
+        }
+        if !japanese.ends_with(|c: char| c.is_ascii()) {
+            ja = ja.replace(&format!("{name} "), name);
+        }
+        (ja, en) = (ja.replace(name, japanese), en.replace(name, english));
+    }
+    if let Some(first) = en.get_mut(..1).filter(|_| capitalize) {
+        first.make_ascii_uppercase();
+    }
+    (ja, en)
+}

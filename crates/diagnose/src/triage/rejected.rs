@@ -1,0 +1,211 @@
+//! Diagnoses requests that the API server rejected. They created no object, so there is nothing for
+//! the model to simulate.
+
+use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
+use crate::evidence::{Evidence, newest, workload_of};
+use crate::shell::in_namespace;
+use crate::simulation::Resolution;
+use crate::text::localized;
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{Claim, Event, Kind, non_empty};
+
+/// The longest delay between retries of a workload controller, in seconds (client-go
+/// `DefaultTypedControllerRateLimiter`).
+const MAX_BACKOFF: u64 = 1000;
+
+/// Diagnoses a PVC whose resize request was rejected.
+pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
+    let (event, name) = (
+        evidence.latest_event(claim, &[MessageKind::ResizeRejected])?,
+        claim.name(),
+    );
+    let sentence = localized!(
+        "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
+        "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
+    );
+    let class =
+        Vec::from_iter(non_empty(&claim.class).map(|class| Kind::StorageClass.object(class)));
+    let rule = localized!(
+        "拡張できるのは、Bound で、StorageClass が拡張を許可している PVC だけです。縮小はできません。",
+        "Only a Bound PVC whose StorageClass allows volume expansion can be expanded. A PVC cannot be shrunk."
+    );
+    let fix = localized!(
+        "拡張するには、StorageClass に allowVolumeExpansion: true を設定する。縮小するには、新しい PVC にデータをコピーする。",
+        "To expand the PVC, set allowVolumeExpansion: true on the StorageClass. To use a smaller volume, copy the data to a new PVC."
+    );
+    Some(
+        Diagnostic::new(
+            Kind::Pvc.object(name),
+            Resolution::Healthy,
+            Cause::Resize,
+            sentence,
+        )
+        .because(rule, &class, &[event.lines])
+        .advice(fix, &[], None),
+    )
+}
+
+/// Diagnoses the objects that controllers failed to create.
+pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Diagnostic> {
+    let controllers = [
+        Kind::StatefulSet,
+        Kind::ReplicaSet,
+        Kind::Job,
+        Kind::DaemonSet,
+        Kind::Pod,
+    ];
+    let creates = |event: &&Event| {
+        matches!(
+            event.message.kind,
+            MessageKind::CreateFailed | MessageKind::PodCreated
+        )
+    };
+    let objects = evidence
+        .events
+        .iter()
+        .filter(move |((kind, ..), _)| controllers.contains(kind));
+    objects.filter_map(move |(_, events)| {
+        let failed = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
+        let last = newest(events.iter().copied().filter(creates)).filter(failed)?;
+        // Each retry of a ReplicaSet names another pod, and so is a separate event.
+        let recent = events
+            .iter()
+            .copied()
+            .filter(failed)
+            .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF));
+        let repeated = last.count != Some(1) || recent.count() > 1;
+        (!resolved(evidence, last)).then(|| not_created(last, repeated))
+    })
+}
+
+/// Whether the objects show that a FailedCreate event no longer applies.
+fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
+    let (observed, namespace) = (evidence.observed, event.namespace.as_str());
+    let pod = event
+        .message
+        .get("pod")
+        .and_then(|name| observed.pods.get(namespace, name));
+    if pod.is_some_and(|pod| pod.status.is_some()) {
+        return true;
+    }
+    let Some((kind, name)) = workload_of(observed, namespace, &event.kind.object(&event.name))
+    else {
+        return false;
+    };
+    match [namespace, ""]
+        .into_iter()
+        .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())))
+    {
+        // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
+        Some(workload) => {
+            workload
+                .ready_replicas
+                .as_ref()
+                .is_some_and(|ready| ready.value >= workload.replicas)
+                && (kind == Kind::StatefulSet
+                    || workload.replicas == 0
+                    || event.last_seen.min_age_secs > Some(MAX_BACKOFF))
+        }
+        None => {
+            kind == Kind::StatefulSet
+                && observed.lists(kind)
+                && observed.workloads(kind).get(namespace, &name).is_none()
+        }
+    }
+}
+
+fn not_created(last: &Event, repeated: bool) -> Diagnostic {
+    let (kind, name) = (last.kind, last.name.as_str());
+    let named = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
+    let error = last.message.error();
+    let (object, object_name) = match (named("claim"), named("pod")) {
+        (Some(claim), _) => (Kind::Pvc.object(claim), claim),
+        (None, Some(pod)) => (Kind::Pod.object(pod), pod),
+        (None, None) => (
+            kind.object(name),
+            if name.is_empty() {
+                tsunagu_kubectl::placeholder::POD
+            } else {
+                name
+            },
+        ),
+    };
+    let sentence = if object_name == name {
+        localized!(
+            "API サーバーが、{object_name} の Pod の作成を拒否しています。",
+            "The API server is rejecting new pods for {object_name}."
+        )
+    } else {
+        localized!(
+            "API サーバーが、{object_name} の作成を拒否しています。",
+            "The API server is rejecting the creation of {object_name}."
+        )
+    };
+    let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
+        Cause::InUseProtection
+    } else if named("claim").is_some()
+        || ["pvc", "volume", "storage"]
+            .iter()
+            .any(|word| error.to_ascii_lowercase().contains(word))
+    {
+        Cause::Unknown
+    } else {
+        Cause::NotStorage
+    };
+    // A controller retries at once, so an error that occurred only once has not been confirmed.
+    let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF)
+        && repeated
+        && cause != Cause::InUseProtection;
+    let diagnostic = Diagnostic {
+        namespace: last.namespace.clone(),
+        ..Diagnostic::new(
+            object,
+            if ongoing {
+                Resolution::Never
+            } else {
+                Resolution::Unknown
+            },
+            cause,
+            sentence,
+        )
+    }
+    .because(
+        localized!("API サーバーのエラー: {error}", "API server error: {error}"),
+        &[],
+        &[last.lines],
+    );
+    if !ongoing {
+        return diagnostic
+            .outlook(localized!(
+                "このイベントはすでに解消している可能性があります。",
+                "This event may no longer apply."
+            ))
+            .next_steps(
+                format!(
+                    "kubectl get deployment,statefulset,pod,pvc{}",
+                    in_namespace(&last.namespace)
+                ),
+                localized!(
+                    "その後 Pod が作成されたか",
+                    "whether the pod has been created since"
+                ),
+            );
+    }
+    let fix = Fix {
+        sentence: localized!(
+            "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
+            "Fix the quota or policy violation reported in the error. The controller retries automatically."
+        ),
+        manual: true,
+        manual_steps: vec![if error.contains("quota") {
+            ManualStep::RaiseQuota
+        } else {
+            ManualStep::Other
+        }],
+        ..Fix::default()
+    };
+    Diagnostic {
+        fixes: vec![fix],
+        ..diagnostic
+    }
+}

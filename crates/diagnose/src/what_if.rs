@@ -1,0 +1,228 @@
+//! Predicts whether an action is safe before it is run.
+//!
+//! The verdict is "safe" only if every simulation run succeeds and nothing involved is outside the
+//! model.
+
+mod gaps;
+mod report;
+mod simulation;
+mod target;
+
+use crate::convert::Index;
+use crate::simulation::coverage::Gap;
+use crate::text::{Text, localized};
+use report::Report;
+use serde::Serialize;
+use simulation::Simulation;
+use std::collections::BTreeSet;
+use target::Target;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::Label;
+use tsunagu_kubectl::observed::{Kind, ObservedState};
+
+/// An operation on a cluster, or a failure in it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// `kubectl drain NODE --ignore-daemonsets`
+    Drain(String, DrainOptions),
+    /// `kubectl cordon NODE`
+    Cordon(String),
+    /// `kubectl delete pod`
+    Delete {
+        /// The pod's namespace, or empty to search all namespaces.
+        namespace: String,
+        /// The pod's name.
+        pod: String,
+    },
+    /// `kubectl scale`
+    Scale {
+        /// The workload's namespace, or empty to search all namespaces.
+        namespace: String,
+        /// Deployment or StatefulSet.
+        kind: Kind,
+        /// The workload's name.
+        name: String,
+        /// The new replica count.
+        replicas: u32,
+    },
+    /// A node loses power permanently, and nobody intervenes.
+    LoseNode(String),
+    /// Every node of a zone loses power.
+    LoseZone(String),
+}
+
+/// The flags of `kubectl drain` that change its result.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct DrainOptions {
+    /// `--force`: also delete pods that have no controller.
+    pub force: bool,
+    /// `--delete-emptydir-data`: also delete pods that have `emptyDir` volumes.
+    pub delete_emptydir_data: bool,
+    /// `--disable-eviction`: bypass PodDisruptionBudgets.
+    pub disable_eviction: bool,
+}
+
+/// Whether an action is safe.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Verdict {
+    /// It completes, every pod that it stops or adds runs, and no data on a PV is lost.
+    Safe,
+    /// It fails, loses data, or can leave a pod stuck.
+    Unsafe,
+    /// No problem was found, but the input is incomplete or uses something that is not simulated.
+    #[default]
+    Unknown,
+}
+
+/// The prediction for an [`Action`], as printed by `tsunagu what-if --json`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct WhatIf {
+    /// The overall result.
+    pub verdict: Verdict,
+    /// The headline.
+    pub sentence: String,
+    /// The PVs that would be deleted, as `pv/NAME`.
+    pub deletes: Vec<String>,
+    /// One sentence for each loss of data.
+    pub data_loss: Vec<String>,
+    /// Commands to run first, which keep the PVs in `deletes`.
+    pub protect: Vec<String>,
+    /// How to use a retained PV again, if one would lose its PVC.
+    pub rebind: Option<String>,
+    /// The reasons why the action would be rejected or would not complete.
+    pub blockers: Vec<String>,
+    /// The pods that would stop or be added, worst first.
+    pub pods: Vec<PodOutcome>,
+    /// For a cordon: the pods that keep running but might not be rescheduled if they stopped.
+    pub stranded: Vec<PodOutcome>,
+    /// What is missing from the input or not simulated. Empty if the verdict is safe.
+    pub unknown: Vec<String>,
+    /// Assumptions that the input cannot confirm.
+    pub assumes: Vec<String>,
+    /// The namespaces that have pods in the input, sorted.
+    pub namespaces: Vec<String>,
+}
+
+/// What would happen to one pod.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PodOutcome {
+    /// Its namespace.
+    pub namespace: String,
+    /// Its name. A pod that a Deployment would add is called `DEPLOYMENT-…`.
+    pub pod: String,
+    /// The PVCs that it mounts.
+    pub claims: Vec<String>,
+    /// Whether it, or its replacement, runs afterwards.
+    pub runs: Runs,
+    /// The earliest and latest time at which it does, in seconds after the action, if that is
+    /// known.
+    pub within: Option<[u64; 2]>,
+    /// Why it would not, or might not, run.
+    pub because: Vec<String>,
+}
+
+/// Whether a pod runs without manual action, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Runs {
+    /// In no simulation run.
+    Never,
+    /// Only with some of the scheduler's choices, and a likely one fails.
+    Perhaps,
+    /// It depends on something that is not simulated.
+    Unknown,
+    /// In every simulation run.
+    Yes,
+}
+
+impl Action {
+    fn is_outage(&self) -> bool {
+        matches!(self, Action::LoseNode(_) | Action::LoseZone(_))
+    }
+
+    fn uses_eviction(&self) -> bool {
+        matches!(self, Action::Drain(_, options) if !options.disable_eviction)
+    }
+}
+
+impl PodOutcome {
+    /// Returns a short label for when the pod runs, such as `within 2 min` or `never`.
+    #[must_use]
+    pub fn when(&self, lang: Lang) -> String {
+        let label = match (self.runs, self.within) {
+            (Runs::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
+            (Runs::Yes, None) => Label::RunsEventually,
+            (Runs::Unknown, _) => Label::RunsUnknown,
+            (Runs::Perhaps, _) => Label::RunsMaybe,
+            (Runs::Never, _) => Label::RunsNever,
+        };
+        label.text(lang).into()
+    }
+}
+
+/// Simulates an action. Incomplete input gives [`Verdict::Unknown`].
+///
+/// # Errors
+/// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is
+/// missing or ambiguous.
+pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
+    if observed.is_empty() && observed.listed.is_empty() {
+        return Err(localized!(
+            "入力に Pod もノードもありません。",
+            "the input contains no pods or nodes"
+        )
+        .get(lang)
+        .into());
+    }
+    let missing = gaps::prerequisites(observed, action);
+    let prediction = if missing.is_empty() {
+        let index = &Index::new(observed);
+        let target = &Target::resolve(index, action).map_err(|error| error.get(lang).to_owned())?;
+        match &Simulation::run(index, action, target) {
+            Ok(simulation) => Report {
+                index,
+                action,
+                target,
+                simulation,
+                lang,
+            }
+            .build(),
+            Err(gaps) => incomplete(gaps, lang),
+        }
+    } else {
+        incomplete(&missing, lang)
+    };
+    Ok(WhatIf {
+        namespaces: namespaces(observed).into_iter().map(Into::into).collect(),
+        ..prediction
+    })
+}
+
+fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
+    WhatIf {
+        sentence: incomplete_input().get(lang).into(),
+        unknown: BTreeSet::from_iter(gaps)
+            .iter()
+            .map(|gap| gap.sentence().get(lang).into())
+            .collect(),
+        ..WhatIf::default()
+    }
+}
+
+fn incomplete_input() -> Text {
+    localized!(
+        "判定不能: 入力が不完全です。",
+        "Cannot tell: the input is incomplete."
+    )
+}
+
+fn namespaces(observed: &ObservedState) -> Vec<&str> {
+    Vec::from_iter(
+        observed
+            .pods
+            .iter()
+            .map(|pod| pod.meta.namespace_or_default())
+            .collect::<BTreeSet<_>>(),
+    )
+}

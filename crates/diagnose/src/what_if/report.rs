@@ -1,0 +1,579 @@
+//! Turns simulation results into a verdict and sentences.
+
+use super::simulation::Simulation;
+use super::target::{Target, belongs_to_node};
+use super::{Action, PodOutcome, Runs, Verdict, WhatIf, gaps};
+use crate::convert::Index;
+use crate::fix;
+use crate::simulation::coverage::Gap;
+use crate::simulation::data_loss::Loss;
+use crate::text::{Text, format_list, format_time_range, localized};
+use std::collections::BTreeSet;
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::{Kind, Pod};
+use tsunagu_model::cluster::{
+    Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Resolution, Rule,
+    WorkloadKind, World,
+};
+use tsunagu_model::time::Millis;
+
+pub(super) struct Report<'a, 's> {
+    pub(super) index: &'a Index<'s>,
+    pub(super) action: &'a Action,
+    pub(super) target: &'a Target<'s>,
+    pub(super) simulation: &'a Simulation<'s>,
+    pub(super) lang: Lang,
+}
+
+impl Report<'_, '_> {
+    pub(super) fn build(&self) -> WhatIf {
+        let Simulation {
+            likely, arbitrary, ..
+        } = self.simulation;
+        let mut gaps = BTreeSet::from_iter(gaps::action_gaps(
+            self.index,
+            self.action,
+            self.target,
+            self.simulation,
+        ));
+        let mut pods: Vec<PodOutcome> = self
+            .reported(likely)
+            .filter_map(|impact| self.outcome(impact, &mut gaps))
+            .collect();
+        pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
+        if let Action::Cordon(_) = self.action {
+            pods.retain(|pod| pod.runs != Runs::Yes);
+            let sentence = self.localize(&localized!(
+                "安全: cordon で停止する Pod はありません。",
+                "Safe: cordoning a node does not stop any pods."
+            ));
+            return WhatIf {
+                verdict: Verdict::Safe,
+                sentence,
+                stranded: pods,
+                ..WhatIf::default()
+            };
+        }
+        if !self.fails(likely) && self.fails(arbitrary) {
+            gaps.insert(Gap::Scoring);
+        }
+        let losses = self.losses();
+        let blockers = [
+            self.drain_rejections(),
+            self.drain_blockers(),
+            self.scale_blockers(&pods),
+        ]
+        .concat();
+        let (verdict, sentence) = match self.unsafe_headline(&losses, &blockers, &pods) {
+            Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
+            None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
+            None if gaps.iter().all(Gap::is_omission) => {
+                (Verdict::Unknown, super::incomplete_input())
+            }
+            None => (
+                Verdict::Unknown,
+                localized!(
+                    "判定不能: シミュレートできない要因があります。",
+                    "Cannot tell: the result depends on something that is not simulated."
+                ),
+            ),
+        };
+        WhatIf {
+            verdict,
+            sentence: self.localize(&sentence),
+            deletes: Vec::from_iter(
+                losses
+                    .iter()
+                    .filter_map(Loss::deletes)
+                    .collect::<BTreeSet<_>>(),
+            ),
+            data_loss: losses
+                .iter()
+                .map(|loss| self.localize(&loss.sentence()))
+                .collect(),
+            protect: losses
+                .iter()
+                .filter_map(|loss| fix::retain_command(self.index.observed, loss))
+                .collect(),
+            rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
+            blockers: blockers.iter().map(|text| self.localize(text)).collect(),
+            unknown: gaps
+                .iter()
+                .map(|gap| self.localize(&gap.sentence()))
+                .collect(),
+            assumes: self
+                .assumptions(&pods)
+                .iter()
+                .map(|text| self.localize(text))
+                .collect(),
+            pods,
+            ..WhatIf::default()
+        }
+    }
+
+    fn localize(&self, text: &Text) -> String {
+        text.get(self.lang).into()
+    }
+
+    /// Returns the affected pods that matter for this action.
+    fn reported<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
+        let expected = |pod: &Pod| match self.action {
+            Action::Cordon(_) => pod.controller().is_none(),
+            action => action.is_outage() && belongs_to_node(pod),
+        };
+        impact
+            .pods
+            .iter()
+            .filter(move |affected| !self.simulation.pod(affected.pod).is_some_and(expected))
+    }
+
+    fn fails(&self, impact: &Impact) -> bool {
+        !impact.blocked.is_empty()
+            || impact.incomplete_scale.is_some()
+            || self
+                .reported(impact)
+                .any(|pod| !matches!(pod.ready, Eta::Within(..)))
+    }
+
+    /// Returns the data lost under any placement, except generic ephemeral volumes, which are meant
+    /// to be deleted.
+    fn losses(&self) -> Vec<Loss> {
+        let Simulation {
+            likely,
+            arbitrary,
+            forecast,
+            ..
+        } = self.simulation;
+        let all = likely.data_loss.union(&arbitrary.data_loss);
+        all.map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
+            .filter(|loss| !loss.ephemeral)
+            .collect()
+    }
+
+    /// Explains how to get the data back, if a PV loses its PVC.
+    fn rebinding(&self, losses: &[Loss]) -> Option<Text> {
+        let Simulation {
+            likely,
+            arbitrary,
+            forecast,
+            ..
+        } = self.simulation;
+        let released = likely.released.union(&arbitrary.released);
+        let released = Vec::from_iter(
+            released.filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str())),
+        );
+        if released.is_empty() {
+            return losses
+                .iter()
+                .any(|loss| loss.kind != LossKind::ConcurrentWriters)
+                .then(fix::rebinding);
+        }
+        let volumes = format_list(&released);
+        let kept = localized!(
+            "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
+            "The following PVs keep their data but become Released because their PVCs are deleted: {volumes}. A new PVC with the same name gets an empty volume."
+        );
+        Some(kept.and(&fix::rebinding()))
+    }
+
+    /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to
+    /// `all_gaps`.
+    fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
+        let (pod, existing) = (likely.end.pod(likely.pod)?, self.simulation.pod(likely.pod));
+        let other = self
+            .simulation
+            .arbitrary
+            .pods
+            .iter()
+            .find(|other| other.pod == likely.pod)
+            .unwrap_or(likely);
+        let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
+        let awaits_resync = !pod.removed
+            && likely
+                .blockers
+                .iter()
+                .any(|blocker| blocker.rule == Rule::QuotaExceeded);
+        gaps.extend(awaits_resync.then(|| Gap::QuotaResync {
+            pod: pod.name.to_string(),
+        }));
+        let (runs, within, explained) = match (likely.ready, other.ready) {
+            (Eta::Within(a, b), Eta::Within(c, d)) if gaps.is_empty() => {
+                (Runs::Yes, Some([a.min(c), b.max(d)]), likely)
+            }
+            (Eta::Within(..), _) => (Runs::Unknown, None, other),
+            _ if awaits_resync => (Runs::Unknown, None, likely),
+            (Eta::Never, Eta::Never) => (Runs::Never, None, likely),
+            _ => (Runs::Perhaps, None, likely),
+        };
+        all_gaps.extend(gaps);
+        // A Job's backoff and `minReadySeconds` add delays that are not simulated.
+        let owner = existing.map_or(self.target.scaled, |pod| {
+            self.index.observed.controller_of(pod)
+        });
+        let timed = owner.is_none_or(|owner| owner.job.is_none() && owner.min_ready_seconds == 0);
+        let workload = pod
+            .owner
+            .and_then(|owner| likely.end.workload(owner.workload));
+        let generated = workload.filter(|workload| {
+            existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet
+        });
+        Some(PodOutcome {
+            namespace: pod.spec.namespace.to_string(),
+            pod: generated.map_or(pod.name.to_string(), |workload| {
+                format!("{}-…", workload.name())
+            }),
+            claims: pod.spec.claims.iter().map(ToString::to_string).collect(),
+            runs,
+            within: within
+                .filter(|_| timed)
+                .map(|range| range.map(Millis::as_secs_ceil)),
+            because: self
+                .reasons(explained)
+                .iter()
+                .map(|text| self.localize(text))
+                .collect(),
+        })
+    }
+
+    fn reasons(&self, impact: &PodImpact) -> Vec<Text> {
+        let mut reasons = Vec::new();
+        if self.simulation.likely.preempted.contains(&impact.pod) {
+            reasons.push(localized!(
+                "優先度の高い Pod にプリエンプトされます。",
+                "It is preempted by a higher-priority pod."
+            ));
+        }
+        if impact
+            .end
+            .pod(impact.pod)
+            .is_some_and(|pod| pod.owner.is_none())
+        {
+            reasons.push(
+                match self.simulation.pod(impact.pod).and_then(Pod::controller) {
+                    Some((_, job)) => localized!(
+                        "Job {job} は再試行が残っていない (backoffLimit) ため、Pod は再作成されません。",
+                        "Job {job} has no retries left (backoffLimit), so the pod is not recreated."
+                    ),
+                    None => localized!(
+                        "コントローラーがないため、再作成されません。",
+                        "It has no controller, so it is not recreated."
+                    ),
+                },
+            );
+        }
+        let blocking = impact
+            .blockers
+            .first()
+            .and_then(|blocker| blocker.refs.pod)
+            .filter(|id| impact.successor.is_none() && *id != impact.pod);
+        if let Some(name) = blocking.and_then(|id| Some(&impact.end.pod(id)?.name)) {
+            reasons.push(localized!(
+                "{name} が Ready になるまで再作成されません。",
+                "It is not recreated until {name} is Ready."
+            ));
+        }
+        reasons.extend(self.explain(&impact.end, &impact.blockers));
+        reasons
+    }
+
+    /// Returns one sentence per blocker, starting with volume node affinity.
+    fn explain(&self, world: &World, blockers: &[Blocker]) -> Vec<Text> {
+        let mut blockers = Vec::from_iter(blockers);
+        blockers.sort_by_key(|blocker| blocker.rule != Rule::VolumeNodeAffinityConflict);
+        blockers
+            .into_iter()
+            .map(|blocker| {
+                self.describe(world, blocker)
+                    .unwrap_or_else(|| generic_sentence(world, blocker))
+            })
+            .collect()
+    }
+
+    /// Returns a sentence that is more specific than the model's, if there is one.
+    fn describe(&self, world: &World, blocker: &Blocker) -> Option<Text> {
+        let id = blocker.refs.pod?;
+        let pod = world.pod(id)?;
+        let (name, count) = (&pod.name, blocker.refs.count);
+        let claims = || {
+            pod.spec.claims.iter().map(|name| {
+                (
+                    name,
+                    world
+                        .claim_named(&pod.spec.namespace, name)
+                        .and_then(|id| world.claim(id)),
+                )
+            })
+        };
+        Some(match blocker.rule {
+            Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
+                localized!(
+                    "{name} は現在 Ready ではありません。",
+                    "{name} is currently not Ready."
+                )
+            }
+            Rule::ClaimMissing | Rule::ClaimTerminating => {
+                let (claim, _) = claims().find(|(_, claim)| {
+                    claim.is_none_or(|claim| claim.deletion_timestamp.is_some())
+                })?;
+                localized!(
+                    "PVC {claim} が存在しないか、削除中です。",
+                    "PVC {claim} does not exist or is being deleted."
+                )
+            }
+            Rule::NodeAffinityMismatch if !pod.spec.scheduling.excluded_nodes.is_empty() => {
+                localized!(
+                    "CSI ドライバーがないか、nodeSelector やノードアフィニティに一致しないノード: {count} 台。",
+                    "The pod cannot run on {count} node(s) that lack the CSI driver or do not match its nodeSelector or node affinity."
+                )
+            }
+            Rule::VolumeNodeAffinityConflict => {
+                let volumes = claims().filter_map(|(_, claim)| world.volume(claim?.volume?));
+                let required = volumes
+                    .flat_map(|volume| volume.spec.requirements())
+                    .filter(|requirement| requirement.operator == Operator::In);
+                let topology: BTreeSet<&str> = required
+                    .flat_map(|requirement| &requirement.values)
+                    .map(|value| &**value)
+                    .collect();
+                let topology = Some(format_list(&Vec::from_iter(topology)))
+                    .filter(|topology| !topology.is_empty())?;
+                localized!(
+                    "ボリュームは {topology} にあり、そこにスケジュールできるノードがありません。",
+                    "Its volume is in {topology}, where no node can run the pod."
+                )
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the failures of the checks that `kubectl drain` makes before it evicts anything.
+    /// Source: `kubectl/pkg/drain/filters.go`.
+    fn drain_rejections(&self) -> Vec<Text> {
+        let Action::Drain(_, options) = self.action else {
+            return Vec::new();
+        };
+        let unmanaged = self
+            .target_pods(|pod| pod.controller().is_none())
+            .filter(|_| !options.force)
+            .map(|pods| {
+                localized!(
+                    "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
+                    "kubectl refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
+                )
+            });
+        let local = self
+            .target_pods(|pod| pod.constraints.has_empty_dir)
+            .filter(|_| !options.delete_emptydir_data)
+            .map(|pods| {
+                localized!(
+                    "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
+                    "kubectl refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
+                )
+            });
+        unmanaged.into_iter().chain(local).collect()
+    }
+
+    /// Returns a short list of the target's live pods that match, or `None` if there are none.
+    fn target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
+        let names = Vec::from_iter(
+            self.target
+                .pods
+                .iter()
+                .filter(|pod| !pod.finished() && matches(pod))
+                .map(|pod| qualified(pod)),
+        );
+        (!names.is_empty()).then(|| format_list(&Vec::from_iter(names.iter().map(String::as_str))))
+    }
+
+    fn drain_blockers(&self) -> Vec<Text> {
+        let blocked = self
+            .simulation
+            .likely
+            .blocked
+            .iter()
+            .filter_map(|(id, blocker)| Some((qualified(self.simulation.pod(*id)?), blocker)));
+        let sentences = blocked.map(|(pod, blocker)| match blocker {
+            DrainBlocker::Budget(budget) => localized!(
+                "PodDisruptionBudget {budget} が {pod} の退避を拒否します。",
+                "PodDisruptionBudget {budget} blocks the eviction of {pod}."
+            ),
+            DrainBlocker::MultipleBudgets => localized!(
+                "{pod} は複数の PodDisruptionBudget の対象なので、退避できません。",
+                "{pod} cannot be evicted because more than one PodDisruptionBudget covers it."
+            ),
+            DrainBlocker::StuckTerminating => localized!(
+                "ノードが NotReady のため、{pod} は Terminating のままになります。",
+                "{pod} stays Terminating because its node is NotReady."
+            ),
+        });
+        sentences.collect()
+    }
+
+    /// Explains why a workload does not reach its replica count, unless a stuck pod already
+    /// explains it.
+    fn scale_blockers(&self, pods: &[PodOutcome]) -> Vec<Text> {
+        let incomplete = self
+            .simulation
+            .likely
+            .incomplete_scale
+            .as_ref()
+            .filter(|_| pods.iter().all(|pod| pod.runs > Runs::Perhaps));
+        let Some((world, blockers)) = incomplete else {
+            return Vec::new();
+        };
+        let object = self.action.object();
+        let first = localized!(
+            "{object} は指定したレプリカ数になりません。",
+            "{object} does not reach the requested number of replicas."
+        );
+        vec![self.explain(world, blockers).iter().fold(first, Text::and)]
+    }
+
+    /// Describes the worst consequence, or returns `None` if there is none.
+    fn unsafe_headline(
+        &self,
+        losses: &[Loss],
+        blockers: &[Text],
+        pods: &[PodOutcome],
+    ) -> Option<Text> {
+        if !losses.is_empty() {
+            return Some(localized!("データが失われます。", "data would be lost."));
+        }
+        if !blockers.is_empty() {
+            return Some(match self.action {
+                Action::Drain(..) => {
+                    localized!("drain は完了しません。", "the drain would not complete.")
+                }
+                Action::Delete { .. } => {
+                    localized!("削除は完了しません。", "the deletion would not complete.")
+                }
+                _ => localized!(
+                    "スケーリングは完了しません。",
+                    "scaling would not complete."
+                ),
+            });
+        }
+        let PodOutcome {
+            pod: name, runs, ..
+        } = pods.first()?;
+        match (runs, pods.iter().filter(|pod| pod.runs == *runs).count()) {
+            (Runs::Never, 1) => Some(localized!(
+                "{name} は、対処しない限り起動しません。",
+                "{name} would not run without manual action."
+            )),
+            (Runs::Never, count) => Some(localized!(
+                "{count} 個の Pod が、対処しない限り起動しません。",
+                "{count} pods would not run without manual action."
+            )),
+            (Runs::Perhaps, 1) => Some(localized!(
+                "{name} は、スケジューリング次第で起動しません。",
+                "{name} might not run, depending on scheduling."
+            )),
+            (Runs::Perhaps, count) => Some(localized!(
+                "{count} 個の Pod が、スケジューリング次第で起動しません。",
+                "{count} pods might not run, depending on scheduling."
+            )),
+            (Runs::Unknown | Runs::Yes, _) => None,
+        }
+    }
+
+    fn safe_headline(&self, pods: &[PodOutcome]) -> Text {
+        let latest = pods
+            .iter()
+            .try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
+        let ja = latest
+            .map(|latest| format_time_range(0, latest, Lang::Ja))
+            .unwrap_or_default();
+        let en = latest
+            .map(|latest| format!(" {}", format_time_range(0, latest, Lang::En)))
+            .unwrap_or_default();
+        let count = pods.len();
+        match pods {
+            [] => localized!(
+                "安全: 起動が必要になる Pod も、削除される PV もありません。",
+                "Safe: no pod would have to start, and no PV would be deleted."
+            ),
+            [PodOutcome { pod, .. }] if self.target.scaled.is_none() => {
+                localized!(
+                    "安全: {pod} は停止し、代わりの Pod が{ja}起動します。",
+                    "Safe: {pod} would stop, and its replacement would run{en}."
+                )
+            }
+            [PodOutcome { pod, .. }] => localized!(
+                "安全: {pod} は{ja}起動します。",
+                "Safe: {pod} would run{en}."
+            ),
+            _ => localized!(
+                "安全: 影響を受ける {count} 個の Pod はすべて{ja}起動します。",
+                "Safe: all {count} affected pods would run{en}."
+            ),
+        }
+    }
+
+    fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
+        let observed = self.index.observed;
+        let mut assumptions = Vec::new();
+        if !pods.is_empty() || self.target.scaled.is_some() {
+            assumptions.push(localized!(
+                "オートスケーラーは動作しないものとします。",
+                "No autoscaler responds to the change."
+            ));
+        }
+        if !pods.is_empty() {
+            assumptions.push(localized!(
+                "イメージの取得に成功し、アプリケーションはすぐに Ready になるものとします。",
+                "Images are pulled and applications become Ready immediately."
+            ));
+            assumptions.push(localized!(
+                "Admission Webhook と Pod セキュリティは、新しい Pod を許可するものとします。",
+                "Admission webhooks and Pod Security accept the new pods."
+            ));
+            assumptions.push(localized!(
+                "ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は、今の Pod の作成時から変わっていないものとします。",
+                "ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses have not changed since the current pods were created."
+            ));
+            let kinds = Vec::from_iter(
+                gaps::unlisted_policies(observed, self.action)
+                    .into_iter()
+                    .map(Kind::short_name),
+            )
+            .join(", ");
+            if !observed.request_known && !kinds.is_empty() {
+                assumptions.push(localized!(
+                    "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
+                    "The cluster has no objects of the following kinds, because none appear in the input: {kinds}."
+                ));
+            }
+        }
+        if self.action.is_outage() {
+            assumptions.push(localized!(
+                "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service taint の付与は行われないものとします。",
+                "The control plane and CSI controllers keep running, and nothing deletes the Node object or adds the out-of-service taint to it."
+            ));
+        }
+        if let Some(pods) =
+            self.target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
+        {
+            assumptions.push(localized!(
+                "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
+                "The emptyDir and ephemeral volumes of {pods} can be discarded."
+            ));
+        }
+        assumptions
+    }
+}
+
+fn qualified(pod: &Pod) -> String {
+    format!("{}/{}", pod.meta.namespace_or_default(), pod.name())
+}
+
+/// Returns the model's sentence for a blocker, without its timing.
+fn generic_sentence(world: &World, blocker: &Blocker) -> Text {
+    let untimed = Blocker {
+        resolution: Resolution::WithNext,
+        ..blocker.clone()
+    };
+    let [ja, en] =
+        [Lang::Ja, Lang::En].map(|lang| tsunagu_i18n::cluster::blocker(world, &untimed, lang));
+    Text { ja, en }
+}

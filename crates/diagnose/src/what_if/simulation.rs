@@ -1,0 +1,313 @@
+//! Simulates an action on the part of the cluster that it can affect.
+
+use super::Action;
+use super::target::Target;
+use crate::convert::{self, Index, Slice};
+use crate::simulation::coverage::{Coverage, Gap};
+use std::ptr;
+use tsunagu_kubectl::observed::{self, Kind, Pod};
+use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
+use tsunagu_model::cluster::{
+    Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
+    PodSelector,
+};
+
+/// The maximum number of pods that are added to a simulation as possible preemption victims.
+const MAX_VICTIMS: usize = 200;
+/// Runs with arbitrary placement are limited to this many, and to about `PLACEMENT_BUDGET` pods in
+/// total.
+const MAX_PLACEMENTS: usize = 48;
+const PLACEMENT_BUDGET: usize = 2000;
+
+/// The results of simulating an action.
+pub(super) struct Simulation<'s> {
+    /// The simulated objects. A pod's position is its [`PodId`].
+    pub(super) slice: Slice<'s>,
+    pub(super) forecast: Forecast,
+    /// The result when the scheduler scores nodes roughly as the default one does.
+    pub(super) likely: Impact,
+    /// The result when it may pick any feasible node.
+    pub(super) arbitrary: Impact,
+    /// Pods that are not Ready for a reason outside the simulation. They are assumed to stay that
+    /// way.
+    pub(super) unhealthy: Vec<PodId>,
+    /// How many generic ephemeral volumes the new pods need. Those are not simulated.
+    pub(super) new_ephemeral_volumes: usize,
+}
+
+impl<'s> Simulation<'s> {
+    /// Simulates the action, or returns the gaps that make that impossible.
+    pub(super) fn run(
+        index: &Index<'s>,
+        action: &Action,
+        target: &Target<'s>,
+    ) -> Result<Simulation<'s>, Vec<Gap>> {
+        let live = || index.observed.pods.iter().filter(|pod| !pod.finished());
+        // Pending pods are ahead in the queue for whatever the action frees.
+        let mut pods = target.pods.clone();
+        pods.extend(live().filter(|pod| pod.node_name().is_none()));
+        let first = Simulation::run_on(index, action, target, pods.clone())?;
+        let victims = Vec::from_iter(live().filter(|pod| first.may_preempt(pod)));
+        if victims.is_empty() || victims.len() > MAX_VICTIMS {
+            return Ok(first);
+        }
+        Simulation::run_on(index, action, target, [pods, victims].concat())
+    }
+
+    fn run_on(
+        index: &Index<'s>,
+        action: &Action,
+        target: &Target<'s>,
+        pods: Vec<&'s Pod>,
+    ) -> Result<Simulation<'s>, Vec<Gap>> {
+        let slice = index.slice(pods, target.scaled);
+        let mut coverage = Coverage::new(index);
+        slice
+            .pods
+            .iter()
+            .for_each(|pod| coverage.check_storage_is_complete(pod));
+        slice
+            .claims
+            .iter()
+            .for_each(|claim| coverage.check_volume_is_present(claim));
+        if !coverage.gaps.is_empty() {
+            return Err(coverage.gaps);
+        }
+        let failed = || vec![Gap::Inconsistent(action.object())];
+        let state = initial_state(index, &slice, target).ok_or_else(failed)?;
+        let mut forecast = Forecast::from_snapshot(&state)
+            .map_err(|error| vec![Gap::Inconsistent(format!("{}/{}", error.kind, error.name))])?;
+        let unhealthy = unhealthy_pods(&forecast);
+        for operation in unhealthy
+            .iter()
+            .flat_map(|&id| [Operation::Schedule(id), Operation::Start(id)])
+        {
+            forecast = forecast
+                .with_command(&Command::Stall(operation))
+                .ok_or_else(failed)?;
+        }
+        let disruption = disruption(index, &slice, &forecast, action, target);
+        let likely = forecast.impact(&disruption).map_err(|_| failed())?;
+        let runs =
+            (PLACEMENT_BUDGET / slice.pods.len().max(likely.pods.len()).max(1)).min(MAX_PLACEMENTS);
+        let arbitrary = forecast
+            .with_arbitrary_placement(runs as u32)
+            .impact(&disruption)
+            .map_err(|_| failed())?;
+        let templates = likely.pods.iter().filter_map(|impact| {
+            slice
+                .pods
+                .get(impact.pod.index())
+                .copied()
+                .or(target.scaled.map(|workload| &workload.template))
+        });
+        let new_ephemeral_volumes = templates.map(|pod| pod.ephemeral_templates.len()).sum();
+        Ok(Simulation {
+            slice,
+            forecast,
+            likely,
+            arbitrary,
+            unhealthy,
+            new_ephemeral_volumes,
+        })
+    }
+
+    /// Returns the input's pod with this ID, or `None` for one that the simulation created.
+    pub(super) fn pod(&self, id: PodId) -> Option<&'s Pod> {
+        self.slice.pods.get(id.index()).copied()
+    }
+
+    /// Whether a new pod that found no node has a higher priority than this scheduled one.
+    pub(super) fn may_preempt(&self, pod: &Pod) -> bool {
+        let highest = self
+            .likely
+            .preemptor_priority
+            .max(self.arbitrary.preemptor_priority);
+        pod.node_name().is_some() && !pod.finished() && Some(pod.constraints.priority) < highest
+    }
+}
+
+fn initial_state<'s>(
+    index: &Index<'s>,
+    slice: &Slice<'s>,
+    target: &Target<'s>,
+) -> Option<ClusterSnapshot> {
+    let mut state = index.snapshot(slice)?;
+    for (pod, converted) in slice.pods.iter().zip(&mut state.pods) {
+        // The eviction API goes by the phase and the Ready condition, not by the containers.
+        converted.ready &= pod.is_ready();
+        if pod.phase_running && converted.node.is_some() && converted.phase == PodPhase::Pending {
+            converted.phase = PodPhase::Running;
+        }
+        if exhausts_job(index, pod, target)
+            && let Some(owner) = converted.owner.take()
+        {
+            let job = (&converted.spec.namespace, &owner.workload);
+            state.workloads.retain(|workload| {
+                (
+                    &workload.spec.template.namespace,
+                    &workload.spec.template.name,
+                ) != job
+            });
+        }
+    }
+    // If the action makes a Job fail, its PVCs are garbage-collected, whichever of its pods is
+    // stopped.
+    for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
+        let stopped = |pod: &&Pod| target.pods.iter().any(|other| ptr::eq(*other, *pod));
+        if let Some(pod) = index
+            .owning_pods(claim)
+            .iter()
+            .copied()
+            .filter(stopped)
+            .find(|pod| exhausts_job(index, pod, target))
+        {
+            converted.owner = convert::name(&pod.meta.name).map(ClaimOwner::Pod);
+        }
+    }
+    Some(state)
+}
+
+/// Whether the action stops more pods of this pod's Job than the Job has retries left.
+fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
+    let Some((job, policy)) = index
+        .observed
+        .controller_of(pod)
+        .and_then(|owner| Some((owner, owner.job?)))
+    else {
+        return false;
+    };
+    let owners = target
+        .pods
+        .iter()
+        .filter(|pod| !pod.finished())
+        .filter_map(|pod| index.observed.controller_of(pod));
+    owners.filter(|owner| ptr::eq(*owner, job)).count() > policy.retries_left as usize
+}
+
+fn unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
+    let world = forecast.world();
+    let unready = world
+        .pods()
+        .filter(|(_, pod)| pod.is_active() && !pod.is_finished() && !pod.ready);
+    let unexplained = unready.filter(|(id, pod)| {
+        let node_is_up = pod
+            .node_id()
+            .and_then(|node| world.node(node))
+            .is_none_or(|node| node.ready());
+        node_is_up
+            && (pod.phase == PodPhase::Running
+                || !world
+                    .pod_blockers(*id)
+                    .last()
+                    .is_some_and(|blocker| blocker.resolution.is_never()))
+    });
+    unexplained.map(|(id, _)| id).collect()
+}
+
+fn disruption(
+    index: &Index<'_>,
+    slice: &Slice<'_>,
+    forecast: &Forecast,
+    action: &Action,
+    target: &Target<'_>,
+) -> Disruption {
+    let world = forecast.world();
+    let nodes = target
+        .nodes
+        .iter()
+        .filter_map(|node| world.node_named(&convert::name(&node.meta.name)?));
+    let pods = target
+        .pods
+        .iter()
+        .filter_map(|pod| convert::pod_id(forecast, pod));
+    let commands = match action {
+        Action::Drain(_, options) => {
+            let budgets = covering_budgets(index, target)
+                .filter(|budget| !budget.status_outdated && !options.disable_eviction);
+            return Disruption {
+                commands: nodes.map(Command::Cordon).collect(),
+                evictions: pods.collect(),
+                budgets: budgets
+                    .filter_map(|budget| convert_budget(index, slice, budget))
+                    .collect(),
+            };
+        }
+        // A cordon stops nothing. Its pods are deleted to find those that could not be rescheduled.
+        Action::Cordon(_) | Action::Delete { .. } => nodes
+            .map(Command::Cordon)
+            .chain(pods.map(Command::DeletePod))
+            .collect(),
+        Action::LoseNode(_) | Action::LoseZone(_) => nodes.map(Command::PowerOff).collect(),
+        // The scaled workload comes first in the slice.
+        Action::Scale { replicas, .. } => world
+            .workloads()
+            .take(1)
+            .map(|(id, _)| Command::Scale(id, *replicas))
+            .collect(),
+    };
+    Disruption {
+        commands,
+        ..Disruption::default()
+    }
+}
+
+fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
+    let labels = &pod.constraints.scheduling.labels;
+    budget.meta.namespace == pod.meta.namespace
+        && budget.selector.as_ref().is_some_and(|requirements| {
+            requirements
+                .iter()
+                .all(|requirement| requirement.matches(labels))
+        })
+}
+
+/// Returns the PodDisruptionBudgets that cover any of the target's pods.
+pub(super) fn covering_budgets<'s>(
+    index: &Index<'s>,
+    target: &Target<'_>,
+) -> impl Iterator<Item = &'s observed::DisruptionBudget> {
+    index
+        .observed
+        .budgets
+        .iter()
+        .filter(|budget| target.pods.iter().any(|pod| covers(budget, pod)))
+}
+
+fn convert_budget(
+    index: &Index<'_>,
+    slice: &Slice<'_>,
+    budget: &observed::DisruptionBudget,
+) -> Option<DisruptionBudget> {
+    let simulated = slice.membership();
+    let healthy = index
+        .observed
+        .pods
+        .iter()
+        .filter(|pod| covers(budget, pod) && pod.is_ready() && !simulated(pod));
+    Some(DisruptionBudget {
+        name: convert::name(&budget.meta.name)?,
+        pods: PodSelector {
+            namespaces: vec![convert::namespace(budget)?],
+            namespace_selector: None,
+            labels: budget.selector.clone(),
+        },
+        desired_healthy: budget.desired_healthy,
+        background_healthy: healthy.count() as u32,
+        always_evicts_unhealthy: budget.always_evicts_unhealthy,
+    })
+}
+
+impl Action {
+    /// Returns the object that the action applies to, as `kind/name`.
+    pub(super) fn object(&self) -> String {
+        match self {
+            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+                Kind::Node.object(name)
+            }
+            Action::LoseZone(name) => format!("zone/{name}"),
+            Action::Delete { pod, .. } => Kind::Pod.object(pod),
+            Action::Scale { kind, name, .. } => kind.object(name),
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
+
+use crate::support::{Verdict, all_cases, cases, grade, is_full_run};
+use std::collections::BTreeMap;
+use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+/// A deterministic pseudorandom number generator (SplitMix64).
+struct Rng(u64);
+
+impl Rng {
+    fn below(&mut self, end: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut mixed = self.0;
+        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        ((mixed ^ (mixed >> 31)) % end.max(1) as u64) as usize
+    }
+}
+
+fn floor_char_boundary(text: &str, mut index: usize) -> usize {
+    while !text.is_char_boundary(index) {
+        index -= 1;
+    }
+    index
+}
+
+/// Cases in which the object looks healthy and only another object shows the problem. An excerpt
+/// without that other object is identical to an excerpt from a healthy cluster (two cases in
+/// `reported` expect "healthy" for such input), so the diagnostic only has to suggest a next step.
+const SHOWN_ELSEWHERE: [&str; 4] = [
+    "node-dead-notready",
+    "pv-deleted-while-bound",
+    "detach-fails",
+    "expansion-waits-for-pod",
+];
+
+/// The number of random cuts per input. `TSUNAGU_CUTS` overrides it.
+fn rounds() -> usize {
+    let default = if is_full_run() { 100 } else { 4 };
+    std::env::var("TSUNAGU_CUTS").map_or(default, |count| {
+        count.parse().expect("TSUNAGU_CUTS should be a number")
+    })
+}
+
+#[test]
+fn truncation_never_makes_a_diagnostic_wrong() {
+    let mut rng = Rng(7);
+    let mut wrong = BTreeMap::new();
+    for case in cases() {
+        let may_look_healthy = SHOWN_ELSEWHERE.contains(&case.name.as_str());
+        for (form, text, complete) in case.forms() {
+            for round in 0..rounds() {
+                // Users truncate at the end of a line, and buffers truncate anywhere.
+                let mut cut = || {
+                    let index = floor_char_boundary(&text, rng.below(text.len()));
+                    if round % 2 == 0 {
+                        index
+                    } else {
+                        text[..index].rfind('\n').map_or(0, |end| end + 1)
+                    }
+                };
+                let (a, b) = (cut(), cut());
+                for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
+                    let diagnostics = diagnose_all(&read(&text[range.clone()]), Lang::En);
+                    // Nothing is expected of an excerpt that does not show the blocked object.
+                    let Some(subject) = case.subject_diagnostic(&diagnostics) else {
+                        continue;
+                    };
+                    let excused = may_look_healthy
+                        && subject.resolution == Resolution::Healthy
+                        && !diagnostics.next_steps.is_empty();
+                    if grade(&case.expected, &diagnostics, complete) == Verdict::Wrong && !excused {
+                        let lines =
+                            [range.start, range.end].map(|index| text[..index].lines().count());
+                        wrong.insert(
+                            format!("{}/{form}: {}", case.name, subject.sentence),
+                            format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
+                        );
+                    }
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn corrupted_input_does_not_panic() {
+    let mut rng = Rng(11);
+    let all: Vec<String> = cases()
+        .iter()
+        .flat_map(|case| case.forms().into_iter().map(|(_, text, _)| text))
+        .collect();
+    for round in 0..400 {
+        let first = &all[rng.below(all.len())];
+        let other = &all[rng.below(all.len())];
+        let mut text = match round % 4 {
+            0 => format!(
+                "{}{}",
+                &first[..floor_char_boundary(first, rng.below(first.len()))],
+                &other[floor_char_boundary(other, rng.below(other.len()))..]
+            ),
+            1 => {
+                let mut lines: Vec<&str> = first.lines().collect();
+                for index in 0..lines.len() {
+                    let with = rng.below(lines.len());
+                    lines.swap(index, with);
+                }
+                lines.join("\n")
+            }
+            2 => first.split_whitespace().collect::<Vec<_>>().join(" "),
+            _ => first
+                .lines()
+                .map(str::trim)
+                .collect::<Vec<_>>()
+                .join("\r\n"),
+        }
+        .into_bytes();
+        for _ in 0..rng.below(20) {
+            let index = rng.below(text.len());
+            if let Some(byte) = text.get_mut(index) {
+                *byte = rng.below(256) as u8;
+            }
+        }
+        let observed = read(&String::from_utf8_lossy(&text));
+        for lang in Lang::ALL {
+            let _ = diagnose_all(&observed, lang);
+        }
+    }
+}
+
+/// Corrupted text mostly fails to parse. These inputs stay parseable, so they feed inconsistent
+/// clusters to the model, the fixes and the pictures.
+#[test]
+fn inconsistent_states_can_be_diagnosed() {
+    const INTERCHANGEABLE: [&[&str]; 8] = [
+        &[
+            "Running",
+            "Terminating",
+            "Pending",
+            "ContainerCreating",
+            "Completed",
+            "Succeeded",
+        ],
+        &[
+            "Bound",
+            "Pending",
+            "Lost",
+            "Released",
+            "Available",
+            "Terminating",
+        ],
+        &[" Ready ", " NotReady ", " Ready,SchedulingDisabled "],
+        &["True", "False", "Unknown"],
+        &["true", "false"],
+        &["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"],
+        &["node-a", "node-b", "node-d", "n1", "n2"],
+        &["ReplicaSet", "StatefulSet", "DaemonSet", "Job"],
+    ];
+    let mut rng = Rng(13);
+    let cases = all_cases().into_iter();
+    let all: Vec<String> = cases
+        .flat_map(|case| case.forms())
+        .map(|(_, text, _)| text)
+        .collect();
+    for round in 0..100 * rounds() {
+        let mut text = all[rng.below(all.len())].clone();
+        if round % 2 == 0 {
+            text += &all[rng.below(all.len())];
+        }
+        for _ in 0..12 {
+            let words = INTERCHANGEABLE[rng.below(INTERCHANGEABLE.len())];
+            let (old, new) = (words[rng.below(words.len())], words[rng.below(words.len())]);
+            let (head, tail) = text.split_at(floor_char_boundary(&text, rng.below(text.len())));
+            text = head.to_owned() + &tail.replacen(old, new, 1 + rng.below(2));
+        }
+        let observed = read(&text);
+        for diagnostic in diagnose_all(&observed, Lang::En).items {
+            let all = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
+            assert!(!all.contains("\\u{"), "a placeholder name leaked: {all}");
+        }
+    }
+}

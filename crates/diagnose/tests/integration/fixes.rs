@@ -1,0 +1,895 @@
+//! Tests that fixes never lose data without a warning, and that their commands are complete. The
+//! dumps in `tests/fixtures/dumps` come from real control planes on which earlier advice failed or
+//! deleted volumes.
+
+use crate::support::{all_cases, fixture_files, recorded_dump};
+use tsunagu_diagnose::{
+    LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
+
+fn diagnose(input: &str) -> LocalizedDiagnostic {
+    diagnose_all(&read(input), Lang::En).items.remove(0)
+}
+
+fn lines(fix: &LocalizedFix) -> Vec<&str> {
+    fix.commands
+        .iter()
+        .flat_map(|command| command.split(" &&\n"))
+        .collect()
+}
+
+fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
+    fix.risk
+        .as_ref()
+        .is_some_and(|risk| risk.contains(fragment))
+}
+
+#[track_caller]
+fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
+    let found = diagnostic
+        .fixes
+        .iter()
+        .find(|fix| fix.commands.concat().contains(command));
+    assert!(found.is_some(), "no {command} in {diagnostic:#?}");
+    found.unwrap()
+}
+
+/// Asserts that the fix has exactly one command for each of these fragments, in order.
+#[track_caller]
+fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
+    let lines = lines(fix);
+    let matches = lines
+        .iter()
+        .zip(fragments)
+        .all(|(line, fragment)| line.contains(fragment));
+    assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
+}
+
+#[test]
+fn a_class_typo_is_corrected_in_the_volume_claim_template() {
+    assert_commands(
+        &diagnose(&recorded_dump("statefulset-storage-class-typo")).fixes[0],
+        &[
+            "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
+            r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
+            "> tsunagu.class-typo-sts.statefulset.db.yaml",
+            "create --dry-run=server",
+            "delete statefulset db -n class-typo-sts --cascade=orphan",
+            "create -f tsunagu.class-typo-sts.statefulset.db.yaml",
+            "delete pvc data-db-0",
+            "delete pod db-0",
+        ],
+    );
+}
+
+#[test]
+fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
+    let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
+    let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
+    assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
+
+    let relaxed =
+        recorded_dump("dead-node-and-topology-spread").replace("DoNotSchedule", "ScheduleAnyway");
+    assert!(
+        fencing(&relaxed).after.is_some(),
+        "{:#?}",
+        fencing(&relaxed)
+    );
+
+    let unmodeled =
+        fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
+    assert!(
+        unmodeled.after.is_none() && warns(&unmodeled, "spec.schedulerName"),
+        "{unmodeled:#?}"
+    );
+}
+
+#[test]
+fn without_the_statefulset_its_pvc_is_not_deleted() {
+    let diagnostic = diagnose(
+        &recorded_dump("statefulset-storage-class-typo")
+            .replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+    );
+    assert!(
+        diagnostic
+            .fixes
+            .iter()
+            .all(|fix| fix.manual && fix.commands.is_empty()),
+        "{diagnostic:#?}"
+    );
+    assert!(
+        diagnostic
+            .fixes
+            .iter()
+            .any(|fix| fix.sentence.contains("volumeClaimTemplates")),
+        "{diagnostic:#?}"
+    );
+}
+
+#[test]
+fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
+    let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
+    assert!(
+        diagnostic.sentence.starts_with("Data will be lost"),
+        "{}",
+        diagnostic.sentence
+    );
+    assert_eq!(
+        diagnostic.deletes,
+        ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]
+    );
+    assert!(
+        diagnostic
+            .fixes
+            .iter()
+            .all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
+    );
+    assert_eq!(diagnostic.fixes[0].manual_steps, [ManualStep::StartNode]);
+    let taint = fix_with(&diagnostic, "taint");
+    assert_commands(
+        taint,
+        &[
+            RETAIN,
+            "deletionTimestamp",
+            r#""uid":null"#,
+            "taint nodes node-a",
+        ],
+    );
+    assert!(warns(taint, "two pods write") && !warns(&diagnostic.fixes[0], "two pods write"));
+}
+
+#[test]
+fn the_reclaim_policy_decides_the_headline() {
+    let with = |policy| {
+        diagnose(
+            &recorded_dump("dead-node-and-deleted-pvc")
+                .replace("persistentVolumeReclaimPolicy: Delete", policy),
+        )
+    };
+    assert!(with("other: field").sentence.contains("Delete is assumed"));
+    let retained = with("persistentVolumeReclaimPolicy: Retain");
+    assert!(retained.deletes.is_empty());
+    // The pod would still come back on an empty volume.
+    assert_commands(
+        fix_with(&retained, "taint"),
+        &["deletionTimestamp", r#""uid":null"#, "taint"],
+    );
+}
+
+#[test]
+fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
+    let input = read(&recorded_dump("what-if-pvc-terminating"));
+    let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    assert_eq!(
+        diagnostic.deletes,
+        ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]
+    );
+    assert_commands(
+        &diagnostic.fixes[0],
+        &[
+            RETAIN,
+            "deletionTimestamp",
+            r#""uid":null"#,
+            "delete pod db-0",
+        ],
+    );
+    let last = diagnostic.fixes.last().unwrap();
+    assert_eq!(last.deletes, diagnostic.deletes);
+    assert!(warns(last, "new, empty volume"));
+}
+
+#[test]
+fn a_rollback_goes_to_the_revision_that_works() {
+    let input = recorded_dump("two-stuck-rollouts");
+    assert_commands(
+        &diagnose(&input).fixes[0],
+        &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
+    );
+    let set = "---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: web-6bdc88d568
+  namespace: rollout-twice-undo
+  annotations:
+    deployment.kubernetes.io/revision: '1'
+  ownerReferences:
+  - kind: Deployment
+    name: web
+";
+    assert_eq!(
+        diagnose(&(input + set)).fixes[0].commands,
+        ["kubectl rollout undo deployment/web -n rollout-twice-undo --to-revision=1"]
+    );
+}
+
+#[test]
+fn scaling_to_zero_protects_the_volumes_of_every_replica() {
+    let input = recorded_dump("scale-to-zero-deletes-data");
+    let scale = |policy| {
+        fix_with(
+            &diagnose(&input.replace("whenScaled: Delete", policy)),
+            "--replicas=0",
+        )
+        .clone()
+    };
+    for policy in ["whenScaled: Delete", "other: field"] {
+        let fix = scale(policy);
+        assert_commands(
+            &fix,
+            &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
+        );
+        assert_eq!(warns(&fix, "is assumed"), policy == "other: field");
+        assert!(fix.deletes.is_empty() && warns(&fix, "This stops db-"));
+    }
+    assert_commands(&scale("whenScaled: Retain"), &["scale"]);
+}
+
+#[test]
+fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
+    let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
+    assert_commands(
+        &diagnostic.fixes[0],
+        &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="],
+    );
+    assert!(
+        diagnostic
+            .fixes
+            .iter()
+            .flat_map(lines)
+            .all(|line| !line.contains("delete")),
+        "{diagnostic:#?}"
+    );
+}
+
+#[test]
+fn a_paused_deployment_gets_no_rollout_commands() {
+    let diagnostic = diagnose(
+        &recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"),
+    );
+    assert!(
+        diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
+        "{diagnostic:#?}"
+    );
+    assert!(warns(&diagnostic.fixes[0], "paused"), "{diagnostic:#?}");
+}
+
+#[test]
+fn a_pod_is_not_deleted_while_a_quota_would_reject_its_replacement() {
+    let quota = "---
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: team
+  namespace: shop9
+spec:
+  hard:
+    pods: '0'
+status:
+  used:
+    pods: '1'
+";
+    let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
+    let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En)
+        .unwrap()
+        .items[0]
+        .fixes[0];
+    assert_commands(fix, &[RETAIN]);
+    assert!(
+        fix.manual && fix.sentence.contains("ResourceQuota (team)"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn fencing_a_node_protects_the_terminating_pvcs_of_its_other_pods() {
+    let other = "
+$ kubectl get pods,pvc -n other -o wide
+NAME        READY   STATUS    RESTARTS   AGE   IP       NODE
+pod/cache   1/1     Running   0          9d    <none>   node-a
+
+NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
+";
+    let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
+    let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En)
+        .unwrap()
+        .items[0];
+    assert_commands(
+        fix_with(diagnostic, "taint"),
+        &[
+            RETAIN,
+            "patch pv pv-spool",
+            "deletionTimestamp",
+            "uid",
+            "taint",
+        ],
+    );
+}
+
+#[test]
+fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
+    assert_commands(
+        &diagnose(&recorded_dump("deployment-pvc-terminating")).fixes[0],
+        &[
+            RETAIN,
+            "patch pvc data",
+            "printf",
+            "create --dry-run=server",
+            "deletionTimestamp",
+            "uid",
+            "delete pod",
+            "--for=delete",
+            "create -f",
+        ],
+    );
+}
+
+#[test]
+fn a_missing_pvc_is_rebound_to_its_retained_pv() {
+    let diagnostic = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
+    assert_commands(
+        &diagnostic.fixes[0],
+        &[
+            "=Released",
+            "| kubectl create -f - -n released",
+            r#""uid":null"#,
+        ],
+    );
+}
+
+#[test]
+fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
+    let diagnostic = diagnose(&recorded_dump("statefulset-wrong-zone"));
+    assert_commands(
+        &diagnostic.fixes[0],
+        &["rollout undo statefulset/w", "delete pod w-1"],
+    );
+    assert_commands(
+        &diagnostic.fixes[1],
+        &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"],
+    );
+    let last = diagnostic.fixes.last().unwrap();
+    assert!(
+        !last.sentence.contains("nodeSelector"),
+        "that alone would keep the data"
+    );
+    assert!(
+        lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
+        "{last:#?}"
+    );
+}
+
+#[test]
+fn an_unsupported_access_mode_needs_another_class() {
+    let input = recorded_dump("statefulset-storage-class-typo")
+        .replace(r#"storageclass.storage.k8s.io "dsik" not found"#, r#"'failed to provision volume with StorageClass "disk": rpc error: code = InvalidArgument desc = Volume capabilities not supported'"#)
+        .replace("dsik", "disk-now")
+        .replace("ReadWriteOnce", "ReadWriteMany");
+    fix_with(&diagnose(&input), r#""value":"share""#);
+}
+
+#[test]
+fn the_default_namespace_is_spelled_out() {
+    let diagnostic =
+        diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
+    assert_commands(&diagnostic.fixes[0], &["deployment/web -n default "]);
+}
+
+#[test]
+fn hostile_names_suppress_the_whole_sequence() {
+    let cases = [
+        ("dead-node-and-deleted-pvc", "pvc-89785c64"),
+        ("statefulset-storage-class-typo", "class-typo-sts"),
+    ];
+    for (case, name) in cases {
+        for hostile in [
+            "x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil",
+        ] {
+            let diagnostic = diagnose(&recorded_dump(case).replace(name, hostile));
+            assert!(
+                diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
+                "{diagnostic:#?}"
+            );
+        }
+    }
+}
+
+/// Returns the first rule that a fix violates.
+fn violation(fix: &LocalizedFix) -> Option<&'static str> {
+    let lines = lines(fix);
+    let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
+    let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
+    let namespaced = |line: &&&str| {
+        [" pod ", " pvc ", " deployment", " statefulset ", " -f "]
+            .iter()
+            .any(|kind| line.contains(kind))
+    };
+    let rules = [
+        (
+            "a duration for manual steps",
+            !fix.manual || fix.after.is_none(),
+        ),
+        (
+            "half of a sequence",
+            fix.manual_steps
+                .iter()
+                .all(|step| matches!(step, ManualStep::StartNode | ManualStep::RepairDriver))
+                || !(has("delete pvc") || has("kubectl scale")),
+        ),
+        ("nothing to do", fix.manual || !lines.is_empty()),
+        (
+            "unannounced deletion",
+            fix.deletes.is_empty() || warns(fix, "This deletes"),
+        ),
+        (
+            "unchained steps",
+            fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n')),
+        ),
+        ("late protection", !has(RETAIN) || lines[0].contains(RETAIN)),
+        (
+            "no context",
+            lines.iter().all(|line| {
+                line.matches("kubectl ").count() == line.matches(" --context prod").count()
+            }),
+        ),
+        (
+            "no namespace",
+            lines
+                .iter()
+                .filter(namespaced)
+                .all(|line| line.contains(" -n "))
+                || warns(fix, "namespace"),
+        ),
+        (
+            "may hang",
+            lines
+                .iter()
+                .filter(blocks)
+                .all(|line| line.contains("--timeout") || line.contains("--wait=false")),
+        ),
+        (
+            "PVC not recreated",
+            !has("delete pvc") || has("create -f") || has("delete pod"),
+        ),
+        (
+            "StatefulSet not recreated",
+            !has("delete statefulset") || has("--cascade=orphan") && has("create -f"),
+        ),
+        (
+            "unguarded PVC deletion",
+            !has("delete pvc")
+                || has("=Pending")
+                || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
+        ),
+        (
+            "breaks kubectl apply",
+            !has("--type=merge") || has(r#"last-applied-configuration":null"#),
+        ),
+        (
+            "no admission check",
+            !has("create -f tsunagu") || has("--dry-run=server"),
+        ),
+        ("readable manifest", !has("printf") || has("umask 077")),
+        (
+            "no fencing",
+            !(has("--force") || has(":NoExecute")) || warns(fix, "powered off"),
+        ),
+    ];
+    rules
+        .into_iter()
+        .find(|(_, holds)| !holds)
+        .map(|(rule, _)| rule)
+}
+
+#[test]
+fn every_fix_of_every_case_is_safe_to_paste() {
+    let cases = all_cases().into_iter();
+    let inputs = cases
+        .filter(|case| case.expected["object"] != "etcd")
+        .flat_map(|case| case.forms())
+        .map(|(_, text, _)| text);
+    let dumps = fixture_files("dumps")
+        .into_iter()
+        .map(|file| std::fs::read_to_string(file).unwrap());
+    let mut scripts = Vec::new();
+    for text in inputs.chain(dumps) {
+        let mut input = read(&text);
+        input.context = Some("prod".into());
+        for diagnostic in diagnose_all(&input, Lang::En).items {
+            assert!(
+                diagnostic
+                    .fixes
+                    .is_sorted_by_key(|fix| !fix.deletes.is_empty()),
+                "{diagnostic:#?}"
+            );
+            assert!(
+                diagnostic.deletes.is_empty() || diagnostic.fixes[0].deletes.is_empty(),
+                "{diagnostic:#?}"
+            );
+            for fix in diagnostic.fixes {
+                assert_eq!(violation(&fix), None, "{fix:#?}");
+                scripts.extend(fix.commands);
+            }
+        }
+    }
+    assert!(scripts.len() > 100, "only {} commands", scripts.len());
+    #[cfg(unix)]
+    for script in scripts {
+        assert!(
+            std::process::Command::new("sh")
+                .args(["-n", "-c", &script])
+                .status()
+                .unwrap()
+                .success(),
+            "{script}"
+        );
+    }
+}
+
+#[test]
+fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
+    for case in [
+        "rwop-holder-cannot-unmount",
+        "terminating-pvc-cannot-unmount",
+    ] {
+        for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
+            let fix = &found.fixes[0];
+            assert!(
+                fix.manual_steps.contains(&ManualStep::RepairDriver),
+                "{found:#?}"
+            );
+            assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
+        }
+    }
+}
+
+#[test]
+fn a_new_node_can_satisfy_a_negated_node_affinity() {
+    let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).fixes[0];
+    assert!(
+        fix.sentence.starts_with("Add a node")
+            && !warns(fix, "not enough for the workload to recover"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
+    let input = recorded_dump("what-if-pvc-terminating").replace(
+        "persistentVolumeReclaimPolicy: Delete",
+        "persistentVolumeReclaimPolicy: Retain",
+    );
+    let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    assert_commands(
+        &diagnostic.fixes[0],
+        &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"],
+    );
+}
+
+#[test]
+fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
+    let input = recorded_dump("what-if-pvc-terminating")
+        .replace("volumeClaimTemplates:", "unrelated:")
+        .replace(
+            "\n      spec:\n        containers:",
+            "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:",
+        );
+    fix_with(
+        &diagnose(&input),
+        "create -f tsunagu.shop9.pvc.data-db-0.yaml",
+    );
+
+    let guessed = diagnose(
+        &recorded_dump("what-if-pvc-terminating")
+            .replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+    );
+    assert!(warns(
+        fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"),
+        "This fix assumes that PVC"
+    ));
+}
+
+#[test]
+fn a_workload_that_an_operator_owns_is_not_edited() {
+    let owner = "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
+    let diagnostic = diagnose(
+        &recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner),
+    );
+    assert!(
+        warns(&diagnostic.fixes[0], "managed by main")
+            && diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
+        "{diagnostic:#?}"
+    );
+}
+
+const HELD_BY_STATEFULSET: &str = r#"$ kubectl get pods -n shop -o wide
+NAME     READY   STATUS              RESTARTS   AGE   IP       NODE
+backup   0/1     ContainerCreating   0          20m   <none>   node-b
+db-0     1/1     Running             0          9d    <none>   node-a
+db-1     1/1     Running             0          9d    <none>   node-c
+
+20m  Warning  FailedAttachVolume  pod/backup  Multi-Attach error for volume "pv-0" Volume is already used by pod(s) db-0
+
+"#;
+
+#[test]
+fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
+    let diagnostic = diagnose(HELD_BY_STATEFULSET);
+    assert!(
+        warns(
+            fix_with(&diagnostic, "delete pod db-0"),
+            "kubectl get pvc,pv -n shop"
+        ),
+        "{diagnostic:#?}"
+    );
+}
+
+#[test]
+fn scaling_down_retains_the_terminating_pvc_of_a_replica_that_is_not_simulated() {
+    let claims = "$ kubectl get pvc -n shop
+NAME        STATUS        VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
+data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
+";
+    let input = read(&[HELD_BY_STATEFULSET, claims].concat());
+    let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    let scale = fix_with(&diagnostic, "--replicas=0");
+    assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
+}
+
+#[test]
+fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
+    let first_fix = |input: &str| diagnose(input).fixes.remove(0);
+    let retained = |fix: &LocalizedFix| {
+        lines(fix)
+            .iter()
+            .filter(|line| line.contains(RETAIN))
+            .count()
+    };
+    let input = recorded_dump("job-owns-pvc");
+    let fix = first_fix(&input);
+    assert!(
+        retained(&fix) == 2 && warns(&fix, "job/migrate then fails"),
+        "{fix:#?}"
+    );
+    assert_eq!(
+        retained(&first_fix(
+            &input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds")
+        )),
+        1
+    );
+    let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
+    assert!(
+        retained(&retried) == 1 && warns(&retried, "This restarts"),
+        "{retried:#?}"
+    );
+}
+
+#[test]
+fn a_described_bare_pod_may_own_its_pvcs() {
+    let holder = "$ kubectl describe pod db-0 -n shop
+Name:         db-0
+Namespace:    shop
+Node:         node-a/
+Status:       Running
+Volumes:
+  data:
+    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)
+    ClaimName:  data
+  scratch:
+    Type:       EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)
+QoS Class:    BestEffort
+";
+    let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
+    let fix = fix_with(&diagnostic, "delete pod db-0");
+    assert!(
+        lines(fix)[0].contains(RETAIN) && warns(fix, "This deletes the PV of PVC db-0-scratch"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
+    let finalizer = "- kubernetes.io/pvc-protection";
+    let input = recorded_dump("deployment-pvc-terminating")
+        .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
+    let fix = &diagnose(&input).fixes[0];
+    assert_commands(fix, &[RETAIN]);
+    assert!(
+        fix.after.is_none() && warns(fix, "example.com/backup"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn an_interrupted_rebinding_is_resumed() {
+    let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
+    assert_commands(
+        &diagnostic.fixes[0],
+        &[
+            "=Available",
+            "| kubectl create -f - -n limitrange",
+            r#""uid":null"#,
+        ],
+    );
+}
+
+#[test]
+fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
+    let input = recorded_dump("pvc-deleted-pv-retained")
+        .replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
+    assert_commands(&diagnose(&input).fixes[0], &[RETAIN]);
+}
+
+#[test]
+fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
+    let input = read(&recorded_dump("two-pvcs-one-released-pv"));
+    for claim in ["data", "aaa"] {
+        let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En)
+            .unwrap()
+            .items
+            .remove(0);
+        fix_with(
+            &diagnostic,
+            &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#),
+        );
+    }
+}
+
+#[test]
+fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
+    let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
+    assert_commands(&diagnostic.fixes[0], &[RETAIN]);
+    assert_commands(&diagnostic.fixes[1], &[RETAIN, "delete pod db-0"]);
+    assert!(
+        warns(&diagnostic.fixes[1], "empty volume"),
+        "{diagnostic:#?}"
+    );
+}
+
+#[test]
+fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
+    let name = "    name: pvc-1c075674-ce9c-4678-a75f-6a1c02289cf6\n";
+    let input = recorded_dump("two-stuck-rollouts").replace(
+        name,
+        &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
+    );
+    let diagnostics = diagnose_all(&read(&input), Lang::En).items;
+    assert!(
+        diagnostics
+            .iter()
+            .any(|diagnostic| diagnostic.object.starts_with("pv/pvc-1c075674")),
+        "{diagnostics:#?}"
+    );
+}
+
+#[test]
+fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
+    let diagnostic = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
+    assert_commands(
+        &diagnostic.fixes[0],
+        &[RETAIN, "deletionTimestamp", r#""uid":null"#],
+    );
+}
+
+#[test]
+fn any_pod_of_a_job_can_make_it_fail() {
+    let sibling = "- kind: Pod
+  metadata:
+    name: migrate-aaaaa
+    namespace: job-term
+    ownerReferences:
+    - {kind: Job, name: migrate}
+  spec: {nodeName: node-b}
+  status: {phase: Running}
+";
+    let diagnostic = diagnose(&recorded_dump("job-owns-pvc").replacen(
+        "items:\n",
+        &format!("items:\n{sibling}"),
+        1,
+    ));
+    assert_eq!(
+        lines(&diagnostic.fixes[0])
+            .iter()
+            .filter(|line| line.contains(RETAIN))
+            .count(),
+        2,
+        "{diagnostic:#?}"
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn the_admission_check_fails_only_if_the_copy_is_rejected() {
+    let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
+    let check = lines(&diagnostic.fixes[0])
+        .into_iter()
+        .find(|line| line.contains("--dry-run=server"))
+        .unwrap();
+    for options in ["", "set -o pipefail;"] {
+        for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
+            let script = format!(
+                "{options} kubectl() {{ echo 'Error from server ({error})' >&2; return 1; }}; {check}"
+            );
+            let output = std::process::Command::new("bash")
+                .args(["-c", &script])
+                .output()
+                .unwrap();
+            assert_eq!(
+                (output.status.success(), output.stdout.is_empty()),
+                (passes, passes),
+                "{script}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
+    let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).fixes[0];
+    assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
+    assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
+}
+
+#[test]
+fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
+    let input = read(&recorded_dump("second-replica-unschedulable"));
+    let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    assert_commands(&diagnostic.fixes[0], &["--replicas=1"]);
+}
+
+#[test]
+fn a_recreated_pvc_is_warned_that_its_data_is_on_a_released_pv() {
+    let claim = "---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data, namespace: released}
+spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+status: {phase: Pending}
+";
+    let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
+    let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    assert!(
+        diagnostic.because.iter().any(|reason| reason
+            .sentence
+            .contains("data from an earlier PVC named data")),
+        "{diagnostic:#?}"
+    );
+}
+
+#[test]
+fn a_fix_that_leaves_a_pvc_terminating_says_so() {
+    let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
+    let input = recorded_dump("deployment-wrong-zone").replace(
+        metadata,
+        &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
+    );
+    let diagnostic = diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En)
+        .unwrap()
+        .items
+        .remove(0);
+    assert!(
+        warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating"),
+        "{diagnostic:#?}"
+    );
+}

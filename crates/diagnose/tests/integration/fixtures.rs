@@ -1,0 +1,93 @@
+//! Checks every case in every input format.
+
+use crate::support::{Verdict, case, cases, cases_in};
+
+#[test]
+fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
+    let mut inconclusive = Vec::new();
+    let mut wrong = Vec::new();
+    for case in cases() {
+        for (form, text, complete) in case.forms() {
+            let verdict = case.grade(&text, complete);
+            if complete && verdict != Verdict::Correct {
+                inconclusive.push(format!("{}/{form}", case.name));
+            }
+            if verdict == Verdict::Wrong || !complete && verdict == Verdict::Vague {
+                wrong.push(format!("{}/{form}", case.name));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "wrong: {wrong:?}");
+    // A failing unmount or a missing driver was recorded within a minute, when it still looks like
+    // a slow operation. The other outputs lack a name, a taint or the nodes.
+    assert_eq!(
+        inconclusive,
+        [
+            "driver-missing-on-node-attach/all",
+            "driver-missing-on-node-attach/yaml",
+            "node-deleted-statefulset/all",
+            "node-out-of-service-just-set/all",
+            "scheduling-gate/all",
+            "terminating-pod-unmount-fails/all",
+            "terminating-pod-unmount-fails/yaml",
+            "unknown-scheduler/all",
+            "unmount-fails-healthy-node/all",
+            "unmount-fails-healthy-node/yaml",
+            "zone-conflict/all"
+        ]
+    );
+}
+
+#[test]
+fn independently_written_inputs_are_diagnosed() {
+    let cases = cases_in("synthetic");
+    let verdicts = cases
+        .iter()
+        .map(|case| (case.name.as_str(), case.grade(&case.forms()[0].1, true)));
+    let others: Vec<_> = verdicts
+        .filter(|(_, verdict)| *verdict != Verdict::Correct)
+        .collect();
+    // An expert might say more about these, but each could be part of a different problem or go
+    // either way.
+    assert_eq!(
+        others,
+        [
+            "autoscaler-adds-node-in-zone",
+            "ephemeral-pvc-about-to-be-created",
+            "etcd-endless-elections-log",
+            "image-pull-after-multi-attach",
+            "image-pull-just-started",
+            "matching-pv-created-after-failed-binding",
+            "missing-pvc-just-created",
+            "multi-attach-resolved-newer-table-first",
+            "out-of-service-taint-just-added-describe",
+            "pod-just-scheduled-and-attached",
+            "provisioning-just-started",
+            "unsorted-events-start-after-warning"
+        ]
+        .map(|name| (name, Verdict::Unknown))
+    );
+}
+
+#[test]
+fn message_after_describe_output_is_parsed_separately() {
+    let claim = case("reported/bound-pvc-description");
+    let message = case("reported/multi-attach-message-in-table-cell");
+    assert_eq!(
+        message.grade(
+            &format!("{}{}", claim.forms()[0].1, message.forms()[0].1),
+            true
+        ),
+        Verdict::Correct
+    );
+}
+
+#[test]
+fn regression_cases_are_diagnosed_correctly() {
+    let mut cases = cases_in("regressions");
+    cases.retain(|case| case.grade(&case.forms()[0].1, true) != Verdict::Correct);
+    assert_eq!(
+        Vec::from_iter(cases.iter().map(|case| case.name.as_str())),
+        [""; 0]
+    );
+}

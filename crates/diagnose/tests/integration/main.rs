@@ -1,0 +1,18 @@
+//! The integration tests, in one binary so that they are linked once.
+//!
+//! The slow tests run on a fixed sample of their inputs. Set `TSUNAGU_FULL=1` to run them on all.
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+mod commands;
+mod damaged_input;
+mod diagnostics;
+mod evidence;
+mod fixes;
+mod fixtures;
+mod pictures;
+mod properties;
+mod redaction;
+mod snapshots;
+mod support;
+mod what_if;
+mod yaml;

@@ -1,0 +1,257 @@
+//! Tests the pictures of where the volume is now and after each fix, and the share links.
+
+use crate::support::{case, cases};
+use tsunagu_diagnose::{
+    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, minimize,
+    pictures,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+fn pictures_of(text: &str) -> Vec<Pictures> {
+    let observed = read(text);
+    diagnose_all(&observed, Lang::En)
+        .items
+        .iter()
+        .filter_map(|diagnostic| pictures(&observed, diagnostic))
+        .collect()
+}
+
+/// Renders one line per node: its name, its volume in brackets, and its pods.
+fn render(picture: &Picture) -> Vec<String> {
+    let node = |node: &NodePicture| {
+        let pods = node.pods.iter().map(|pod| match pod.state {
+            PodState::Using => format!(" {}", pod.name),
+            PodState::Waiting => format!(" {} waits", pod.name),
+            PodState::Unconfirmed => format!(" {}?", pod.name),
+        });
+        format!(
+            "{} [{}]{}",
+            node.name,
+            node.volume.as_deref().unwrap_or_default(),
+            pods.collect::<String>()
+        )
+    };
+    picture.nodes.iter().map(node).collect()
+}
+
+const NODE_DOWN: &str = "\
+NAME                      READY   STATUS              RESTARTS   AGE   IP           NODE
+pod/web-bcd557559-9fbjc   0/1     ContainerCreating   0          10m   <none>       node-a
+pod/web-bcd557559-l9pxq   1/1     Terminating         0          16m   10.244.3.2   node-d
+
+NAME          STATUS     ROLES    AGE   VERSION
+node/node-a   Ready      <none>   17m   v1.34.3
+node/node-d   NotReady   <none>   17m   v1.34.3
+
+Events:
+  Type     Reason              Age    From                     Message
+  ----     ------              ----   ----                     -------
+  Normal   Scheduled           10m    default-scheduler        Successfully assigned shop/web-bcd557559-9fbjc to node-a
+  Warning  FailedAttachVolume  10m    attachdetach-controller  Multi-Attach error for volume \"disk-1\" Volume is already used by pod(s) web-bcd557559-l9pxq
+";
+
+#[test]
+fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
+    let all = pictures_of(NODE_DOWN);
+    assert_eq!(
+        render(&all[0].now),
+        [
+            "node-d [disk-1] web-bcd557559-l9pxq?",
+            "node-a [] web-bcd557559-9fbjc waits"
+        ]
+    );
+    let after: Vec<_> = all[0]
+        .fixes
+        .iter()
+        .map(|frames| render(&frames.last().unwrap().picture))
+        .collect();
+    // A restarted node terminates the old pod. Otherwise, whether that pod is still running is
+    // unknown.
+    assert_eq!(
+        after[0],
+        ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]
+    );
+    assert_eq!(
+        after[1],
+        [
+            "node-d [] web-bcd557559-l9pxq?",
+            "node-a [disk-1] web-bcd557559-9fbjc"
+        ]
+    );
+    // After a force deletion, the volume stays attached for six minutes.
+    let detached = all[0].fixes[2]
+        .iter()
+        .find(|frame| frame.picture.nodes[0].volume.is_none())
+        .unwrap();
+    assert!((360..420).contains(&detached.at), "{}", detached.at);
+}
+
+#[test]
+fn node_known_only_from_an_event_has_no_name() {
+    let events = &NODE_DOWN[NODE_DOWN.find("Events:").unwrap()..];
+    let all = pictures_of(events);
+    assert_eq!(
+        render(&all[0].now),
+        [
+            " [disk-1] web-bcd557559-l9pxq?",
+            "node-a [] web-bcd557559-9fbjc waits"
+        ]
+    );
+    assert!(all[0].fixes.iter().all(Vec::is_empty));
+}
+
+#[test]
+fn pictures_use_only_names_from_the_input() {
+    let (mut drawn_count, mut moved) = (0, 0);
+    for case in cases() {
+        for (form, text, _) in case.forms() {
+            for pictures in pictures_of(&text) {
+                let context = format!("{}/{form}: {pictures:?}", case.name);
+                let now = &pictures.now.nodes;
+                assert!(
+                    now.iter().filter(|node| node.volume.is_some()).count() <= 1,
+                    "{context}"
+                );
+                let final_pictures = || {
+                    pictures
+                        .fixes
+                        .iter()
+                        .filter_map(|frames| Some(&frames.last()?.picture))
+                };
+                for node in final_pictures()
+                    .chain([&pictures.now])
+                    .flat_map(|item| &item.nodes)
+                {
+                    let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
+                    let names = pods
+                        .chain(node.volume.as_deref())
+                        .chain([node.name.as_str()]);
+                    names.for_each(|name| assert!(text.contains(name), "{name} in {context}"));
+                }
+                // After every suggested fix, some pod uses the volume.
+                for after in final_pictures() {
+                    let uses = |node: &NodePicture| {
+                        node.volume.is_some()
+                            && node.pods.iter().any(|pod| pod.state == PodState::Using)
+                    };
+                    assert!(after.nodes.iter().any(uses), "{context}");
+                    moved += 1;
+                }
+                drawn_count += 1;
+            }
+        }
+    }
+    // A sketch needs a duration, which manual and unverified fixes do not have.
+    assert!(
+        drawn_count > 150 && moved > 40,
+        "only {drawn_count} diagnostics and {moved} fixes were drawn"
+    );
+}
+
+#[test]
+fn each_cause_shows_the_volume_in_the_right_place() {
+    let first_pictures =
+        |name: &str| pictures_of(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
+    let now = |name| {
+        first_pictures(name)
+            .now
+            .nodes
+            .iter()
+            .map(|node| (node.state, node.volume.is_some()))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(
+        now("storage-class-missing"),
+        [(NodeState::Storage, false), (NodeState::Unscheduled, false)]
+    );
+    assert_eq!(
+        now("zone-conflict"),
+        [(NodeState::Storage, true), (NodeState::Unscheduled, false)]
+    );
+    assert_eq!(
+        now("attach-fails"),
+        [(NodeState::Storage, true), (NodeState::Healthy, false)]
+    );
+    assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Healthy, true)]);
+    assert_eq!(
+        now("node-dead-statefulset-terminating"),
+        [(NodeState::Unreachable, true), (NodeState::Healthy, false)]
+    );
+    assert!(
+        first_pictures("node-dead-statefulset-terminating")
+            .fixes
+            .iter()
+            .all(|frames| !frames.is_empty())
+    );
+}
+
+#[test]
+fn share_link_has_the_evidence_but_no_input_text() {
+    let mount_error = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
+    for input in [
+        format!("{NODE_DOWN}\npassword: hunter2\n"),
+        mount_error.to_owned(),
+    ] {
+        let observed = read(&input);
+        let all = diagnose_all(&observed, Lang::En);
+        let text = minimize(&observed, &all.items[0], Names::Kept).unwrap();
+        assert!(!text.contains("hunter2"), "{text}");
+        assert_eq!(
+            diagnose_all(&read(&text), Lang::En).items[0].fixes,
+            all.items[0].fixes,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
+    let (mut missed, mut all) = (Vec::new(), 0);
+    for case in cases() {
+        for (form, text, _) in case.forms() {
+            // Mark the names of the pods, PVCs, nodes, StorageClasses and zones of the recorded
+            // cluster.
+            let own = [
+                "web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-",
+            ];
+            let text = own.iter().fold(text, |text, name| {
+                text.replace(name, &format!("qy{}", &name[2..]))
+            });
+            let observed = read(&text);
+            let diagnostics = diagnose_all(&observed, Lang::Ja).items;
+            let Some(first) = diagnostics
+                .first()
+                .filter(|item| item.cause != Cause::Unknown)
+            else {
+                continue;
+            };
+            all += 1;
+            match minimize(&observed, first, Names::Replaced) {
+                Some(link) => assert!(
+                    !link.contains("qy") && link.len() < 4000,
+                    "{}: {link}",
+                    case.name
+                ),
+                None => missed.push(format!("{}/{form} {:?}", case.name, first.cause)),
+            }
+        }
+    }
+    println!("{} of {all} have no link: {missed:#?}", missed.len());
+    assert!(missed.len() * 10 < all);
+}
+
+#[test]
+fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
+    let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
+    let observed = read(&format!(
+        "9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"
+    ));
+    let first = &diagnose_all(&observed, Lang::En).items[0];
+    assert_eq!(first.cause, Cause::ProvisioningFailed);
+    let link = minimize(&observed, first, Names::Kept).expect("the input should be reducible");
+    assert_eq!(
+        diagnose_all(&read(&link), Lang::En).items[0].cause,
+        first.cause
+    );
+}

@@ -1,0 +1,377 @@
+//! Tests how a diagnosis may change when the input grows.
+
+use crate::support::{Case, all_cases, cases, fixture_files, is_full_run};
+use serde_json::json;
+use tsunagu_diagnose::{
+    Action, Cause, DrainOptions, LocalizedDiagnostic, Resolution, Verdict, diagnose_all,
+    diagnose_objects, what_if,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
+
+/// Every input in a full run, and otherwise every fifth. Five is coprime to the number of formats
+/// of a case.
+fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    inputs
+        .into_iter()
+        .step_by(if is_full_run() { 1 } else { 5 })
+}
+
+/// Returns every Kubernetes case in every format, with a label.
+fn inputs() -> Vec<(String, String)> {
+    let all = all_cases().into_iter();
+    all.filter(|case| case.expected["object"] != "etcd")
+        .flat_map(|case| {
+            case.forms()
+                .into_iter()
+                .map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+        })
+        .collect()
+}
+
+/// Joins outputs as in a terminal, each followed by a prompt.
+fn session(outputs: &[&str]) -> String {
+    outputs
+        .iter()
+        .flat_map(|output| [output, "\n\n$\n\n"])
+        .collect()
+}
+
+fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
+    let mut diagnostics = diagnose_all(&read(&session(outputs)), Lang::En).items;
+    // The note that a PVC is missing from the input is not a diagnosis.
+    diagnostics.retain(|diagnostic| !diagnostic.sentence.ends_with("is not in the input."));
+    diagnostics
+}
+
+/// Describes how `before` differs from the diagnosis of the same object in a longer input.
+fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
+    let observed = read(&session(outputs));
+    let listed = diagnose_all(&observed, Lang::En)
+        .items
+        .into_iter()
+        .find(|diagnostic| {
+            diagnostic.object == before.object
+                && (before.namespace.is_empty() || diagnostic.namespace == before.namespace)
+        });
+    // Objects without a known problem are listed only if nothing else is.
+    let unlisted = || {
+        diagnose_objects(&observed, &[&before.object], Lang::En)
+            .ok()?
+            .items
+            .pop()
+            .filter(|_| matches!(before.resolution, Resolution::Healthy | Resolution::Unknown))
+    };
+    // Any StorageClass is relevant to a fix that provisions a new volume.
+    let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
+    let summary = |diagnostic: &LocalizedDiagnostic| {
+        let commands: Vec<String> = diagnostic
+            .fixes
+            .iter()
+            .flat_map(|fix| fix.commands.clone())
+            .collect();
+        (
+            diagnostic.resolution,
+            diagnostic.cause,
+            diagnostic.within,
+            diagnostic.sentence.clone(),
+            same_fixes.then_some(commands),
+        )
+    };
+    let after = listed.or_else(unlisted).as_ref().map(summary);
+    (after != Some(summary(before))).then(|| format!("{:?} became {after:?}", summary(before)))
+}
+
+#[track_caller]
+fn assert_none(violations: &[String]) {
+    assert!(
+        violations.is_empty(),
+        "{} violations:\n{}",
+        violations.len(),
+        violations.join("\n")
+    );
+}
+
+#[test]
+fn unrelated_objects_do_not_change_a_diagnosis() {
+    const UNRELATED: [(&str, &str); 6] = [
+        (
+            "pod zz -n zz -o wide",
+            "NAME  READY  STATUS  AGE  NODE\nzz  1/1  Running  9d  zz",
+        ),
+        (
+            "pod zz -n zz",
+            "NAME  READY  STATUS  AGE\nzz  0/1  ImagePullBackOff  9d",
+        ),
+        (
+            "pvc zz -n zz",
+            "NAME  STATUS  VOLUME  CAPACITY  ACCESS MODES  STORAGECLASS\nzz  Bound  zz  1Gi  RWO  zz",
+        ),
+        (
+            "pv zz",
+            "NAME  CAPACITY  ACCESS MODES  RECLAIM POLICY  STATUS  STORAGECLASS\nzz  1Ti  RWO  Retain  Available  zz",
+        ),
+        (
+            "sc zz",
+            "NAME  PROVISIONER  VOLUMEBINDINGMODE\nzz  zz.example  WaitForFirstConsumer",
+        ),
+        (
+            "volumeattachment zz",
+            "NAME  ATTACHER  PV  NODE  ATTACHED\nzz  zz.example  zz  zz  true",
+        ),
+    ];
+    let mut violations = Vec::new();
+    for (label, text) in sample(inputs()) {
+        for before in diagnoses(&[&text]) {
+            for (command, table) in UNRELATED {
+                let changed = change(
+                    &before,
+                    &[&text, &format!("$ kubectl get {command}\n{table}")],
+                );
+                violations.extend(changed.map(|change| format!("{label} + {command}: {change}")));
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+/// Returns a healthy application with its own volume, in the given namespace and on the given node.
+fn neighbor(namespace: &str, node: &str) -> String {
+    let metadata = json!({"namespace": namespace, "name": "zz"});
+    let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
+    let (mut pod, bound) = (
+        json!({"kind": "Pod", "metadata": metadata, "spec": spec}),
+        json!({"phase": "Bound"}),
+    );
+    pod["metadata"]["ownerReferences"] = json!([{"kind": "DaemonSet", "name": "zz"}]);
+    pod["spec"]["nodeName"] = node.into();
+    pod["status"] = json!({"phase": "Running", "containerStatuses": [{"ready": true, "state": {"running": {}}}]});
+    let volume =
+        json!({"claimRef": metadata, "nfs": {}, "persistentVolumeReclaimPolicy": "Delete"});
+    let items = [
+        pod,
+        json!({"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {"volumeName": "zz"}, "status": bound}),
+        json!({"kind": "PersistentVolume", "metadata": {"name": "zz"}, "spec": volume, "status": bound}),
+    ];
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
+}
+
+#[test]
+fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
+    let (mut violations, mut compared) = (Vec::new(), 0);
+    for path in fixture_files("dumps") {
+        let text = std::fs::read_to_string(&path).expect("the directory should be readable");
+        let drain = |outputs: &[&str]| {
+            let action = Action::Drain("node-a".into(), DrainOptions::default());
+            what_if(&read(&session(outputs)), &action, Lang::En).ok()
+        };
+        let Some(verdict) = drain(&[&text]) else {
+            continue;
+        };
+        let other = neighbor(&verdict.namespaces[0], "node-b");
+        // The neighbor can supply a kind that an inconclusive dump lacks.
+        if verdict.verdict != Verdict::Unknown && drain(&[&text, &other]).as_ref() != Some(&verdict)
+        {
+            violations.push(format!("{}: the verdict changed", path.display()));
+        }
+        for before in diagnoses(&[&text]) {
+            compared += 1;
+            violations.extend(
+                change(&before, &[&text, &other])
+                    .map(|change| format!("{}: {change}", path.display())),
+            );
+        }
+    }
+    assert!(compared > 20, "{compared}");
+    assert_none(&violations);
+}
+
+/// The recorded objects are minutes old, so these events are of a predecessor with the same name.
+/// The `paste` sections are skipped, because their objects can be older than the events.
+#[test]
+fn stale_events_do_not_change_a_diagnosis() {
+    const STALE: [(&str, &str, &str); 10] = [
+        ("pod", "Scheduled", "Successfully assigned zz to zz"),
+        (
+            "pod",
+            "FailedScheduling",
+            "0/3 nodes are available: 3 Insufficient cpu.",
+        ),
+        (
+            "pod",
+            "FailedMount",
+            r#"MountVolume.SetUp failed for volume "zz" : mount failed: exit status 32"#,
+        ),
+        (
+            "pod",
+            "FailedAttachVolume",
+            r#"Multi-Attach error for volume "zz" Volume is already used by pod(s) zz"#,
+        ),
+        ("pod", "NodeNotReady", "Node is not ready"),
+        ("pod", "Started", "Started container zz"),
+        ("pod", "Killing", "Stopping container zz"),
+        (
+            "pvc",
+            "ProvisioningFailed",
+            r#"storageclass.storage.k8s.io "zz" not found"#,
+        ),
+        (
+            "pvc",
+            "ProvisioningFailed",
+            r#"failed to provision volume with StorageClass "zz": quota exceeded"#,
+        ),
+        (
+            "pvc",
+            "ProvisioningSucceeded",
+            "Successfully provisioned volume zz",
+        ),
+    ];
+    let mut violations = Vec::new();
+    for (label, text) in sample(inputs()).filter(|(label, _)| !label.ends_with("/paste")) {
+        for before in &diagnoses(&[&text]) {
+            for (_, reason, message) in STALE
+                .iter()
+                .filter(|(kind, ..)| before.object.starts_with(kind))
+            {
+                let event = format!("170m  Warning  {reason}  {}  {message}", before.object);
+                violations.extend(
+                    change(before, &[&text, &event])
+                        .map(|change| format!("{label} + {reason}: {change}")),
+                );
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+/// Returns every subset of the outputs that were recorded for a case, as section names.
+fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
+    let recorded = SECTIONS
+        .into_iter()
+        .filter(|name| case.section(name).is_some());
+    recorded.fold(vec![Vec::new()], |subsets, name| {
+        subsets
+            .into_iter()
+            .flat_map(|subset| [[&subset[..], &[name]].concat(), subset])
+            .collect()
+    })
+}
+
+fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::ObservedState {
+    let outputs: Vec<&str> = sections
+        .iter()
+        .filter_map(|name| case.section(name))
+        .collect();
+    read(&session(&outputs))
+}
+
+#[test]
+fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
+    let mut violations = Vec::new();
+    for case in sample(cases()) {
+        let verdict = |sections: &[&str]| {
+            let diagnostic = diagnose_objects(
+                &recorded(&case, sections),
+                &[case.expected["object"].as_str()?],
+                Lang::En,
+            )
+            .ok()?
+            .items
+            .pop()?;
+            // An unused PVC is healthy, and also never binds.
+            let idle = (diagnostic.resolution, diagnostic.cause)
+                == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
+            Some((
+                if idle {
+                    Resolution::Never
+                } else {
+                    diagnostic.resolution
+                },
+                diagnostic.cause,
+            ))
+        };
+        for subset in subsets(&case) {
+            let Some(before @ (Resolution::Never | Resolution::Automatic, cause)) =
+                verdict(&subset)
+            else {
+                continue;
+            };
+            for more in SECTIONS
+                .into_iter()
+                .filter(|name| case.section(name).is_some() && !subset.contains(name))
+            {
+                let after = verdict(&[&subset[..], &[more]].concat());
+                if !after.is_some_and(|after| {
+                    after.0 == before.0 && (after.1 != Cause::Unknown || cause == Cause::Unknown)
+                }) {
+                    violations.push(format!(
+                        "{} {subset:?} + {more}: {before:?} became {after:?}",
+                        case.name
+                    ));
+                }
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+#[test]
+fn output_that_is_in_the_input_is_not_requested() {
+    let mut violations = Vec::new();
+    for case in sample(cases()) {
+        for subset in subsets(&case) {
+            let has = |section: &str, words: &str| {
+                subset.contains(&section)
+                    && case
+                        .section(section)
+                        .is_some_and(|text| text.contains(words))
+            };
+            for step in diagnose_all(&recorded(&case, &subset), Lang::En).next_steps {
+                let redundant = match step.command.split(' ').collect::<Vec<_>>()[1..] {
+                    [.., "-w" | "-A"] => false,
+                    ["get", .., "yaml"] => subset.contains(&"yaml"),
+                    ["describe", kind, name, ..] => {
+                        has(&format!("describe-{kind}"), &format!(" {name}\nNamespace:"))
+                    }
+                    ["get", kinds, ..] => kinds.split(',').all(|kind| {
+                        has(
+                            "get",
+                            match kind {
+                                "pvc" => "persistentvolumeclaim/",
+                                "pv" => "persistentvolume/",
+                                "node" => "node/",
+                                other => other.trim_end_matches('s'),
+                            },
+                        )
+                    }),
+                    _ => false,
+                };
+                violations.extend(
+                    redundant.then(|| format!("{} {subset:?}: {}", case.name, step.command)),
+                );
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+#[test]
+fn a_command_that_showed_nothing_new_is_not_requested_again() {
+    let mut violations = Vec::new();
+    for (label, text) in sample(inputs()) {
+        let (mut text, mut run) = (session(&[&text]), Vec::new());
+        for _ in 0..4 {
+            for step in diagnose_all(&read(&text), Lang::En).next_steps {
+                violations.extend(
+                    run.contains(&step.command)
+                        .then(|| format!("{label}: {}", step.command)),
+                );
+                text += &format!("$ {}\n\n", step.command);
+                run.push(step.command);
+            }
+        }
+    }
+    assert_none(&violations);
+}

@@ -1,0 +1,28 @@
+//! Tests that credentials in the input reach neither a diagnostic nor a share link.
+
+use tsunagu_diagnose::{Names, diagnose_all, minimize};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+#[test]
+fn diagnostics_and_share_links_contain_no_credentials() {
+    for input in [
+        "Warning  FailedMount  5s (x9 over 20m)  kubelet  MountVolume.SetUp failed for volume \"v\" : mount failed\n\
+             Mounting arguments: -t cifs -o username=bob,password=hunter2 //files/share\n",
+        // A share link keeps this path.
+        "MountVolume.SetUp failed for volume \"v\" : path \"smb://bob:hunter2@files/a\" does not exist\n",
+        "failed to provision volume with StorageClass \"s\": Post https://san/api?token=hunter2 was denied\n",
+        "https://root:hunter2@etcd-1:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n",
+    ] {
+        let observed = read(input);
+        for lang in Lang::ALL {
+            let diagnostics = diagnose_all(&observed, lang);
+            let link = minimize(&observed, &diagnostics.items[0], Names::Kept).expect(input);
+            let output = format!("{diagnostics:?} {link}");
+            assert!(
+                !output.contains("hunter2") && output.contains("REDACTED"),
+                "{output}"
+            );
+        }
+    }
+}

@@ -1,0 +1,1100 @@
+//! Tests the verdicts of `what-if` on dumps from a real control plane and on variations of a
+//! two-node cluster.
+
+use crate::support::recorded_dump;
+use serde_json::{Value, json};
+use tsunagu_diagnose::{
+    Action, DrainOptions, Resolution, Runs, Verdict, WhatIf, storage_diagnostics, what_if,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{ObservedState, read};
+
+fn node(name: &str) -> Value {
+    let status = json!({"conditions": [{"type": "Ready", "status": "True"}], "allocatable": {"cpu": "2", "memory": "4Gi"}});
+    json!({"kind": "Node", "metadata": {"name": name, "labels": {"rack": name}}, "status": status})
+}
+
+/// Returns a running pod `db-0` with its PVC, PV and VolumeAttachment.
+fn db(namespace: &str, node: &str) -> [Value; 4] {
+    let pod = json!({
+        "kind": "Pod",
+        "metadata": {"namespace": namespace, "name": "db-0", "labels": {"app": "db"}, "ownerReferences": [{"kind": "StatefulSet", "name": "db"}]},
+        "spec": {
+            "nodeName": node,
+            "containers": [{"resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}],
+            "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}],
+        },
+        "status": {
+            "phase": "Running",
+            "initContainerStatuses": [{"state": {"terminated": {"reason": "Completed"}}}],
+            "containerStatuses": [{"ready": true, "state": {"running": {}}}],
+        },
+    });
+    let (claim, own, bound) = (
+        json!({"namespace": namespace, "name": "data-db-0"}),
+        json!({"name": namespace}),
+        json!({"phase": "Bound"}),
+    );
+    let attachment = json!({"attacher": "disk", "nodeName": node, "source": {"persistentVolumeName": namespace}});
+    [
+        pod,
+        json!({"kind": "PersistentVolumeClaim", "metadata": claim, "spec": {"volumeName": namespace}, "status": bound}),
+        json!({"kind": "PersistentVolume", "metadata": own, "spec": {"claimRef": claim, "csi": {"driver": "disk"}}, "status": bound}),
+        json!({"kind": "VolumeAttachment", "metadata": own, "spec": attachment, "status": {"attached": true}}),
+    ]
+}
+
+const A: usize = 0;
+const B: usize = 1;
+const OTHER_POD: usize = 2;
+const POD: usize = 6;
+const VOLUME: usize = 8;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+
+/// Returns the controller of a pod, with a template that matches the pod.
+fn controller(pod: &Value) -> Value {
+    let (metadata, mut spec) = (&pod["metadata"], pod["spec"].clone());
+    let owner = &metadata["ownerReferences"][0];
+    spec["nodeName"] = Value::Null;
+    let template = json!({"metadata": {"labels": metadata["labels"]}, "spec": spec});
+    json!({"kind": owner["kind"], "metadata": {"namespace": metadata["namespace"], "name": owner["name"]}, "spec": {"template": template}})
+}
+
+/// Returns `shop/db-0` on `a` and `other/db-0` on `b`, after applying `change`. Missing controllers
+/// and CSINodes are added.
+fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
+    let mut items = [
+        &[node("a"), node("b")][..],
+        &db("other", "b"),
+        &db("shop", "a"),
+    ]
+    .concat();
+    change(&mut items);
+    let implied = items.iter().filter_map(|item| match item["kind"].as_str()? {
+        "Pod" if item["metadata"]["ownerReferences"][0].is_object() => Some(controller(item)),
+        "Node" => Some(
+            json!({"kind": "CSINode", "metadata": item["metadata"], "spec": {"drivers": [{"name": "disk"}]}}),
+        ),
+        _ => None,
+    });
+    // A later object replaces an earlier one of the same name.
+    [implied.collect(), items].concat()
+}
+
+fn dump(items: &[Value]) -> String {
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
+}
+
+fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> ObservedState {
+    read(&dump(&objects(change)))
+}
+
+fn drain_of(node: &str) -> Action {
+    Action::Drain(node.into(), DrainOptions::default())
+}
+
+fn scale(namespace: &str, replicas: u32) -> Action {
+    Action::Scale {
+        namespace: namespace.into(),
+        kind: Kind::StatefulSet,
+        name: "db".into(),
+        replicas,
+    }
+}
+
+fn predict(action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    what_if(&cluster(change), action, Lang::En).unwrap()
+}
+
+fn drain(change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    predict(&drain_of("a"), change)
+}
+
+fn drained(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Runs> {
+    drain(change).pods.iter().map(|pod| pod.runs).collect()
+}
+
+/// Asserts the verdict, and that `reason` appears outside the assumptions.
+#[track_caller]
+fn assert_verdict(found: WhatIf, verdict: Verdict, reason: &str) {
+    let text = format!(
+        "{:#}",
+        json!(WhatIf {
+            assumes: Vec::new(),
+            ..found
+        })
+    );
+    assert!(
+        found.verdict == verdict && text.contains(reason),
+        "expected {verdict:?} with {reason:?}: {text}"
+    );
+}
+
+/// Asserts that the action is safe if `allowed`, and otherwise unsafe for `reason`.
+#[track_caller]
+fn assert_allowed(found: WhatIf, allowed: bool, reason: &str) {
+    let (verdict, reason) = if allowed {
+        (Verdict::Safe, "Safe")
+    } else {
+        (Verdict::Unsafe, reason)
+    };
+    assert_verdict(found, verdict, reason);
+}
+
+/// Returns a running pod in `shop` without volumes, labeled `app: db` and owned by a ReplicaSet of
+/// its own.
+fn stateless(name: &str, node: &str) -> Value {
+    let [mut pod, ..] = db("shop", node);
+    pod["metadata"]["name"] = name.into();
+    pod["metadata"]["ownerReferences"] = json!([{"kind": "ReplicaSet", "name": name}]);
+    pod["spec"] = json!({"nodeName": node, "containers": [{"name": "app"}]});
+    pod
+}
+
+fn policy(kind: &str, spec: Value, status: Value) -> Value {
+    json!({"kind": kind, "metadata": {"namespace": "shop", "name": "team"}, "spec": spec, "status": status})
+}
+
+fn budget(desired: u32) -> Value {
+    policy(
+        "PodDisruptionBudget",
+        json!({"selector": {}}),
+        json!({"desiredHealthy": desired}),
+    )
+}
+
+fn racks(terms: &[&str]) -> Value {
+    let terms = terms.iter().map(
+        |rack| json!({"matchExpressions": [{"key": "rack", "operator": "In", "values": [rack]}]}),
+    );
+    json!({"nodeSelectorTerms": terms.collect::<Vec<_>>()})
+}
+
+#[test]
+fn taints_and_affinities_decide() {
+    let taint = |items: &mut Vec<Value>| {
+        items[B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}])
+    };
+    assert_eq!(drained(|_| ()), [Runs::Yes]);
+    assert_eq!(drained(taint), [Runs::Never]);
+    let tolerated = drained(|items| {
+        taint(items);
+        items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
+    });
+    assert_eq!(tolerated, [Runs::Yes]);
+    for (terms, runs) in [(&["a"][..], Runs::Never), (&["a", "b"], Runs::Yes)] {
+        assert_eq!(
+            drained(|items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)),
+            [runs]
+        );
+        let affinity = json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)}});
+        assert_eq!(
+            drained(|items| items[POD]["spec"]["affinity"] = affinity),
+            [runs]
+        );
+    }
+}
+
+#[test]
+fn unsimulated_pods_use_resources_and_attachment_slots() {
+    for (resource, amount, runs) in [
+        ("cpu", "1.5", Runs::Yes),
+        ("cpu", "1501m", Runs::Never),
+        ("memory", "3100Mi", Runs::Never),
+    ] {
+        let found = drained(|items| {
+            items[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] =
+                amount.into()
+        });
+        assert_eq!(found, [runs], "{resource} {amount}");
+    }
+    for (count, runs) in [(1, Runs::Never), (2, Runs::Yes)] {
+        let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+        assert_eq!(
+            drained(|items| items
+                .push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}))),
+            [runs]
+        );
+    }
+}
+
+#[test]
+fn the_owner_decides_whether_a_pod_is_recreated() {
+    let owned = |owners: Value| drained(|items| items[POD]["metadata"]["ownerReferences"] = owners);
+    assert_eq!(owned(json!([])), [Runs::Never]);
+    assert_eq!(
+        owned(json!([{"kind": "Cluster", "name": "db"}])),
+        [Runs::Unknown]
+    );
+    assert_eq!(
+        owned(json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])),
+        [Runs::Unknown]
+    );
+    assert_eq!(
+        owned(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
+        [Runs::Never]
+    );
+    assert_eq!(owned(json!([{"kind": "DaemonSet", "name": "db"}])), []);
+}
+
+#[test]
+fn a_pod_removed_by_a_scale_down_is_not_reported() {
+    let set = json!({"kind": "StatefulSet", "metadata": {"namespace": "shop", "name": "db"}, "spec": {"template": {"spec": {}}}});
+    let action = Action::Scale {
+        namespace: "shop".into(),
+        kind: Kind::StatefulSet,
+        name: "db".into(),
+        replicas: 0,
+    };
+    assert_eq!(
+        what_if(&cluster(|items| items.push(set)), &action, Lang::En)
+            .unwrap()
+            .pods,
+        []
+    );
+}
+
+#[test]
+fn an_ambiguous_target_is_an_error() {
+    let delete = Action::Delete {
+        namespace: String::new(),
+        pod: "db-0".into(),
+    };
+    let error = what_if(&cluster(|_| ()), &delete, Lang::En).unwrap_err();
+    assert_eq!(
+        error,
+        "pod/db-0 exists in several namespaces: select one with -n"
+    );
+}
+
+#[test]
+fn pods_with_the_same_name_are_distinguished_by_namespace() {
+    let observed =
+        cluster(|items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into());
+    let [diagnostic] = &storage_diagnostics(&observed, Lang::En)[..] else {
+        panic!("expected exactly one diagnostic")
+    };
+    assert_eq!(
+        (diagnostic.namespace.as_str(), diagnostic.resolution),
+        ("shop", Resolution::Never)
+    );
+    assert_eq!(
+        tsunagu_diagnose::pictures(&observed, diagnostic)
+            .unwrap()
+            .now
+            .nodes[0]
+            .name,
+        "a"
+    );
+}
+
+#[test]
+fn pods_compete_for_memory_as_for_cpu() {
+    for (resource, amount) in [("cpu", "1200m"), ("memory", "2500Mi")] {
+        let found = drained(|items| {
+            items.extend(db("third", "a"));
+            items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
+        });
+        assert_eq!(found, [Runs::Perhaps, Runs::Unknown], "{resource}");
+    }
+}
+
+#[test]
+fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
+    let anti_affinity = drained(|items| {
+        items[OTHER_POD]["metadata"] =
+            json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
+        items[OTHER_POD]["spec"]["volumes"] = json!([]);
+        items[POD]["metadata"]["labels"] = json!({"app": "db"});
+        items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
+        let term = json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}});
+        items[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
+    });
+    let terms =
+        json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]);
+    let pinned = drained(|items| {
+        items[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms
+    });
+    assert_eq!([anti_affinity, pinned], [[Runs::Never]; 2]);
+}
+
+#[test]
+fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again() {
+    let ephemeral = drained(|items| {
+        let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+        items[POD]["spec"]["volumes"] =
+            json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+        items.push(
+            json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}),
+        );
+        items[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
+    });
+    let crashed = drained(|items| {
+        items[POD]["status"]["containerStatuses"] =
+            json!([{"state": {"terminated": {"reason": "Error"}}}])
+    });
+    assert_eq!([ephemeral, crashed], [[Runs::Yes], [Runs::Unknown]]);
+}
+
+#[test]
+fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
+    let changes: [fn(&mut Vec<Value>); 5] = [
+        |items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into(),
+        |items| items[B]["status"]["allocatable"]["pods"] = "1".into(),
+        |items| {
+            items.push(
+                json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}}),
+            )
+        },
+        |items| {
+            for pod in [POD, OTHER_POD] {
+                items[pod]["spec"]["containers"][0]["ports"] = json!([{"hostPort": 80}]);
+            }
+        },
+        |items| {
+            for (object, zone) in [(A, "one"), (VOLUME, "one"), (B, "two")] {
+                items[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
+            }
+        },
+    ];
+    assert_eq!(changes.map(drained), [[Runs::Never]; 5]);
+}
+
+#[test]
+fn verdicts_match_what_happened_on_a_real_control_plane() {
+    let predict_for = |case: &str, action| {
+        what_if(
+            &read(&recorded_dump(&format!("what-if-{case}"))),
+            &action,
+            Lang::En,
+        )
+        .unwrap()
+    };
+    for (case, reason) in [
+        ("bare-pod-no-pvc", "no controller: shop10/tool"),
+        ("pvc-terminating", "pv/pvc-9d7053cd"),
+        ("pvc-terminating", "new, empty volume"),
+        ("emptydir", "--delete-emptydir-data"),
+        ("pdb-blocks", "PodDisruptionBudget db blocks"),
+        ("pod-affinity", "pod affinity"),
+        ("priority-preempts-db", "is preempted"),
+        ("quota-refuses-replacement", "ResourceQuota team"),
+        ("spread-host", "topology spread"),
+        ("stateless-no-room", "insufficient resources"),
+    ] {
+        assert_verdict(
+            predict_for(case, drain_of("node-a")),
+            Verdict::Unsafe,
+            reason,
+        );
+    }
+    let scaled = predict_for("scale-down-deletes-pvc", scale("shop24", 1));
+    assert_eq!(
+        scaled.deletes,
+        ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]
+    );
+    assert!(
+        scaled.protect[0].starts_with("kubectl patch pv pvc-7d922eee")
+            && scaled.protect[0].contains("Retain")
+    );
+    assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
+    assert_verdict(
+        predict_for("scale-down-deletes-pvc", scale("shop24", 3)),
+        Verdict::Safe,
+        "db-2",
+    );
+    assert_verdict(
+        predict_for("safe-lose-share", Action::LoseNode("node-a".into())),
+        Verdict::Safe,
+        "web",
+    );
+    assert_verdict(
+        predict_for("safe-pdb-allows", drain_of("node-a")),
+        Verdict::Safe,
+        "web",
+    );
+    assert_verdict(
+        predict_for("safe-statefulset-daemonset", drain_of("node-a")),
+        Verdict::Safe,
+        "db-0",
+    );
+    assert_eq!(
+        predict_for("one-namespace-dump", drain_of("node-a")).namespaces,
+        ["shop7"]
+    );
+}
+
+#[test]
+fn a_missing_kind_is_named() {
+    for kind in [
+        "Pod",
+        "Node",
+        "PersistentVolumeClaim",
+        "PersistentVolume",
+        "VolumeAttachment",
+        "StatefulSet",
+        "CSINode",
+    ] {
+        let mut items = objects(|_| ());
+        items.retain(|item| item["kind"] != kind);
+        let found = what_if(&read(&dump(&items)), &drain_of("a"), Lang::En).unwrap();
+        assert_verdict(
+            found,
+            Verdict::Unknown,
+            &format!("list of {} objects", Kind::from_name(kind).short_name()),
+        );
+    }
+    let requested = format!(
+        "$ kubectl get po,no,quota,limits -A -o json\n{}",
+        dump(&objects(|_| ()))
+    );
+    assert_verdict(
+        what_if(&read(&requested), &drain_of("a"), Lang::En).unwrap(),
+        Verdict::Unknown,
+        "list of pdb objects",
+    );
+    let one_namespace =
+        drain(|items| items.retain(|item| item["metadata"]["namespace"] != "other"));
+    assert_verdict(one_namespace, Verdict::Unknown, "only namespace shop");
+}
+
+#[test]
+fn a_field_outside_the_allowlist_is_named() {
+    let by_namespace_label =
+        json!([{"topologyKey": "rack", "namespaceSelector": {"matchLabels": {"a": "b"}}}]);
+    for (field, value) in [
+        ("schedulerName", json!("volcano")),
+        ("schedulingGates", json!([{"name": "kueue"}])),
+        ("resourceClaims", json!([{"name": "gpu"}])),
+        ("fieldOfAFutureVersion", json!({})),
+        (
+            "tolerations",
+            json!([{"key": "sla", "operator": "Gt", "value": "9"}]),
+        ),
+        ("volumes", json!([{"name": "data", "iscsi": {}}])),
+        (
+            "volumes",
+            json!([{"name": "data", "hostPath": {"type": "Directory"}}]),
+        ),
+        (
+            "affinity",
+            json!({"podAntiAffinity": {REQUIRED: by_namespace_label}}),
+        ),
+    ] {
+        assert_verdict(
+            drain(|items| items[POD]["spec"][field] = value.clone()),
+            Verdict::Unknown,
+            &format!("spec.{field}"),
+        );
+        assert_verdict(
+            drain(|items| items[OTHER_POD]["spec"][field] = value),
+            Verdict::Safe,
+            "db-0",
+        );
+    }
+    let finalizer =
+        drain(|items| items[POD]["metadata"]["finalizers"] = json!(["example.com/hold"]));
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+}
+
+#[test]
+fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
+    for (desired, allowed) in [(1, true), (2, false)] {
+        for node in ["a", "b"] {
+            assert_allowed(
+                drain(|items| items.extend([stateless("web", node), budget(desired)])),
+                allowed,
+                "team blocks",
+            );
+        }
+    }
+    let stuck = drain(|items| {
+        items.extend([stateless("web", "a"), budget(1)]);
+        items[B]["spec"]["unschedulable"] = true.into();
+    });
+    assert_verdict(
+        stuck,
+        Verdict::Unsafe,
+        "team blocks the eviction of shop/web",
+    );
+    let twice = drain(|items| {
+        items.push(budget(0));
+        items.push_mut(budget(0))["metadata"]["name"] = "second".into();
+    });
+    assert_verdict(twice, Verdict::Unsafe, "more than one");
+    let crashing = drain(|items| {
+        items.push(budget(1));
+        items.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] =
+            false.into();
+    });
+    assert_verdict(crashing, Verdict::Unsafe, "team blocks");
+    assert_verdict(
+        drain(|items| items.push_mut(budget(0))["status"] = json!({})),
+        Verdict::Unknown,
+        "pdb/team",
+    );
+}
+
+#[test]
+fn drain_flags_disable_the_matching_checks() {
+    let all_flags = DrainOptions {
+        force: true,
+        delete_emptydir_data: true,
+        disable_eviction: true,
+    };
+    let found = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
+        items.push(budget(1));
+    });
+    assert_verdict(found, Verdict::Safe, "db-0");
+    let bare = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["metadata"]["ownerReferences"] = json!([])
+    });
+    assert_eq!((bare.verdict, bare.blockers.len()), (Verdict::Unsafe, 0));
+}
+
+#[test]
+fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
+    let quota = |resource: &str, hard, used| {
+        policy(
+            "ResourceQuota",
+            json!({"hard": {resource: hard}}),
+            json!({"used": {resource: used}}),
+        )
+    };
+    for (resource, hard, used, allowed) in [
+        ("cpu", "1", "1", true),
+        ("cpu", "1", "1001m", false),
+        ("pods", "1", "2", false),
+        ("limits.cpu", "8", "0", false),
+    ] {
+        assert_allowed(
+            drain(|items| items.push(quota(resource, hard, used))),
+            allowed,
+            "ResourceQuota team",
+        );
+    }
+    for (scope, allowed) in [("BestEffort", true), ("NotBestEffort", false)] {
+        let found = drain(|items| {
+            items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope])
+        });
+        assert_allowed(found, allowed, "ResourceQuota team");
+    }
+    let range = |field: &str| {
+        policy(
+            "LimitRange",
+            json!({"limits": [{"type": "Container", field: {"cpu": "1"}}]}),
+            json!({}),
+        )
+    };
+    assert_verdict(
+        drain(|items| items.extend([quota("limits.cpu", "8", "0"), range("default")])),
+        Verdict::Safe,
+        "db-0",
+    );
+    assert_verdict(
+        drain(|items| items.push(range("min"))),
+        Verdict::Unknown,
+        "limitrange/team",
+    );
+    assert_verdict(
+        predict(&scale("shop", 2), |items| {
+            items.push(quota("pods", "1", "1"))
+        }),
+        Verdict::Unsafe,
+        "ResourceQuota team",
+    );
+}
+
+#[test]
+fn affinity_works_on_any_topology_key_and_across_namespaces() {
+    for (kind, namespace, allowed) in [
+        ("podAntiAffinity", "other", false),
+        ("podAntiAffinity", "shop", true),
+        ("podAffinity", "other", true),
+        ("podAffinity", "empty", false),
+    ] {
+        let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
+        assert_allowed(
+            drain(|items| items[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
+            allowed,
+            "affinity",
+        );
+    }
+    let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaceSelector": {}});
+    let rejected = drain(|items| {
+        items[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term])
+    });
+    assert_verdict(rejected, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
+    for (max_skew, taints, min_domains, allowed) in [
+        (1, "Ignore", 1, false),
+        (2, "Ignore", 1, true),
+        (1, "Honor", 1, true),
+        (1, "Honor", 2, false),
+    ] {
+        let found = drain(|items| {
+            items.push(stateless("web", "b"));
+            items[POD]["spec"]["topologySpreadConstraints"] = json!([{
+                "topologyKey": "rack", "labelSelector": {"matchLabels": {"app": "db"}},
+                "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
+            }]);
+        });
+        assert_allowed(found, allowed, "topology spread");
+    }
+}
+
+#[test]
+fn requests_include_extended_resources_and_sidecars() {
+    let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
+    for (restart_policy, allowed) in [("Never", true), ("Always", false)] {
+        let found = drain(|items| {
+            items[B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
+            items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
+            items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
+        });
+        assert_allowed(found, allowed, "insufficient resources");
+    }
+}
+
+#[test]
+fn the_replacement_comes_from_the_current_template() {
+    for (strategy, allowed) in [
+        (json!({"type": "OnDelete"}), false),
+        (json!({"rollingUpdate": {"partition": 1}}), true),
+    ] {
+        let found = drain(|items| {
+            let mut set = controller(&items[POD]);
+            set["spec"]["template"]["spec"]["nodeSelector"] = json!({"rack": "gone"});
+            set["spec"]["updateStrategy"] = strategy;
+            set["status"] = json!({"currentRevision": "old", "updateRevision": "new"});
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
+            items.push(set);
+        });
+        assert_allowed(found, allowed, "nodeSelector");
+    }
+}
+
+#[test]
+fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
+    for (policy, allowed) in [("OrderedReady", false), ("Parallel", true)] {
+        let found = drain(|items| {
+            let (mut set, mut first) = (controller(&items[POD]), stateless("db-0", "b"));
+            (set["spec"]["replicas"], set["spec"]["podManagementPolicy"]) =
+                (2.into(), policy.into());
+            first["metadata"] = items[POD]["metadata"].clone();
+            first["status"]["containerStatuses"] =
+                json!([{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}]);
+            items[POD]["metadata"]["name"] = "db-1".into();
+            items.extend([set, first]);
+        });
+        assert_allowed(found, allowed, "until db-0 is Ready");
+    }
+}
+
+#[test]
+fn an_eviction_uses_up_a_retry_of_a_job() {
+    for (failed, allowed) in [(5, true), (6, false)] {
+        let found = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
+        });
+        assert_allowed(found, allowed, "backoffLimit");
+    }
+}
+
+#[test]
+fn a_result_that_depends_on_scoring_is_not_safe() {
+    // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
+    let found = drain(|items| {
+        items.extend([node("c"), stateless("web", "a")]);
+        items[B]["status"]["allocatable"]["pods"] = "2".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
+    });
+    assert_verdict(found, Verdict::Unknown, "scheduler chooses different nodes");
+}
+
+#[test]
+fn why_does_not_promise_recovery_through_an_unmodeled_field() {
+    for (scheduler, resolution) in [
+        ("default-scheduler", Resolution::Automatic),
+        ("volcano", Resolution::Unknown),
+    ] {
+        let observed = cluster(|items| {
+            items[A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            items[A]["spec"]["taints"] =
+                json!([{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]);
+            items[POD]["spec"]["schedulerName"] = scheduler.into();
+        });
+        assert_eq!(
+            storage_diagnostics(&observed, Lang::En)[0].resolution,
+            resolution,
+            "{scheduler}"
+        );
+    }
+}
+
+/// Adds `shop/db-N` on `b`, without volumes, and the StatefulSet that has all these replicas.
+fn add_replicas(items: &mut Vec<Value>, ready: &[bool]) {
+    let mut set = controller(&items[POD]);
+    set["spec"]["replicas"] = (ready.len() + 1).into();
+    for (ordinal, ready) in (1..).zip(ready) {
+        let mut pod = stateless(&format!("db-{ordinal}"), "b");
+        pod["metadata"]["ownerReferences"] = items[POD]["metadata"]["ownerReferences"].clone();
+        pod["status"]["containerStatuses"][0]["ready"] = (*ready).into();
+        items.push(pod);
+    }
+    items.push(set);
+}
+
+#[test]
+fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
+    for (ready, allowed) in [
+        ([true, false], true),
+        ([false, true], true),
+        ([false, false], false),
+    ] {
+        assert_allowed(
+            predict(&scale("shop", 1), |items| add_replicas(items, &ready)),
+            allowed,
+            "does not reach",
+        );
+    }
+}
+
+#[test]
+fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
+    let finalizer = predict(&scale("shop", 1), |items| {
+        add_replicas(items, &[true]);
+        items.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] =
+            json!(["example.com/hold"]);
+    });
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+    let operator = predict(&scale("shop", 0), |items| {
+        items.push_mut(controller(&items[POD]))["metadata"]["ownerReferences"] =
+            json!([{"apiVersion": "example.com/v1", "kind": "Database", "name": "main"}]);
+    });
+    assert_verdict(operator, Verdict::Unknown, "managed by main");
+}
+
+#[test]
+fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
+    for (hard, allowed) in [("1", false), ("2", true)] {
+        let found = predict(&scale("shop", 2), |items| {
+            let (mut set, count) = (
+                controller(&items[POD]),
+                "disk.storageclass.storage.k8s.io/persistentvolumeclaims",
+            );
+            set["spec"]["template"]["spec"]["volumes"] = json!([]);
+            set["spec"]["volumeClaimTemplates"] =
+                json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
+            let metadata = json!({"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}});
+            let class = json!({"kind": "StorageClass", "metadata": metadata, "provisioner": "disk", "volumeBindingMode": "WaitForFirstConsumer"});
+            items[POD + 1]["spec"]["storageClassName"] = "disk".into();
+            items.extend([
+                set,
+                class,
+                policy(
+                    "ResourceQuota",
+                    json!({"hard": {count: hard}}),
+                    json!({"used": {count: "1"}}),
+                ),
+            ]);
+        });
+        assert_allowed(found, allowed, "ResourceQuota team");
+    }
+}
+
+#[test]
+fn deleting_a_pod_on_an_unreachable_node_hangs() {
+    for (ready, allowed) in [("True", true), ("Unknown", false)] {
+        let found = predict(
+            &Action::Delete {
+                namespace: "shop".into(),
+                pod: "web".into(),
+            },
+            |items| {
+                items.push(stateless("web", "a"));
+                items[A]["status"]["conditions"][0]["status"] = ready.into();
+            },
+        );
+        assert_allowed(found, allowed, "shop/web stays Terminating");
+    }
+}
+
+#[test]
+fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
+    for (count, verdict) in [(1, Verdict::Unknown), (3, Verdict::Safe)] {
+        let found = predict(
+            &Action::Delete {
+                namespace: "shop".into(),
+                pod: "web".into(),
+            },
+            |items| {
+                let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+                items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
+                    json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+                items.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
+                items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+                let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+                items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
+            },
+        );
+        assert_verdict(
+            found,
+            verdict,
+            if count == 1 {
+                "spec.volumes.ephemeral"
+            } else {
+                "web"
+            },
+        );
+    }
+}
+
+#[test]
+fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
+    let kinds =
+        "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits";
+    for (scope, verdict) in [
+        ("-n shop7", Verdict::Unknown),
+        ("", Verdict::Unknown),
+        ("-A", Verdict::Safe),
+    ] {
+        let input = format!(
+            "$ kubectl get {kinds} {scope} -o yaml\n{}",
+            recorded_dump("what-if-one-namespace-dump")
+        );
+        let reason = if verdict == Verdict::Safe {
+            "db-0"
+        } else {
+            "only namespace shop7"
+        };
+        assert_verdict(
+            what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(),
+            verdict,
+            reason,
+        );
+    }
+}
+
+#[test]
+fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
+    let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
+        "persistentVolumeReclaimPolicy: Delete",
+        "persistentVolumeReclaimPolicy: Retain",
+    );
+    let found = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
+    assert_verdict(found, Verdict::Safe, "their PVCs are deleted: pvc-7d922eee");
+}
+
+#[test]
+fn a_new_replica_may_lack_its_host_path() {
+    let found = predict(&scale("shop", 2), |items| {
+        items[POD]["spec"]["volumes"] =
+            json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
+    });
+    assert_verdict(found, Verdict::Unknown, "spec.volumes.hostPath");
+}
+
+#[test]
+fn a_nominated_pod_competes_for_the_remaining_node() {
+    let found = drain(|items| {
+        items.push_mut(stateless("batch", ""))["status"] =
+            json!({"phase": "Pending", "nominatedNodeName": "b"});
+    });
+    assert_verdict(
+        found,
+        Verdict::Unknown,
+        "pod/batch is about to be scheduled",
+    );
+}
+
+#[test]
+fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
+    let without = |kind: &str| {
+        drain(|items| {
+            items[POD]["spec"]["volumes"] = json!([]);
+            items[POD + 1]["metadata"]["ownerReferences"] =
+                json!([{"kind": "Pod", "name": "db-0"}]);
+            items.retain(|item| item["kind"] != kind);
+        })
+    };
+    assert_eq!(without("").deletes, ["pv/shop"]);
+    assert_verdict(
+        without("PersistentVolume"),
+        Verdict::Unknown,
+        "list of pv objects",
+    );
+    assert_verdict(
+        without("PersistentVolumeClaim"),
+        Verdict::Unknown,
+        "list of pvc objects",
+    );
+}
+
+#[test]
+fn a_pvc_survives_while_another_owner_exists() {
+    let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
+    assert_verdict(
+        drain(|items| items[POD + 1]["metadata"]["ownerReferences"] = owners),
+        Verdict::Safe,
+        "db-0",
+    );
+}
+
+#[test]
+fn a_failed_job_that_is_cleaned_up_takes_its_pvc() {
+    let deletes = |ttl: Option<u32>| {
+        let found = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items[POD + 1]["metadata"]["ownerReferences"] =
+                items[POD]["metadata"]["ownerReferences"].clone();
+            let spec = &mut items.push_mut(controller(&items[POD]))["spec"];
+            spec["backoffLimit"] = 0.into();
+            ttl.into_iter()
+                .for_each(|ttl| spec["ttlSecondsAfterFinished"] = ttl.into());
+        });
+        found.deletes
+    };
+    assert_eq!(deletes(Some(60)), ["pv/shop"]);
+    assert!(deletes(None).is_empty());
+}
+
+#[test]
+fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
+    for (tail, reason) in [
+        (
+            "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
+            "list of pdb objects",
+        ),
+        (
+            "apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n",
+            "truncated",
+        ),
+        (
+            "{\"kind\": \"List\", \"items\": [{\"kind\": \"PodDisruptionBudget\"},\n",
+            "truncated",
+        ),
+        ("  spec:\n    minAvailable: 1\nkind: List\n", "truncated"),
+        ("kind: List\nitems:\n- *budget\n", "malformed"),
+        (
+            "kind: PodDisruptionBudget\nmetadata: {name: db}\nspec:\n  selector: {\n",
+            "malformed",
+        ),
+    ] {
+        let input = read(&(dump(&objects(|_| ())) + tail));
+        assert_verdict(
+            what_if(&input, &drain_of("a"), Lang::En).unwrap(),
+            Verdict::Unknown,
+            reason,
+        );
+    }
+}
+
+#[test]
+fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_range_or_a_resize() {
+    // The running pod requests 2 CPUs, and only 1500m is free on `b`.
+    let predict = |template: Value, metadata: Value| {
+        drain(|items| {
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
+            let mut set = controller(&items[POD]);
+            set["status"] = json!({"currentRevision": "1", "updateRevision": "1"});
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
+            items[POD]["metadata"]
+                .as_object_mut()
+                .unwrap()
+                .extend(metadata.as_object().cloned().unwrap());
+            items[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
+            items.extend([set, policy("LimitRange", json!({}), json!({}))]);
+        })
+    };
+    let (small, defaulted) = (
+        json!({"cpu": "500m"}),
+        json!({"annotations": {"kubernetes.io/limit-ranger": "set"}}),
+    );
+    assert_verdict(
+        predict(json!({}), json!({})),
+        Verdict::Unsafe,
+        "insufficient resources",
+    );
+    assert_verdict(predict(json!({}), defaulted.clone()), Verdict::Safe, "db-0");
+    assert_verdict(
+        predict(small.clone(), defaulted),
+        Verdict::Unsafe,
+        "insufficient resources",
+    );
+    assert_verdict(
+        predict(small, json!({"generation": 2})),
+        Verdict::Unknown,
+        "containers.resources",
+    );
+}
+
+#[test]
+fn a_workload_that_waits_for_quota_may_take_it_first() {
+    for (pods, verdict, reason) in [
+        ("1", Verdict::Unknown, "replicaset/web is waiting"),
+        ("2", Verdict::Safe, "db-0"),
+    ] {
+        let found = drain(|items| {
+            items.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
+            items.push(policy(
+                "ResourceQuota",
+                json!({"hard": {"pods": pods}}),
+                json!({"used": {"pods": "1"}}),
+            ));
+        });
+        assert_verdict(found, verdict, reason);
+    }
+}
+
+#[test]
+fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
+    for (requests, allowed) in [(json!({"cpu": "500m"}), true), (json!({}), false)] {
+        let found = drain(|items| {
+            items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
+        });
+        assert_allowed(found, allowed, "insufficient resources");
+    }
+}
+
+#[test]
+fn a_statefulset_pod_comes_back_with_its_name_label() {
+    let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "db-0"}});
+    let found = drain(|items| {
+        let set = controller(&items[POD]);
+        items[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
+        items.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
+            json!([{"topologyKey": "rack", "labelSelector": selector}]);
+        items.push(set);
+    });
+    assert_verdict(found, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
+    let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
+        "\n  kind: StorageClass\n",
+        "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \
+         - {key: topology.kubernetes.io/zone, values: [zone-1]}\n    - {key: pool, values: [fast]}\n",
+    );
+    let found = what_if(&read(&input), &scale("shop24", 3), Lang::En).unwrap();
+    assert_verdict(found, Verdict::Unknown, "allowedTopologies");
+}
+
+#[test]
+fn a_scale_down_states_that_no_autoscaler_reacts() {
+    assert_eq!(
+        predict(&scale("shop", 0), |_| ()).assumes,
+        ["No autoscaler responds to the change."]
+    );
+}

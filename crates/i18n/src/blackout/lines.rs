@@ -1,0 +1,313 @@
+//! Renders the outage report line by line, most urgent findings first.
+
+use super::messages::{AvailabilityText, Fragment, Phrase, SessionStatusText};
+use super::{join_names, machine, node_name, nodes, recovery_time, workload_name};
+use crate::Lang;
+use crate::template::fill;
+use tsunagu_lessons::blackout::{
+    Availability, LoadBalancerReport, OutageReport, Recovery, Risk, Rule, SessionReport,
+    SessionStatus, VolumeReport, WorkloadReport, World,
+};
+use tsunagu_model::{Model, cluster, quorum};
+
+/// Returns each finding followed by its reasons, from the symptom down to the root cause.
+pub(super) fn lines(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
+    let writer = Writer {
+        world,
+        report,
+        lang,
+    };
+    let sessions = report.sessions.iter().enumerate();
+    let mut lines = writer.writes();
+    lines.extend(group_lines(
+        report.apps.iter().map(|app| writer.app(app)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        report.volumes.iter().map(|item| writer.volume(item)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        sessions.map(|(index, item)| writer.session(index, item)),
+        lang,
+    ));
+    lines.extend(group_lines(
+        report
+            .balancers
+            .iter()
+            .flat_map(|balancer| writer.balancer(balancer)),
+        lang,
+    ));
+    lines
+}
+
+/// The finding for one object.
+struct Line {
+    name: String,
+    /// The message, with the name placeholder still unfilled.
+    template: String,
+    reasons: Vec<String>,
+}
+
+/// Preserves the name placeholder while the others are filled.
+const NAME_PLACEHOLDER: (&str, &str) = ("what", "{what}");
+
+/// Merges objects with identical findings into one line.
+fn group_lines(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
+    let mut groups: Vec<(Vec<String>, Line)> = Vec::new();
+    for line in all {
+        match groups
+            .iter_mut()
+            .find(|(_, first)| (&first.template, &first.reasons) == (&line.template, &line.reasons))
+        {
+            Some((names, _)) => names.push(line.name),
+            None => groups.push((vec![line.name.clone()], line)),
+        }
+    }
+    let render = |(names, line): (Vec<String>, Line)| {
+        let what = join_names(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang);
+        let template = fill(&line.template, &[("what", &what)]);
+        [template].into_iter().chain(line.reasons)
+    };
+    groups.into_iter().flat_map(render).collect()
+}
+
+struct Writer<'a> {
+    world: &'a World,
+    report: &'a OutageReport,
+    lang: Lang,
+}
+
+impl Writer<'_> {
+    fn rule(&self, rule: Rule) -> String {
+        super::rule(rule, self.lang).into()
+    }
+
+    /// Reports whether and when the API accepts writes, and which API servers are running but
+    /// cannot serve.
+    fn writes(&self) -> Vec<String> {
+        let (report, lang) = (self.report, self.lang);
+        let quorum = &report.during_outage.quorum;
+        let has_leader = quorum.leader().is_some();
+        let template = match report.write_recovery {
+            Recovery::Unaffected => Phrase::WritesKept,
+            Recovery::Never => Phrase::WritesNever,
+            _ if has_leader => Phrase::WritesPause,
+            _ => Phrase::WritesWait,
+        };
+        let alive = quorum
+            .reachability()
+            .up
+            .intersection(quorum.placement().voters());
+        let rejection_via = |via| {
+            let rejection = quorum
+                .decide(&quorum::Command::Write {
+                    via,
+                    replicate_to: None,
+                })
+                .err()?;
+            Some(crate::quorum::rejection(quorum, &rejection, lang))
+        };
+        let contacted = alive.lowest().or(quorum.placement().voters().lowest());
+        let mut lines = vec![fill(
+            template.text(lang),
+            &[("when", &recovery_time(report.write_recovery, lang))],
+        )];
+        lines.extend(contacted.filter(|_| !has_leader).and_then(rejection_via));
+        for member in alive.iter().filter(|_| has_leader) {
+            let Some(reason) = rejection_via(member) else {
+                continue;
+            };
+            let name = quorum
+                .placement()
+                .member(member)
+                .map_or("?", |member| &member.name);
+            lines.extend([
+                fill(Phrase::ApiServerUnavailable.text(lang), &[("member", name)]),
+                reason,
+            ]);
+        }
+        lines
+    }
+
+    /// Reports how many replicas survive, when and where all of them recover, and what blocks them.
+    fn app(&self, app: &WorkloadReport) -> Line {
+        let (report, lang) = (self.report, self.lang);
+        let name = workload_name(report, app).to_string();
+        if app.all_pods_recovery == Recovery::Unaffected {
+            return Line {
+                name,
+                template: Phrase::AppKept.text(lang).into(),
+                reasons: Vec::new(),
+            };
+        }
+        let desired = report
+            .end
+            .cluster
+            .workload(app.workload)
+            .map_or(0, |workload| workload.spec.replicas);
+        let min_ready = app
+            .working
+            .iter()
+            .map(|(_, working)| *working)
+            .min()
+            .unwrap_or_default();
+        let template = if app.all_pods_recovery == Recovery::Never {
+            Phrase::AppNever
+        } else {
+            Phrase::AppBack
+        };
+        let [min_ready, desired] = [min_ready, desired].map(|count| count.to_string());
+        let values = [
+            NAME_PLACEHOLDER,
+            ("ready", &min_ready),
+            ("desired", &desired),
+            ("when", &recovery_time(app.all_pods_recovery, lang)),
+        ];
+        let mut template = fill(template.text(lang), &values);
+        if !app.nodes.end.is_empty() {
+            template += Fragment::Space.text(lang);
+            template += &fill(
+                Phrase::AppOn.text(lang),
+                &[("nodes", &nodes(report, &app.nodes.end, lang))],
+            );
+        }
+        // Without writes, the cluster model cannot predict a recovery. The outage result can.
+        let resolution = |blocker: &cluster::Blocker| {
+            if app.all_pods_recovery.is_guaranteed() {
+                cluster::Resolution::WithNext
+            } else {
+                blocker.resolution
+            }
+        };
+        let blocker = |blocker: &cluster::Blocker| {
+            let blocker = cluster::Blocker {
+                resolution: resolution(blocker),
+                ..blocker.clone()
+            };
+            crate::cluster::blocker(&report.during_outage.cluster, &blocker, lang)
+        };
+        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(blocker).collect();
+        if reasons.is_empty() {
+            // No pods are missing: they are running, but blocked on disk I/O.
+            reasons.push(self.rule(Rule::StorageDown));
+        }
+        Line {
+            name,
+            template,
+            reasons,
+        }
+    }
+
+    /// Reports where a volume is attached during the outage, and the risk to its data.
+    fn volume(&self, volume: &VolumeReport) -> Line {
+        let (report, lang) = (self.report, self.lang);
+        let name = report
+            .end
+            .cluster
+            .volume(volume.volume)
+            .map(|volume| volume.spec.name.to_string());
+        let held = || Some(crate::cluster::rule(cluster::Rule::StillInUse, lang).into());
+        let (template, reason) = match volume.risk.end.max(volume.risk.during_outage) {
+            Risk::None => (Phrase::VolumeIntact, None),
+            Risk::OnUnreachableNode => (Phrase::VolumeHeld, held()),
+            Risk::StorageDown => (Phrase::VolumeStoreDown, Some(self.rule(Rule::StorageDown))),
+            Risk::UnflushedWritesLost => (Phrase::VolumeCut, held()),
+            Risk::ConcurrentWriters => (Phrase::VolumeTwoWriters, held()),
+        };
+        let store = volume
+            .store
+            .map_or("?", |store| machine(self.world.layout(), store));
+        let values = [
+            NAME_PLACEHOLDER,
+            ("store", store),
+            (
+                "nodes",
+                &nodes(report, &volume.attached.during_outage, lang),
+            ),
+        ];
+        let template = fill(template.text(lang), &values);
+        Line {
+            name: name.unwrap_or_default(),
+            template,
+            reasons: reason.into_iter().collect(),
+        }
+    }
+
+    /// Reports the status of a session during and after the outage.
+    fn session(&self, number: usize, session: &SessionReport) -> Line {
+        let lang = self.lang;
+        let describe = |status| {
+            let describe = match status {
+                SessionStatus::Working => SessionStatusText::Works,
+                SessionStatus::Hung => SessionStatusText::Hangs,
+                SessionStatus::ApiUnavailable => SessionStatusText::Unwritten,
+                SessionStatus::Resumable => SessionStatusText::Resumable,
+                SessionStatus::ResumableAfterFencing(_) => SessionStatusText::AfterFencing,
+                SessionStatus::Blocked(_) => SessionStatusText::Blocked,
+                SessionStatus::Pending => SessionStatusText::Waits,
+            };
+            describe.text(lang)
+        };
+        let (during, end) = (session.status.during_outage, session.status.end);
+        let template = if during == end {
+            Phrase::Session
+        } else {
+            Phrase::SessionThen
+        };
+        let template = fill(
+            template.text(lang),
+            &[
+                NAME_PLACEHOLDER,
+                ("during", describe(during)),
+                ("end", describe(end)),
+            ],
+        );
+        let reason = during
+            .rule()
+            .map(|rule| crate::sandbox::rule(rule, lang).into());
+        let node = session
+            .node
+            .map_or("?", |node| node_name(self.report, node));
+        Line {
+            name: format!("{} ({node})", number + 1),
+            template,
+            reasons: reason.into_iter().collect(),
+        }
+    }
+
+    /// Reports the availability of each workload through a load balancer at the end of the outage.
+    fn balancer(&self, balancer: &LoadBalancerReport) -> Vec<Line> {
+        let name = machine(self.world.layout(), balancer.machine);
+        let workloads = self.world.layout().workloads().iter().enumerate();
+        let rows = workloads.map(|(index, workload)| {
+            let served = self.report.served(balancer, index);
+            Line {
+                name: workload.name.to_string(),
+                template: fill(
+                    service_text(served).text(self.lang),
+                    &[NAME_PLACEHOLDER, ("balancer", name)],
+                ),
+                reasons: served
+                    .rule()
+                    .map(|rule| self.rule(rule))
+                    .into_iter()
+                    .collect(),
+            }
+        });
+        rows.collect()
+    }
+}
+
+/// Selects the message for a workload's availability.
+fn service_text(served: Availability) -> AvailabilityText {
+    match served {
+        Availability::All => AvailabilityText::All,
+        Availability::Some(Rule::StorageDown) => AvailabilityText::SomeHang,
+        Availability::Some(_) => AvailabilityText::SomeStale,
+        Availability::None(Rule::LoadBalancerDown) => AvailabilityText::BalancerDown,
+        Availability::None(Rule::NoRoute) => AvailabilityText::NoRoute,
+        Availability::None(Rule::StorageDown) => AvailabilityText::Hang,
+        Availability::None(_) => AvailabilityText::Nobody,
+    }
+}

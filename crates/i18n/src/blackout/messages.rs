@@ -1,0 +1,258 @@
+//! The message tables for the outage lesson.
+
+use crate::texts::texts;
+
+texts! {
+    /// The rationale for each rule, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
+    pub(super) enum Reason {
+        UnknownDomain: "停止させる対象は、このクラスターに存在する必要がある。", "The failure domain must belong to this cluster.";
+        NoFailedDomains: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
+        LoadBalancerDown:
+            "ユーザーも kubelet もロードバランサーのアドレスに接続する。これが停止すると、バックエンドが正常でも到達できない。",
+            "Users and kubelets connect through the load balancer. If it is down, no request gets through, even with healthy backends.";
+        NoWorkingEndpoints: "エンドポイントの Pod が 1 つも応答しない。", "None of the endpoints responds.";
+        NoRoute: "Pod は動いているが、ネットワーク経路が切れている。", "The pods are running but unreachable.";
+        StaleEndpoints:
+            "エンドポイントの更新には API への書き込みが必要。それまでは停止した Pod も残る。",
+            "Updating endpoints requires an API write. Until then, failed pods stay in the list.";
+        StorageDown:
+            "ストレージが停止すると、使用中のプロセスは I/O 待ちでハングする。Pod は Running のまま。",
+            "When the storage backend is down, processes that use it block on I/O. The pod stays Running.";
+    }
+}
+
+texts! {
+    /// The actor names.
+    pub(super) enum ActorName {
+        Outage: "障害", "outage";
+    }
+}
+
+texts! {
+    /// The reasons for rejecting a scenario.
+    pub(super) enum RejectionText {
+        UnknownDomain: "障害ドメイン {name} は存在しない。", "Failure domain {name} does not exist.";
+        NoFailedDomains: "障害の対象が選ばれていない。", "No failure domain is selected.";
+    }
+}
+
+texts! {
+    /// The findings of the outage report.
+    pub(super) enum Phrase {
+        LostFor: "{lost} が {time}停止する。", "Outage of {lost} for {time}.";
+        LostPermanently: "{lost} が停止し、復旧しない。", "Permanent loss of {lost}.";
+        WritesKept: "API: 中断なく書き込める。", "API: accepts writes throughout.";
+        WritesPause: "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。", "API: writes pause for a leader election and resume {when}.";
+        WritesWait: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
+        WritesNever: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
+        ApiServerUnavailable: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
+        AppKept: "{what}: 中断なく動き続ける。", "{what}: running throughout.";
+        AppBack: "{what}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。", "{what}: down to {ready} of {desired}. Full recovery {when}.";
+        AppNever: "{what}: {desired} 個中 {ready} 個に減る。{when}。", "{what}: down to {ready} of {desired}. {when}.";
+        AppOn: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
+        VolumeIntact: "{what}: リスクはない。", "{what}: not at risk.";
+        VolumeHeld:
+            "{what}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
+            "{what}: still attached to {nodes} (unreachable). A force detach may lose writes.";
+        VolumeStoreDown:
+            "{what}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
+            "{what}: unavailable while {store} is down. The data is intact and readable once it recovers.";
+        VolumeCut:
+            "{what}: 書き込み中にデタッチされた。未フラッシュのデータは失われた。",
+            "{what}: detached during a write. Unflushed data is lost.";
+        VolumeTwoWriters:
+            "{what}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
+            "{what}: written by two processes at once. Verify the data before use.";
+        Session: "セッション {what}: {during}", "Session {what}: {during}";
+        SessionThen: "セッション {what}: 障害中は、{during}その後は、{end}", "Session {what}, during the outage: {during} Afterwards: {end}";
+    }
+}
+
+texts! {
+    /// The availability of a workload through a load balancer.
+    pub(super) enum AvailabilityText {
+        All: "{balancer} 経由の {what}: 全員が使える。", "{what} via {balancer}: available.";
+        SomeStale: "{balancer} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {balancer}: some requests go to failed pods.";
+        SomeHang: "{balancer} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: some requests hang on disk I/O.";
+        BalancerDown: "{balancer} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {balancer}: unavailable; the load balancer is down.";
+        NoRoute: "{balancer} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {balancer}: unavailable; the pods are running but unreachable.";
+        Hang: "{balancer} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: unavailable; all requests hang on disk I/O.";
+        Nobody: "{balancer} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {balancer}: unavailable; no pod responds.";
+    }
+}
+
+texts! {
+    /// The status of a session.
+    pub(super) enum SessionStatusText {
+        Works: "ボリュームを使って動作を続けている。", "running with its volume.";
+        Hangs: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
+        Unwritten: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
+        Resumable: "再開できる。", "resumable.";
+        AfterFencing:
+            "停止している。ノードをフェンシングすれば、別のノードで再開できる。",
+            "stopped; resumable elsewhere once its node is fenced.";
+        Blocked: "停止しており、再開できない。", "stopped and not resumable.";
+        Waits: "プロビジョニングを待っている。", "waiting for provisioning.";
+    }
+}
+
+texts! {
+    /// Labels used only by the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "今夜これが落ちたら、何がまだ動く？", "Down tonight. What still works?";
+        Examples: "クラスター", "Cluster";
+        TwoSites: "2 拠点", "2 sites";
+        ThreeSites: "3 拠点", "3 sites";
+        Duration: "停止時間", "Outage";
+        Minute: "1 分", "1 min";
+        Quarter: "15 分", "15 min";
+        Permanent: "無期限", "permanent";
+        Plan: "停止対象", "What can fail";
+        Impact: "影響範囲", "Impact";
+        Off: "停止", "off";
+        Balancer: "LB", "load balancer";
+        Store: "ディスク", "disks";
+        Hypervisor: "仮想化ホスト", "hypervisor";
+        Member: "etcd", "etcd";
+        ReadOnly: "書込不可", "no writes";
+        Writable: "書込可", "writable";
+    }
+}
+
+texts! {
+    /// Labels for the table below the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Losses {
+        Title: "ほかの箇所が 15 分停止したら", "If something else is down for 15 minutes";
+        Lead:
+            "2 拠点のクラスターで、1 か所ずつ停止させる。セッションは、ウォームアップ済みのサンドボックスで実行中の作業を指す。",
+            "One failure at a time in the two-site cluster. Sessions are those running in warm sandboxes.";
+        Lost: "障害箇所", "Failure";
+        Impact: "影響", "Impact";
+        Steps: "対処", "What to do";
+        Nothing: "対処は不要。自動的に復旧する。", "Nothing. It recovers automatically.";
+    }
+}
+
+texts! {
+    /// Short status labels for a workload.
+    pub(super) enum Status {
+        Works: "使える", "works";
+        Short: "{missing} 個不足", "{missing} missing";
+        Some: "一部が失敗", "some fail";
+        Hangs: "ハング", "hangs";
+        Down: "使えない", "down";
+    }
+}
+
+texts! {
+    /// Short labels for the recovery time.
+    pub(super) enum RecoveryText {
+        Kept: "影響なし", "no impact";
+        Within: "{time}以内に復旧", "back in ≤{time}";
+        Passed: "影響は {time}", "lasted {time}";
+        Perhaps: "最短 {time}", "{time} or never";
+        Never: "自動復旧しない", "needs action";
+        Seconds: "{from} 秒", "{from} s";
+        SecondsTo: "{from}〜{to} 秒", "{from}–{to} s";
+        Minutes: "{from} 分", "{from} min";
+        MinutesTo: "{from}〜{to} 分", "{from}–{to} min";
+    }
+}
+
+texts! {
+    /// The one-sentence outcome of an outage.
+    pub(super) enum Sentence {
+        Healthy: "現在はすべて正常。", "All systems healthy.";
+        Unnoticed: "誰も気づかない。", "Nobody notices.";
+        AvailabilityText: "サービスも変更操作も、すべて使える。", "Apps are usable, and changes still work.";
+        Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
+        InPart: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
+        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot use {apps}.";
+        Unserved: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but no app is usable.";
+        Frozen: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
+        FrozenInPart: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
+        FrozenDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot use {apps}.";
+        Neither: "何も変更できず、誰も使えない。", "Changes are blocked, and no app is usable.";
+    }
+}
+
+texts! {
+    /// The one-sentence cause of the outcome.
+    pub(super) enum Cause {
+        Question:
+            "{name} が今夜落ちたら、誰が困る？", "If {name} fails tonight, who is affected?";
+        NoMajority:
+            "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
+            "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";
+        NoReplacement:
+            "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
+            "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
+        Together:
+            "etcd の過半数も入口も {names} にあった。",
+            "{names} hosted the etcd majority and the only entry point.";
+        Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
+        Entrance: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
+        NoRoute: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
+        Disks:
+            "データは {names} にしかない。etcd はボリュームを複製しない。",
+            "The data is only on {names}: etcd does not replicate volumes.";
+        OnlyThere:
+            "ボリュームは {names} でしか使えず、そこにほかのノードがない。",
+            "Its volume is usable only in {names}, which has no other node.";
+        Unconfirmed:
+            "{names} の停止が確認されていないため、ボリュームをデタッチできない。",
+            "Shutdown of {names} is unconfirmed, so the volume stays attached.";
+        Tolerated:
+            "ノードの復帰に備え、Kubernetes は Pod の退避をしばらく待つ。",
+            "Kubernetes waits a while before evicting the pods.";
+        Stale: "到達できない Pod が宛先に残っている。", "Some requests are still routed to unreachable pods.";
+        Replaced: "失われた Pod は、ほかのノードで再作成される。", "Lost pods are recreated on other nodes.";
+        Spare: "{names} だけに依存するものはない。", "Nothing depends on {names} alone.";
+    }
+}
+
+texts! {
+    /// Fragments and separators for composing messages.
+    pub(super) enum Fragment {
+        Kept: "中断なし", "without interruption";
+        After: "{from}後", "after {from}";
+        Between: "{from}から {to}後", "after {from} to {to}";
+        Perhaps: "最短で {from}後（復旧しない可能性もある）", "after {from} at the earliest, possibly never";
+        Never: "対処しない限り復旧しない", "This will not recover without action";
+        Space: "", " ";
+        Nowhere: "なし", "no node";
+        Comma: "、", ", ";
+        And: " と ", " and ";
+    }
+}
+
+texts! {
+    /// The runbook steps.
+    pub(crate) enum Runbook {
+        WaitForQuorum:
+            "待つ。停止したメンバーはデータを保持したまま復帰する。`--force-new-cluster` もスナップショットからの復元も行わない（復帰時にスプリットブレインになる）。",
+            "Wait. The failed members will rejoin with their data. Do not use `--force-new-cluster` or restore a snapshot: that causes a split brain when they rejoin.";
+        RestoreUpToDate:
+            "失われたメンバーが二度と起動しないことを確認してから、{from} で新しいクラスターを起動する（`etcd --force-new-cluster`）。{from} にはコミット済みの書き込みがすべてある。",
+            "Make sure that the lost members can never start again, then start a new cluster from {from} (`etcd --force-new-cluster`). It has every committed write.";
+        RestoreBehind:
+            "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
+            "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
+        RedirectTraffic:
+            "ロードバランサーがすべて停止している。DNS か VIP を稼働中の拠点に向け、kubelet が使う API のアドレスも同様に切り替える。Pod はすべて動いているので削除しない。",
+            "All load balancers are down. Point the DNS name or VIP at a surviving site, along with the API address that the kubelets use. Do not delete pods: they are still running.";
+        Taint:
+            "{node} の電源が切れていることを確認し（BMC、クラウドのコンソール、目視）、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` を実行する。これで {what} が復旧できる。ノードが復帰したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
+            "Confirm that {node} is powered off (BMC, cloud console or in person), then run `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This unblocks {what}. Once the node is back, run `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
+        LeaveAlone:
+            "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
+            "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
+        RepairStore:
+            "{store} を修理する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
+            "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
+        CheckFiles: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
+        Session: "セッション {number}", "session {number}";
+    }
+}

@@ -1,0 +1,74 @@
+//! Runbook steps for recovering from an outage.
+
+use super::messages::Runbook;
+use super::{join_names, machine, node_name, workload_name};
+use crate::Lang;
+use crate::template::fill;
+use tsunagu_lessons::blackout::{OutageReport, RunbookStep, World};
+
+/// Describes one runbook step.
+#[must_use]
+pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
+    let layout = world.layout();
+    match step {
+        RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),
+        RunbookStep::RestoreQuorum {
+            from,
+            has_all_writes,
+        } => {
+            let from = layout
+                .etcd_placement()
+                .member(*from)
+                .map_or("?", |member| &member.name);
+            let template = if *has_all_writes {
+                Runbook::RestoreUpToDate
+            } else {
+                Runbook::RestoreBehind
+            };
+            fill(template.text(lang), &[("from", from)])
+        }
+        RunbookStep::BypassLoadBalancers => Runbook::RedirectTraffic.text(lang).to_string(),
+        RunbookStep::Taint {
+            node,
+            recovered_workloads,
+            sessions,
+        } => {
+            let recovered = report
+                .apps
+                .iter()
+                .filter(|app| recovered_workloads.contains(&app.workload));
+            let mut names: Vec<String> = recovered
+                .map(|app| workload_name(report, app).to_string())
+                .collect();
+            let number = |index: &usize| {
+                fill(
+                    Runbook::Session.text(lang),
+                    &[("number", &(index + 1).to_string())],
+                )
+            };
+            names.extend(sessions.iter().map(number));
+            let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            let values = [
+                ("node", node_name(report, *node)),
+                ("what", &*join_names(&names, lang)),
+            ];
+            fill(Runbook::Taint.text(lang), &values)
+        }
+        RunbookStep::DoNotTaint(node) => fill(
+            Runbook::LeaveAlone.text(lang),
+            &[("node", node_name(report, *node))],
+        ),
+        RunbookStep::RepairStorage { machine: index } => fill(
+            Runbook::RepairStore.text(lang),
+            &[("store", machine(layout, *index))],
+        ),
+        RunbookStep::CheckFilesystem(volume) => {
+            let name = report
+                .end
+                .cluster
+                .volume(*volume)
+                .map_or("?", |volume| volume.spec.name.as_str());
+            fill(Runbook::CheckFiles.text(lang), &[("volume", name)])
+        }
+    }
+}

@@ -1,0 +1,287 @@
+//! The lesson's verdict on an outage: who is affected, for how long, and why.
+
+use super::messages::{Cause, RecoveryText, Sentence, Status};
+use super::{domains, join_names, machine, node_name, workload_name};
+use crate::template::fill;
+use crate::volume::Verdict;
+use crate::{Lang, Tone};
+use tsunagu_lessons::blackout::{
+    Availability, Layout, MachineRole, OutageReport, Outcome, Recovery, Risk, Rule, WorkloadReport,
+};
+use tsunagu_model::cluster;
+use tsunagu_model::time::Millis;
+
+/// Returns a short availability label. If users are unaffected, reports the number of missing pods
+/// instead.
+#[must_use]
+pub fn service(served: Availability, missing: u32, lang: Lang) -> String {
+    let status = match served {
+        Availability::All if missing > 0 => Status::Short,
+        Availability::All => Status::Works,
+        Availability::Some(_) => Status::Some,
+        Availability::None(Rule::StorageDown) => Status::Hangs,
+        Availability::None(_) => Status::Down,
+    };
+    fill(status.text(lang), &[("missing", &missing.to_string())])
+}
+
+/// Formats the rounded time until recovery or, if the impact has already `passed`, how long it
+/// lasted.
+#[must_use]
+pub fn recovery(result: Recovery, passed: bool, lang: Lang) -> String {
+    let (recovery, time) = match result {
+        Recovery::Unaffected => (RecoveryText::Kept, String::new()),
+        Recovery::Between(from, to) if passed => {
+            (RecoveryText::Passed, format_range(from, to, lang))
+        }
+        Recovery::Between(_, to) => (
+            RecoveryText::Within,
+            format_range(round_up(to), round_up(to), lang),
+        ),
+        Recovery::Uncertain(from) => (RecoveryText::Perhaps, format_range(from, from, lang)),
+        Recovery::Never => (RecoveryText::Never, String::new()),
+    };
+    fill(recovery.text(lang), &[("time", &time)])
+}
+
+/// Rounds up to a whole minute, or to a whole second below one minute.
+fn round_up(Millis(time): Millis) -> Millis {
+    let unit = if time >= 60_000 { 60_000 } else { 1000 };
+    Millis(time.div_ceil(unit) * unit)
+}
+
+fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
+    let minutes = to >= Millis::minutes(1);
+    let unit = if minutes { 60_000 } else { 1000 };
+    let [from, to] = [from, to].map(|Millis(time)| ((time + unit / 2) / unit).max(1));
+    let recovery = match (minutes, from == to) {
+        (false, true) => RecoveryText::Seconds,
+        (false, false) => RecoveryText::SecondsTo,
+        (true, true) => RecoveryText::Minutes,
+        (true, false) => RecoveryText::MinutesTo,
+    };
+    fill(
+        recovery.text(lang),
+        &[("from", &from.to_string()), ("to", &to.to_string())],
+    )
+}
+
+/// Returns the verdict shown before any outage, which asks what happens if `name` fails.
+#[must_use]
+pub fn healthy(name: &str, lang: Lang) -> Verdict {
+    let reason = fill(Cause::Question.text(lang), &[("name", name)]);
+    Verdict {
+        tone: Tone::Works,
+        sentence: Sentence::Healthy.text(lang).into(),
+        reason,
+    }
+}
+
+/// Returns the outcome of an outage and its cause.
+#[must_use]
+pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
+    let outcome = report.outcome();
+    let tone = if outcome == Outcome::QuorumAndService {
+        Tone::Works
+    } else {
+        Tone::Danger
+    };
+    let builder = VerdictBuilder {
+        layout,
+        report,
+        lang,
+    };
+    Verdict {
+        tone,
+        sentence: builder.sentence(outcome),
+        reason: builder.reason(),
+    }
+}
+
+struct VerdictBuilder<'a> {
+    layout: &'a Layout,
+    report: &'a OutageReport,
+    lang: Lang,
+}
+
+impl VerdictBuilder<'_> {
+    fn sentence(&self, outcome: Outcome) -> String {
+        let mut affected = self.apps(|served| matches!(served, Availability::None(_)));
+        let down = !affected.is_empty();
+        if !down {
+            affected = self.apps(|served| served != Availability::All);
+        }
+        if affected.is_empty() {
+            affected = self.under_replicated();
+        }
+        let sentence = match outcome {
+            Outcome::QuorumAndService if self.unnoticed() => Sentence::Unnoticed,
+            Outcome::QuorumAndService if !affected.is_empty() => Sentence::Short,
+            Outcome::QuorumAndService => Sentence::AvailabilityText,
+            Outcome::QuorumAndPartialService if down => Sentence::Down,
+            Outcome::QuorumAndPartialService => Sentence::InPart,
+            Outcome::QuorumOnly => Sentence::Unserved,
+            Outcome::ServiceOnly => Sentence::Frozen,
+            Outcome::PartialServiceOnly if down => Sentence::FrozenDown,
+            Outcome::PartialServiceOnly => Sentence::FrozenInPart,
+            Outcome::Neither => Sentence::Neither,
+        };
+        let names = affected
+            .into_iter()
+            .map(|(_, app)| workload_name(self.report, app))
+            .collect::<Vec<_>>();
+        fill(
+            sentence.text(self.lang),
+            &[("apps", &join_names(&names, self.lang))],
+        )
+    }
+
+    fn unnoticed(&self) -> bool {
+        self.report.write_recovery == Recovery::Unaffected
+            && self
+                .report
+                .apps
+                .iter()
+                .all(|app| app.service_recovery == Recovery::Unaffected)
+    }
+
+    /// Returns the apps whose availability matches the predicate.
+    fn apps(
+        &self,
+        predicate: impl Fn(Availability) -> bool,
+    ) -> Vec<(Availability, &WorkloadReport)> {
+        let apps = self.report.apps.iter().enumerate();
+        apps.map(|(index, app)| (self.report.service(index), app))
+            .filter(|(served, _)| predicate(*served))
+            .collect()
+    }
+
+    /// Returns the apps that are missing pods.
+    fn under_replicated(&self) -> Vec<(Availability, &WorkloadReport)> {
+        let workloads = self.layout.workloads().iter().enumerate();
+        let under_replicated =
+            workloads.filter(|(index, workload)| self.report.working(*index) < workload.replicas);
+        under_replicated
+            .filter_map(|(index, _)| {
+                Some((self.report.service(index), self.report.apps.get(index)?))
+            })
+            .collect()
+    }
+
+    /// Returns the root cause: the one reason without which the others would not matter.
+    fn reason(&self) -> String {
+        let report = self.report;
+        let quorum = &report.during_outage.quorum;
+        let voters = quorum.placement().voters();
+        let up = quorum.reachability().up.intersection(voters);
+        let members = |cause: Cause| {
+            let values = [
+                ("up", &*up.len().to_string()),
+                ("voters", &*voters.len().to_string()),
+            ];
+            fill(cause.text(self.lang), &values)
+        };
+        if quorum.leader().is_none() {
+            return match report.outcome() {
+                Outcome::ServiceOnly => members(Cause::NoMajority),
+                Outcome::Neither => self.with_names(Cause::Together, &self.failed_domains()),
+                _ => members(Cause::NoReplacement),
+            };
+        }
+        let affected = self.apps(|served| served != Availability::All);
+        let worst = affected
+            .into_iter()
+            .max_by_key(|(served, _)| matches!(served, Availability::None(_)));
+        if let Some((served, app)) = worst {
+            return self.unserved(served, app);
+        }
+        if let Some(reason) = self
+            .under_replicated()
+            .first()
+            .and_then(|(_, app)| self.blocked_reason(app))
+        {
+            return reason;
+        }
+        if !self.unnoticed()
+            && report
+                .apps
+                .iter()
+                .any(|app| app.service_recovery != Recovery::Unaffected)
+        {
+            return Cause::Replaced.text(self.lang).into();
+        }
+        if up != voters {
+            return members(Cause::Majority);
+        }
+        self.with_names(Cause::Spare, &self.failed_domains())
+    }
+
+    fn failed_domains(&self) -> String {
+        domains(self.layout, self.report.outage.failed, self.lang)
+    }
+
+    /// Explains why an app is fully or partly unavailable.
+    fn unserved(&self, served: Availability, app: &WorkloadReport) -> String {
+        let stores = self
+            .report
+            .volumes
+            .iter()
+            .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
+        let mut stores: Vec<&str> = stores
+            .filter_map(|volume| volume.store)
+            .map(|store| machine(self.layout, store))
+            .collect();
+        stores.dedup();
+        match served.rule() {
+            Some(Rule::LoadBalancerDown) => {
+                let balancers = self
+                    .layout
+                    .machines_with_role(MachineRole::LoadBalancer)
+                    .map(|index| machine(self.layout, index));
+                self.with_names(
+                    Cause::Entrance,
+                    &join_names(&balancers.collect::<Vec<_>>(), self.lang),
+                )
+            }
+            Some(Rule::NoRoute) => Cause::NoRoute.text(self.lang).into(),
+            Some(Rule::StaleEndpoints) => Cause::Stale.text(self.lang).into(),
+            _ if !stores.is_empty() => {
+                self.with_names(Cause::Disks, &join_names(&stores, self.lang))
+            }
+            _ => self
+                .blocked_reason(app)
+                .unwrap_or_else(|| super::rule(Rule::NoWorkingEndpoints, self.lang).into()),
+        }
+    }
+
+    /// Explains what blocks the missing pods of an app.
+    fn blocked_reason(&self, app: &WorkloadReport) -> Option<String> {
+        let nodes = self
+            .report
+            .during_outage
+            .cluster
+            .nodes()
+            .filter(|(_, node)| !node.powered);
+        let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.report, id)).collect();
+        match app.blockers.during_outage.last()?.rule {
+            cluster::Rule::TerminationUnconfirmed => {
+                Some(self.with_names(Cause::Unconfirmed, &join_names(&off, self.lang)))
+            }
+            cluster::Rule::VolumeNodeAffinityConflict => {
+                let node = *self.report.before.running_nodes(app.workload).first()?;
+                let site = self.layout.site(
+                    self.layout
+                        .machines_with_role(MachineRole::Node)
+                        .nth(node.index())?,
+                )?;
+                Some(self.with_names(Cause::OnlyThere, site))
+            }
+            cluster::Rule::TaintTolerated => Some(Cause::Tolerated.text(self.lang).into()),
+            _ => None,
+        }
+    }
+
+    fn with_names(&self, cause: Cause, names: &str) -> String {
+        fill(cause.text(self.lang), &[("names", names)])
+    }
+}

@@ -1,0 +1,247 @@
+//! Messages for [`tsunagu_model::cluster`].
+
+mod events;
+pub(crate) mod rules;
+
+use crate::Lang;
+use crate::template::fill;
+use crate::texts::texts;
+use events::EventText;
+use rules::{BlockerText, Reason};
+use tsunagu_model::cluster::{
+    Actor, Blocker, Event, EventKind, ObjectRefs, Rejection, Resolution, Rule, World,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::time::Millis;
+
+/// Describes an event.
+#[must_use]
+pub fn event(world: &World, event: &Event, lang: Lang) -> String {
+    let mut output = fill_names(world, &event.refs, event_text(event.kind).text(lang));
+    if let Some(rule) = event.refs.rule.filter(|_| includes_reason(event.kind)) {
+        output += Fragment::Space.text(lang);
+        output += &fill_names(world, &event.refs, blocker_text(rule).text(lang));
+    }
+    output
+}
+
+/// Returns whether events of this kind are followed by their reason.
+fn includes_reason(kind: EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::AttachFailed
+            | EventKind::DetachFailed
+            | EventKind::ProvisioningFailed
+            | EventKind::VolumeResizeFailed
+            | EventKind::SnapshotPending
+            | EventKind::ClaimPending
+            | EventKind::Unschedulable
+            | EventKind::VolumeNotDeleted
+    )
+}
+
+/// Lists the driver calls of an event with their status codes. These are CSI names, so they are the
+/// same in both languages.
+#[must_use]
+pub fn calls(world: &World, event: &Event) -> Vec<String> {
+    let mut output: Vec<String> = Vec::new();
+    for call in world.csi_calls(event) {
+        let line = format!("{} {}", call.rpc.as_str(), call.code.as_str());
+        if !output.contains(&line) {
+            output.push(line);
+        }
+    }
+    output
+}
+
+/// Explains why a command was rejected, naming the objects involved.
+#[must_use]
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    fill_names(
+        world,
+        &rejection.refs,
+        blocker_text(rejection.rule).text(lang),
+    )
+}
+
+/// Describes one blocker in the chain from symptom to root cause, and when it resolves.
+#[must_use]
+pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
+    let status = match blocker.rule {
+        // A pending PVC names its StorageClass, so the message can too.
+        Rule::StorageClassNotFound => Fragment::NoClass.text(lang),
+        rule => blocker_text(rule).text(lang),
+    };
+    let mut output = fill_names(world, &blocker.refs, status);
+    let when = match blocker.resolution {
+        Resolution::WithNext => return output,
+        Resolution::Never => Fragment::Never.text(lang).to_string(),
+        Resolution::Between(from, to) => {
+            let now = world.now();
+            let [from, to] = [from - now, to - now].map(|time| format_duration(time, lang));
+            let fragment = if from == to {
+                Fragment::In
+            } else {
+                Fragment::Within
+            };
+            fill(fragment.text(lang), &[("from", &from), ("to", &to)])
+        }
+    };
+    output += Fragment::Space.text(lang);
+    output + &when
+}
+
+/// Returns the rationale for a rule.
+#[must_use]
+pub fn rule(rule: Rule, lang: Lang) -> &'static str {
+    Reason::ALL[rule as usize].text(lang)
+}
+
+/// Returns the name of an actor.
+#[must_use]
+pub fn actor(actor: Actor, lang: Lang) -> &'static str {
+    ActorName::ALL[actor as usize].text(lang)
+}
+
+/// Formats a duration in minutes and seconds, rounded up to a whole second.
+#[must_use]
+pub fn format_duration(time: Millis, lang: Lang) -> String {
+    let seconds = time.0.div_ceil(1000);
+    let [minutes, rest] = [seconds / 60, seconds % 60].map(|part| part.to_string());
+    let fragment = match (seconds / 60, seconds % 60) {
+        (0, _) => Fragment::Seconds,
+        (_, 0) => Fragment::Minutes,
+        _ => Fragment::MinutesSeconds,
+    };
+    fill(
+        fragment.text(lang),
+        &[("minutes", &minutes), ("seconds", &rest)],
+    )
+}
+
+fn event_text(kind: EventKind) -> EventText {
+    EventText::ALL[kind as usize]
+}
+
+fn blocker_text(rule: Rule) -> BlockerText {
+    BlockerText::ALL[rule as usize]
+}
+
+// Each table has one text per variant. The test below checks that the order matches.
+const _: () =
+    assert!(BlockerText::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
+const _: () = assert!(EventText::ALL.len() == EventKind::ALL.len());
+const _: () = assert!(ActorName::ALL.len() == Actor::ALL.len());
+
+/// The name shown for an ID that is not in this cluster.
+const UNKNOWN_NAME: &str = "?";
+
+/// Fills a template with the names of the referenced objects.
+fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
+    let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map(|node| &node.spec.name);
+    let pod = |id: Option<_>| id.and_then(|id| world.pod(id)).map(|pod| &pod.name);
+    let volume = refs
+        .volume
+        .and_then(|id| world.volume(id))
+        .map(|volume| &volume.spec.name);
+    let claim = refs
+        .claim
+        .and_then(|id| world.claim(id))
+        .map(|claim| &claim.spec.name);
+    let class = refs
+        .claim
+        .and_then(|id| world.claim(id))
+        .and_then(|claim| claim.spec.class.as_ref());
+    let snapshot = refs
+        .snapshot
+        .and_then(|id| world.snapshot(id))
+        .map(|item| &item.spec.name);
+    let workload = refs
+        .workload
+        .and_then(|id| world.workload(id))
+        .map(|workload| workload.name());
+    let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_string();
+    fill(
+        template,
+        &[
+            ("pod", &text(pod(refs.pod))),
+            ("other", &text(pod(refs.other_pod))),
+            ("node", &text(node(refs.node))),
+            ("holder", &text(node(refs.other_node))),
+            ("volume", &text(volume)),
+            ("claim", &text(claim)),
+            ("class", &text(class)),
+            ("snapshot", &text(snapshot)),
+            ("workload", &text(workload)),
+            ("name", &text(refs.name.as_ref())),
+            ("count", &refs.count.to_string()),
+        ],
+    )
+}
+
+texts! {
+    /// The actor names, in the order of [`Actor`].
+    enum ActorName {
+        User: "ユーザー", "the user";
+        Environment: "マシン", "the machines";
+        Clock: "時間経過", "the clock";
+        WorkloadController: "Deployment / StatefulSet コントローラー", "the Deployment and StatefulSet controllers";
+        PvController: "PersistentVolume コントローラー", "the PersistentVolume controller";
+        Provisioner: "external-provisioner", "the external-provisioner";
+        Resizer: "external-resizer", "the external-resizer";
+        Snapshotter: "csi-snapshotter", "the csi-snapshotter";
+        Scheduler: "スケジューラー", "the scheduler";
+        AttachDetachController: "attach/detach コントローラー", "the attach/detach controller";
+        Attacher: "external-attacher", "the external-attacher";
+        Kubelet: "ノードの kubelet", "the node's kubelet";
+        NodeLifecycle: "ノードライフサイクルコントローラー", "the node lifecycle controller";
+        TaintEviction: "taint eviction コントローラー", "the taint eviction controller";
+        PodGc: "Pod ガベージコレクター", "the pod garbage collector";
+    }
+}
+
+texts! {
+    /// Fragments and separators for composing messages.
+    enum Fragment {
+        NoClass: "StorageClass {class} は存在しない。", "StorageClass {class} does not exist.";
+        Space: "", " ";
+        Never: "対処しない限り復旧しない。", "This will not recover without action.";
+        In: "あと {from}。", "{from} left.";
+        Within: "あと {from}から {to}。", "{from} to {to} left.";
+        Seconds: "{seconds} 秒", "{seconds} s";
+        Minutes: "{minutes} 分", "{minutes} min";
+        MinutesSeconds: "{minutes} 分 {seconds} 秒", "{minutes} min {seconds} s";
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_match_variant_order() {
+        let debug_name = |item: &dyn std::fmt::Debug| format!("{item:?}");
+        for (rule, (status, reason)) in Rule::ALL
+            .iter()
+            .zip(BlockerText::ALL.iter().zip(Reason::ALL))
+        {
+            assert_eq!(
+                [debug_name(rule), debug_name(rule)],
+                [debug_name(status), debug_name(reason)]
+            );
+        }
+        for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {
+            assert_eq!(debug_name(kind), debug_name(text));
+        }
+        for (actor, name) in Actor::ALL.iter().zip(ActorName::ALL) {
+            assert_eq!(debug_name(actor), debug_name(name));
+        }
+    }
+
+    #[test]
+    fn durations_round_up_to_whole_seconds() {
+        let formatted =
+            [0, 1, 59_001, 60_000, 360_200].map(|time| format_duration(Millis(time), Lang::En));
+        assert_eq!(formatted, ["0 s", "1 s", "1 min", "1 min", "6 min 1 s"]);
+    }
+}

@@ -1,0 +1,67 @@
+//! Labels shared by all lessons, and the texts of the lesson and rule lists.
+
+use crate::texts::texts;
+
+texts! {
+    /// A shared label that does not refer to any simulated object.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Reset: "リセット", "Reset";
+        Undo: "元に戻す", "Undo";
+        Redo: "やり直す", "Redo";
+        Copy: "コピー", "Copy";
+        CopyLink: "リンクをコピー", "Copy link";
+        Copied: "コピー済み", "Copied";
+        CopyManually: "ここからコピー", "Copy from here";
+        Terminal: "ターミナルでの表示", "Terminal view";
+        Log: "ログ", "Log";
+    }
+}
+
+texts! {
+    /// Texts for the rule list (on the front page and in the CLI) and for the lesson list, where
+    /// each lesson has a question.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Listing {
+        Headline:
+            "ReadWriteOnce は「Pod 1 つだけ」ではない。",
+            "ReadWriteOnce does not mean one pod.";
+        Lead:
+            "ディスクが Pod に届くまでを、Kubernetes の実際のルールで動かす。枠の光るボタンから押してみよう。",
+            "See how a disk reaches a pod under real Kubernetes rules. Then break it.";
+        Lessons: "1 つの疑問を、1 画面で", "One question per screen";
+        Language: "日本語", "English";
+        ThemeAuto: "自動", "Auto";
+        ThemeLight: "ライト", "Light";
+        ThemeDark: "ダーク", "Dark";
+        Rules: "ルールと出典", "Rules and their sources";
+        Rule: "ルール", "Rule";
+        Meaning: "意味", "Meaning";
+        Source: "出典", "Source";
+        RulesLead:
+            "上から順に評価し、最初に該当したルールが適用される。",
+            "Rules are checked from top to bottom, and the first match applies.";
+        Differs: "書籍の章との違い", "Differences from the book";
+        AskVolumes:
+            "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
+            "Pods on one node can share a volume. Why is a second node rejected?";
+        AskLateBinding:
+            "実行中のサンドボックスに後からマウントする。どの手順を省くと、ファイルが消えるか。",
+            "Mount a volume in a running sandbox. Which skipped step loses the files?";
+        AskQuorum:
+            "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
+            "Three etcd members. Which single failure still stops all writes?";
+        AskNodeDeath:
+            "ノードの電源が落ちた。その Pod は何分後に復旧するか。",
+            "A node lost power. How long until its pod runs again?";
+        AskBlackout:
+            "今夜、どこか 1 か所が落ちる。書き込みとサービスは続くか。",
+            "One thing fails tonight. Do writes still work, and do apps stay up?";
+        AskRuleBook:
+            "10G の PVC と 10Gi の PVC。同じ PV にバインドされるか。",
+            "One PVC requests 10G, another 10Gi. Do they bind to the same PV?";
+        AskReclaim:
+            "kubectl delete pvc を実行した。データは残っているか。同名で再作成すれば戻るか。",
+            "You ran kubectl delete pvc. Is the data still there, and does recreating the PVC bring it back?";
+    }
+}

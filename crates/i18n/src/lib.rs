@@ -1,0 +1,97 @@
+//! Japanese and English messages for every event, rejection, rule, status and label.
+//!
+//! Each message is defined in both languages side by side, and every event, rejection and rule is
+//! mapped to a message, so a missing translation is a compile error.
+//!
+//! ```
+//! use tsunagu_i18n::{Lang, volume};
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+//!
+//! let actions = [UserAction::Attach(NODE_A), UserAction::Attach(NODE_B)];
+//! let timeline = UserAction::replay(Settings::default(), actions);
+//! let step = timeline.last().expect("two steps were applied");
+//! let rejection = step.rejection().expect("the volume is attached to node-a");
+//! assert_eq!(
+//!     volume::rejection(timeline.now(), rejection, Lang::En),
+//!     "pv-1 cannot be attached to node-b: node-a has it, and ReadWriteOnce allows one node."
+//! );
+//! ```
+
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::variants;
+
+pub mod blackout;
+pub mod cluster;
+pub mod explain;
+pub mod label;
+pub mod node_death;
+pub mod quorum;
+pub mod reclaim;
+pub mod rule_book;
+pub mod sandbox;
+pub mod volume;
+pub mod watch;
+pub mod why;
+
+mod link;
+mod template;
+mod texts;
+
+pub use label::{Label, Listing};
+pub use link::{invalid_link, unknown_lesson};
+
+/// A display language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+pub enum Lang {
+    /// Japanese, the language of the book.
+    #[strum(serialize = "ja")]
+    Ja,
+    /// English.
+    #[strum(serialize = "en")]
+    En,
+}
+
+impl Lang {
+    /// All supported languages.
+    pub const ALL: [Lang; 2] = variants();
+
+    /// Parses a BCP 47 tag such as `en-GB`. Any primary subtag other than `en` selects Japanese.
+    #[must_use]
+    pub fn from_tag(tag: &str) -> Lang {
+        let english = match tag.as_bytes() {
+            [first, second, rest @ ..] => {
+                [*first, *second].eq_ignore_ascii_case(b"en") && matches!(rest, [] | [b'-', ..])
+            }
+            _ => false,
+        };
+        if english { Lang::En } else { Lang::Ja }
+    }
+
+    /// Returns the BCP 47 tag.
+    #[must_use]
+    pub fn tag(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// The emphasis with which a message is displayed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+pub enum Tone {
+    /// Neutral information.
+    #[strum(serialize = "plain")]
+    Plain,
+    /// Success, such as a pod having its volume mounted.
+    #[strum(serialize = "works")]
+    Works,
+    /// Something is lost or at risk.
+    #[strum(serialize = "danger")]
+    Danger,
+}
+
+impl Tone {
+    /// Returns the name used in style sheets.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}

@@ -1,0 +1,412 @@
+//! Messages for [`tsunagu_model::quorum`].
+
+mod answers;
+mod label;
+mod messages;
+mod verdict;
+
+use crate::Lang;
+use crate::template::{fill, list};
+pub use answers::{answers, runbook};
+pub use label::Label;
+pub use messages::Discrepancy;
+use messages::{Advice, EventText, Name, Reason, RejectionText, StatusText};
+use tsunagu_lessons::quorum::Preset;
+use tsunagu_model::quorum::{
+    Actor, ClusterFunction, DomainId, DomainKind, Domains, Event, MemberId, Members,
+    PlacementChange, Rejection, Rule, World, WritePause,
+};
+use tsunagu_model::time::{Millis, Timing};
+pub use verdict::{changed, intro, needed, verdict, weakness};
+
+/// The values that fill the placeholders of an event or rejection message.
+#[derive(Default)]
+struct TemplateArgs<'e> {
+    domains: Domains,
+    member: Option<MemberId>,
+    leader: Option<MemberId>,
+    members: Members,
+    count: u32,
+    all: &'e str,
+    needed: &'e str,
+    other: &'e str,
+    timing: Option<Timing>,
+}
+
+/// Describes an event.
+#[must_use]
+pub fn event(world: &World, event: &Event, lang: Lang) -> String {
+    let mut args = TemplateArgs::default();
+    let mut number = String::new();
+    let timers = world.settings().timers;
+    let sentence = match event {
+        Event::DomainFailed(domain) => args.domain(EventText::Failed, *domain),
+        Event::AlreadyFailed(domain) => args.domain(EventText::AlreadyFailed, *domain),
+        Event::DomainRepaired(domain) => args.domain(EventText::Repaired, *domain),
+        Event::NotFailed(domain) => args.domain(EventText::NotFailed, *domain),
+        Event::MemberDown(member) => args.member(EventText::Down, *member),
+        Event::MemberUp(member) => args.member(EventText::Up, *member),
+        Event::DiskLost(member) => args.member(EventText::DiskLost, *member),
+        Event::LeaderDown(member) => args.member(EventText::LeaderDied, *member),
+        Event::LeaderPartitioned(member) => args.member(EventText::LeaderCutOff, *member),
+        Event::UncommittedAppended { replicas } => args.members(EventText::Appended, *replicas),
+        Event::Elected { leader, pause } => {
+            args.timing = Some(pause.duration(timers));
+            let sentence = match pause {
+                WritePause::LeaseBlocked => EventText::ElectedBlocked,
+                WritePause::QuorumRestored | WritePause::LeaderKept => EventText::ElectedAgain,
+                WritePause::Election | WritePause::Disrupted => EventText::ElectedFree,
+            };
+            args.member(sentence, *leader)
+        }
+        Event::NoQuorum { up, quorum } => {
+            args.count = u32::from(*up);
+            number = quorum.to_string();
+            EventText::NoQuorum
+        }
+        Event::ElectionBlockedByLogs { candidates } => {
+            args.members(EventText::LogsBlock, *candidates)
+        }
+        Event::LeaderDisrupted { by } => args.member(EventText::Disturbed, *by),
+        Event::CaughtUp { member, dropped } => {
+            args.count = *dropped;
+            let sentence = if *dropped == 0 {
+                EventText::CaughtUp
+            } else {
+                EventText::Dropped
+            };
+            args.member(sentence, *member)
+        }
+        Event::Committed { replicas } => args.members(EventText::Committed, *replicas),
+        Event::ReplicatedUncommitted { replicas } => args.members(EventText::HandedOut, *replicas),
+        Event::MemberAdded {
+            member,
+            learner: false,
+            ..
+        } => args.member(EventText::Added, *member),
+        Event::MemberAdded { member, .. } => args.member(EventText::AddedLearner, *member),
+        Event::MemberStarted(member) => args.member(EventText::Started, *member),
+        Event::AlreadyStarted(member) => args.member(EventText::AlreadyStarted, *member),
+        Event::MemberPromoted(member) => args.member(EventText::Promoted, *member),
+        Event::MemberRemoved(member) => args.member(EventText::Removed, *member),
+        Event::LeaderTransferred(member) => args.member(EventText::Moved, *member),
+        Event::AlreadyLeader(member) => args.member(EventText::AlreadyLeads, *member),
+        Event::SnapshotTaken { member, writes } => {
+            args.count = *writes;
+            args.member(EventText::SnapshotTaken, *member)
+        }
+        Event::NewClusterForced {
+            survivor,
+            lost_writes,
+        } => {
+            args.count = *lost_writes;
+            args.member(EventText::Forced, *survivor)
+        }
+        Event::SnapshotRestored {
+            members,
+            lost_writes,
+        } => {
+            args.count = *lost_writes;
+            args.members(EventText::Restored, *members)
+        }
+        Event::SplitBrain { leaders } => args.members(EventText::SplitBrain, *leaders),
+    };
+    if !number.is_empty() {
+        args.other = &number;
+    }
+    args.fill(sentence.text(lang), world, lang)
+}
+
+/// Describes the events of one command in a single line.
+#[must_use]
+pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
+    let mut line = String::new();
+    for item in events {
+        if !line.is_empty() {
+            line += StatusText::Space.text(lang);
+        }
+        line += &event(world, item, lang);
+    }
+    line
+}
+
+/// Explains why a command was rejected, with the names and counts involved.
+#[must_use]
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let mut args = TemplateArgs::default();
+    let mut number = String::new();
+    let sentence = match rejection {
+        Rejection::UnknownDomain { name: Some(name) } => {
+            args.other(RejectionText::UnknownDomain, name)
+        }
+        Rejection::UnknownDomain { name: None } => RejectionText::NoSuchDomain,
+        Rejection::UnknownMember { name: Some(name) } => {
+            args.other(RejectionText::UnknownMember, name)
+        }
+        Rejection::UnknownMember { name: None } => RejectionText::NoSuchMember,
+        Rejection::MemberExists { member } => args.member(RejectionText::MemberExists, *member),
+        Rejection::TooManyMembers => RejectionText::TooManyMembers,
+        Rejection::MemberDown { member } => args.member(RejectionText::MemberDown, *member),
+        Rejection::LearnerOnlyReads { member } => {
+            args.member(RejectionText::LearnerOnlyReads, *member)
+        }
+        Rejection::NoLeader { up, voters } => {
+            args.count = u32::from(*up);
+            number = voters.to_string();
+            RejectionText::NoLeader
+        }
+        Rejection::LeaderUnreachable { member, leader } => {
+            args.leader = Some(*leader);
+            args.member(RejectionText::LeaderNotReached, *member)
+        }
+        Rejection::NotALearner { member } => args.member(RejectionText::NotALearner, *member),
+        Rejection::NotAVoter { member } => args.member(RejectionText::NotAVoter, *member),
+        Rejection::TooManyLearners { learner } => {
+            args.member(RejectionText::TooManyLearners, *learner)
+        }
+        Rejection::LearnerNotReady { member } => {
+            args.member(RejectionText::LearnerNotReady, *member)
+        }
+        Rejection::NotEnoughStartedMembers { started, quorum } => {
+            args.count = u32::from(*started);
+            number = quorum.to_string();
+            RejectionText::NotEnoughStarted
+        }
+        Rejection::UnhealthyCluster { unreachable } => {
+            args.members(RejectionText::UnhealthyCluster, *unreachable)
+        }
+        Rejection::NoSnapshot => RejectionText::NoSnapshot,
+    };
+    if !number.is_empty() {
+        args.other = &number;
+    }
+    args.fill(sentence.text(lang), world, lang)
+}
+
+/// Returns the rationale for a rule.
+#[must_use]
+pub fn rule(rule: Rule, lang: Lang) -> &'static str {
+    let reason = match rule {
+        Rule::UnknownDomain => Reason::UnknownDomain,
+        Rule::UnknownMember => Reason::UnknownMember,
+        Rule::MemberExists => Reason::MemberExists,
+        Rule::TooManyMembers => Reason::TooManyMembers,
+        Rule::MemberDown => Reason::MemberDown,
+        Rule::LearnerOnlyReads => Reason::LearnerOnlyReads,
+        Rule::NoLeader => Reason::NoLeader,
+        Rule::LeaderUnreachable => Reason::LeaderNotReached,
+        Rule::NotALearner => Reason::NotALearner,
+        Rule::NotAVoter => Reason::NotAVoter,
+        Rule::TooManyLearners => Reason::TooManyLearners,
+        Rule::LearnerNotReady => Reason::LearnerNotReady,
+        Rule::NotEnoughStartedMembers => Reason::NotEnoughStarted,
+        Rule::UnhealthyCluster => Reason::UnhealthyCluster,
+        Rule::NoSnapshot => Reason::NoSnapshot,
+    };
+    reason.text(lang)
+}
+
+/// Returns the name of an actor.
+#[must_use]
+pub fn actor(actor: Actor, lang: Lang) -> &'static str {
+    let name = match actor {
+        Actor::Environment => Name::Failure,
+        Actor::Client => Name::Client,
+        Actor::Operator => Name::Operator,
+    };
+    name.text(lang)
+}
+
+/// Returns the name of a kind of failure domain.
+#[must_use]
+pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
+    let name = match kind {
+        DomainKind::Site => Name::Site,
+        DomainKind::Host => Name::Host,
+        DomainKind::Rack => Name::Rack,
+        DomainKind::Power => Name::Power,
+        DomainKind::Switch => Name::Switch,
+        DomainKind::Storage => Name::Storage,
+        DomainKind::Link => Name::Link,
+        DomainKind::Software => Name::Software,
+    };
+    name.text(lang)
+}
+
+/// Returns the name of one of the article's example placements.
+#[must_use]
+pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
+    let name = match preset {
+        Preset::TwoSites => Name::TwoSites,
+        Preset::SharedHypervisor => Name::SharedHypervisor,
+        Preset::OneHypervisor => Name::OneHypervisor,
+        Preset::ThreeSites => Name::ThreeSites,
+        Preset::HubAndSpoke => Name::HubAndSpoke,
+        Preset::FourVoters => Name::FourVoters,
+    };
+    name.text(lang)
+}
+
+/// Lists the names of failure domains.
+#[must_use]
+pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
+    TemplateArgs {
+        domains,
+        ..TemplateArgs::default()
+    }
+    .fill("{domains}", world, lang)
+}
+
+/// Describes a cluster function.
+#[must_use]
+pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
+    let name = match function {
+        ClusterFunction::RunningPods => Name::RunningPods,
+        ClusterFunction::ContainerRestarts => Name::ContainerRestarts,
+        ClusterFunction::ExistingServices => Name::ServicesAsTheyStood,
+        ClusterFunction::NewPods => Name::NewPods,
+        ClusterFunction::EndpointUpdates => Name::EndpointUpdates,
+        ClusterFunction::NodeFailures => Name::NodeFailures,
+        ClusterFunction::VolumeOperations => Name::Volumes,
+        ClusterFunction::CredentialRenewal => Name::Credentials,
+    };
+    name.text(lang)
+}
+
+/// Lists all single points of failure in one line. Returns `None` if there are none, or if quorum
+/// is already lost.
+#[must_use]
+pub fn single_points(world: &World, lang: Lang) -> Option<String> {
+    let cuts = world.placement().minimal_cuts(world.failed(), 1);
+    let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.union(cut));
+    let args = TemplateArgs {
+        domains,
+        ..TemplateArgs::default()
+    };
+    (!domains.is_empty()).then(|| args.fill(StatusText::Single.text(lang), world, lang))
+}
+
+/// Recommends how to survive the loss of any one site or, if no sites are defined, of any one host.
+#[must_use]
+pub fn advice(world: &World, lang: Lang) -> String {
+    let placement = world.placement();
+    let kind = if placement.of_kind(DomainKind::Site).is_empty() {
+        DomainKind::Host
+    } else {
+        DomainKind::Site
+    };
+    change(world, kind, placement.recommend_change(kind), lang)
+}
+
+/// Describes the changes needed to survive the loss of any one failure domain of the given kind.
+#[must_use]
+pub fn change(
+    world: &World,
+    domain_kind: DomainKind,
+    change: Option<PlacementChange>,
+    lang: Lang,
+) -> String {
+    let kind = kind(domain_kind, lang);
+    let Some(change) = change else {
+        return fill(Advice::Survives.text(lang), &[("kind", kind)]);
+    };
+    let parts = [
+        (Advice::Move, change.moved),
+        (Advice::Add, change.added),
+        (Advice::Remove, change.removed),
+        (Advice::New, change.new_domains),
+    ];
+    let mut sentences = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
+    for (advice, count) in parts {
+        if count > 0 {
+            sentences.push(fill(
+                advice.text(lang),
+                &[("kind", kind), ("count", &count.to_string())],
+            ));
+        }
+    }
+    if !change.transit_domains.is_empty() {
+        let args = TemplateArgs {
+            domains: change.transit_domains,
+            ..TemplateArgs::default()
+        };
+        sentences.push(args.fill(Advice::Carrying.text(lang), world, lang));
+    }
+    sentences.join(StatusText::Space.text(lang))
+}
+
+impl<'e> TemplateArgs<'e> {
+    fn domain<T>(&mut self, sentence: T, domain: DomainId) -> T {
+        self.domains = Domains::singleton(domain);
+        sentence
+    }
+
+    fn member<T>(&mut self, sentence: T, member: MemberId) -> T {
+        self.member = Some(member);
+        sentence
+    }
+
+    fn members<T>(&mut self, sentence: T, members: Members) -> T {
+        self.members = members;
+        sentence
+    }
+
+    fn other<T>(&mut self, sentence: T, other: &'e str) -> T {
+        self.other = other;
+        sentence
+    }
+
+    fn fill(&self, template: &str, world: &World, lang: Lang) -> String {
+        let placement = world.placement();
+        let member = |id: Option<MemberId>| {
+            id.and_then(|id| placement.member(id))
+                .map_or("?", |member| &member.name)
+        };
+        let joined = |names: Vec<&str>| match names.is_empty() {
+            true => String::from(StatusText::Nobody.text(lang)),
+            false => list(
+                &names,
+                StatusText::Comma.text(lang),
+                StatusText::And.text(lang),
+            ),
+        };
+        let domains = self.domains.iter().filter_map(|id| placement.domain(id));
+        let domains = joined(domains.map(|domain| &*domain.name).collect());
+        let members = joined(self.members.iter().map(|id| member(Some(id))).collect());
+        let format_time = |time: fn(Timing) -> Millis| {
+            self.timing
+                .map_or(String::new(), |timing| seconds(time(timing)))
+        };
+        let step_down = world.settings().timers.step_down();
+        fill(
+            template,
+            &[
+                ("since", &seconds(step_down.earliest)),
+                ("until", &seconds(step_down.latest)),
+                ("domain", &domains),
+                ("domains", &domains),
+                ("member", member(self.member)),
+                ("leader", member(self.leader)),
+                ("members", &members),
+                ("count", &self.count.to_string()),
+                ("all", self.all),
+                ("needed", self.needed),
+                ("other", self.other),
+                ("earliest", &format_time(|timing| timing.earliest)),
+                ("usual", &format_time(|timing| timing.typical)),
+                ("latest", &format_time(|timing| timing.latest)),
+            ],
+        )
+    }
+}
+
+/// Formats a duration in seconds with one decimal place, omitting a trailing `.0`.
+fn seconds(time: Millis) -> String {
+    let tenths = (time.0 + 50) / 100;
+    let mut text = (tenths / 10).to_string();
+    if !tenths.is_multiple_of(10) {
+        text.push('.');
+        text += &(tenths % 10).to_string();
+    }
+    text
+}

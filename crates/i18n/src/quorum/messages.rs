@@ -1,0 +1,347 @@
+//! The message tables for the quorum lesson, in Japanese and English.
+
+use crate::texts::texts;
+
+texts! {
+    /// The message for each event.
+    pub(crate) enum EventText {
+        Failed: "{domain} で障害が発生した。", "{domain} failed.";
+        AlreadyFailed: "{domain} はすでに障害中。", "{domain} had already failed.";
+        Repaired: "{domain} が復旧した。", "{domain} recovered.";
+        NotFailed: "{domain} に障害は起きていない。", "{domain} had not failed.";
+        Down: "{member} が停止した。", "{member} is down.";
+        Up: "{member} が復帰した。", "{member} is up again.";
+        DiskLost:
+            "{member} のデータが失われた。同じメンバー ID では復帰できない。",
+            "{member} lost its data and cannot rejoin with its old member ID.";
+        LeaderDied: "リーダー {member} が停止した。", "The leader, {member}, is down.";
+        LeaderCutOff:
+            "リーダー {member} は過半数と通信できず、{since}〜{until} 秒で降格する。",
+            "The leader, {member}, lost quorum and steps down in {since} to {until} s.";
+        Appended:
+            "降格前に追加された未コミットのエントリが {members} に残る。",
+            "Uncommitted entries from before it stepped down remain on {members}.";
+        ElectedFree:
+            "{member} が選出された。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
+            "{member} was elected. Writes pause for {earliest} to {latest} s, typically {usual} s.";
+        ElectedBlocked:
+            "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
+            "{member} was elected. Every majority still got heartbeats, so the old leader had to step down first. Writes pause for {earliest} to {latest} s, typically {usual} s.";
+        ElectedAgain:
+            "クォーラムが回復し、{member} が選出された。",
+            "Quorum is restored, and {member} was elected.";
+        NoQuorum:
+            "クォーラムを失い、書き込みが止まる。稼働中は {count} 台、相互に通信できる必要があるのは {other} 台。",
+            "Quorum is lost and writes stop: {count} running, {other} must reach each other.";
+        LogsBlock:
+            "{members} は過半数と通信できるが、ログが古く選出されない。新しいログを持つメンバーが戻るまで書き込めない。",
+            "{members} can reach a quorum but cannot be elected with an outdated log. Writes stop until a member with a newer log is reachable.";
+        Disturbed:
+            "分断中に立候補を繰り返した {member} が大きい term で復帰し、リーダーが降格した。pre-vote があれば防げる。",
+            "{member} kept campaigning while partitioned and rejoined with a higher term, so the leader stepped down. Pre-vote prevents this.";
+        CaughtUp: "{member} がリーダーのログに追いついた。", "{member} caught up with the leader.";
+        Dropped:
+            "{member} は未コミットのエントリを {count} 件破棄し、リーダーに追いついた。",
+            "{member} caught up with the leader. Uncommitted entries discarded: {count}.";
+        Committed: "書き込みがコミットされた。保持しているのは {members}。", "The write is committed on {members}.";
+        HandedOut:
+            "書き込みは未コミット。保持しているのは {members} だけで、過半数に足りない。",
+            "The write is not committed: it reached only {members}, short of a quorum.";
+        Added:
+            "投票メンバー {member} を追加した。起動前からクォーラムの計算に入る。",
+            "{member} was added as a voting member. It counts even before it starts.";
+        AddedLearner: "ラーナー {member} を追加した。投票権はない。", "{member} was added as a non-voting learner.";
+        Started: "{member} が起動した。", "{member} started.";
+        AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
+        Promoted: "{member} が投票メンバーに昇格した。", "{member} was promoted to a voting member.";
+        Removed: "{member} をクラスターから削除した。", "{member} was removed from the cluster.";
+        Moved: "リーダーを {member} に移した。", "{member} is now the leader.";
+        AlreadyLeads: "{member} はすでにリーダー。", "{member} is already the leader.";
+        SnapshotTaken:
+            "{member} のスナップショットを取得した。コミット済みの書き込みは {count} 件。",
+            "Saved a snapshot of {member}. Committed writes included: {count}.";
+        Forced:
+            "{member} のデータから 1 台構成のクラスターを強制的に作成した。失われたコミット済みの書き込み：{count} 件。",
+            "{member} was forced into a new single-member cluster. Committed writes lost: {count}.";
+        Restored:
+            "スナップショットから {members} に新しいクラスターを復元した。失われたコミット済みの書き込み：{count} 件。",
+            "The snapshot was restored to a new cluster on {members}. Committed writes lost: {count}.";
+        SplitBrain:
+            "元のクラスターでも {members} がクォーラムを作れる。2 つのクラスターが別々に書き込むスプリットブレインになる。",
+            "Split brain: {members} can still serve the old cluster, so two clusters accept writes.";
+    }
+}
+
+texts! {
+    /// The message for each rejection.
+    pub(crate) enum RejectionText {
+        UnknownDomain: "障害ドメイン {other} は存在しない。", "Failure domain {other} does not exist.";
+        NoSuchDomain: "その障害ドメインは存在しない。", "The failure domain does not exist.";
+        UnknownMember: "メンバー {other} は存在しない。", "Member {other} does not exist.";
+        NoSuchMember: "そのメンバーは存在しない。", "The member does not exist.";
+        MemberExists: "メンバー {member} はすでに存在する。", "Member {member} already exists.";
+        TooManyMembers: "このモデルで扱えるメンバーは 64 台まで。", "The model supports at most 64 members.";
+        MemberDown: "{member} は停止しており、応答しない。", "{member} is down and does not respond.";
+        LearnerOnlyReads:
+            "{member} はラーナーなので、ローカルの読み取りしか処理しない。",
+            "{member} is a learner and serves only local reads.";
+        NoLeader:
+            "リーダーがいない。投票メンバー {other} 台のうち、稼働中は {count} 台。",
+            "There is no leader. Voting members running: {count} of {other}.";
+        LeaderNotReached:
+            "{member} はリーダー {leader} と通信できない。Raft はメッセージを中継しない。",
+            "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
+        NotALearner: "{member} はラーナーではない。", "{member} is not a learner.";
+        NotAVoter: "{member} は投票メンバーではない。", "{member} is not a voting member.";
+        TooManyLearners: "すでにラーナー {member} がいる。", "The cluster already has a learner: {member}.";
+        LearnerNotReady:
+            "{member} はまだリーダーのログに追いついていない。",
+            "{member} has not caught up with the leader yet.";
+        NotEnoughStarted:
+            "変更後は起動済みの投票メンバーが {count} 台になり、クォーラムの {other} 台に足りない。",
+            "The change would leave too few started voting members: {count}, with a quorum of {other}.";
+        UnhealthyCluster:
+            "{members} が応答しないため、いまメンバーを変更するとクォーラムを失うおそれがある。",
+            "{members} cannot be reached, so a membership change could break quorum.";
+        NoSnapshot: "スナップショットがない。", "There is no snapshot.";
+    }
+}
+
+texts! {
+    /// The rationale for each rule.
+    pub(crate) enum Reason {
+        UnknownDomain: "障害を起こせるのは、配置に定義されたドメインだけ。", "Only a domain defined in the placement can fail.";
+        UnknownMember:
+            "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
+            "A removed member cannot rejoin. Reusing its name creates a different member.";
+        MemberExists: "取り違えを防ぐため、メンバー名は一意にする。", "Member names are unique to avoid ambiguity.";
+        TooManyMembers: "実際のクラスターは 7 台までにする。増やすほど書き込みが遅くなる。", "Real clusters use at most 7 members, because each one slows writes.";
+        MemberDown: "停止中のメンバーはリクエストに応答しない。", "A stopped member cannot serve any request.";
+        LearnerOnlyReads:
+            "ラーナーはログを複製するだけで、クォーラムに数えられず、書き込みも受け付けない。",
+            "A learner only replicates the log. It does not count toward quorum or accept writes.";
+        NoLeader:
+            "書き込みとメンバー変更には、クォーラムを持つリーダーが必要。クォーラムは登録済みの投票メンバー数で決まり、停止しても減らない。",
+            "Writes and membership changes need a leader with quorum. Stopped voting members still count, so the quorum size does not shrink.";
+        LeaderNotReached:
+            "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
+            "A member accepts writes only while it can reach the leader directly.";
+        NotALearner: "昇格できるのはラーナーだけ。", "Only a learner can be promoted.";
+        NotAVoter: "リーダーや単独のクラスターになれるのは、投票メンバーだけ。", "Only a voting member can become the leader or form a new cluster.";
+        TooManyLearners:
+            "ラーナーはリーダーの負荷を増やす。デフォルトの上限は 1 台。",
+            "Learners add load to the leader, so the default limit is one.";
+        LearnerNotReady:
+            "追いつく前に昇格させると、コミットが遅れたメンバーを待つことになる。",
+            "Promoting a learner before it catches up would make commits wait for it.";
+        NotEnoughStarted:
+            "未起動のメンバーもクォーラムの計算に入る。起動済みが足りないと、変更の取り消しもできなくなる。",
+            "Members count before they start. If too few have started, the change cannot even be reverted.";
+        UnhealthyCluster:
+            "応答しないメンバーは、先に削除してから追加する。逆の順序では必要な台数が増えることがある。",
+            "Remove an unresponsive member before adding a new one. Adding first can raise the quorum size.";
+        NoSnapshot: "復元には、保存済みのスナップショットが必要。", "A restore needs a saved snapshot.";
+    }
+}
+
+texts! {
+    /// Status messages for the cluster, and separators.
+    pub(crate) enum StatusText {
+        Healthy: "etcd は {all} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {all} members to accept writes.";
+        WritesContinue:
+            "書き込める。残り {count} 台、必要 {needed} 台。",
+            "Writes continue: {count} of {all} left, {needed} needed.";
+        WritesStop:
+            "書き込めない。残り {count} 台、必要 {needed} 台。",
+            "Writes stop: {count} of {all} left, {needed} needed.";
+        NoVote: "書き込めない。全投票者が停止。", "Writes stop: all voters are down.";
+        OnlyAt: "書き込めるのは {members} だけ。", "Only {members} can write.";
+        Apart:
+            "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",
+            "Writes stop: {count} running, but too few reach each other.";
+        Blocked:
+            "書き込めない。過半数と通信できるメンバーのログが古い。",
+            "Writes stop: members that reach a quorum have stale logs.";
+        SplitBrain:
+            "スプリットブレイン。両側が別々に書き込む。",
+            "Split brain: two clusters are accepting writes.";
+        Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
+        NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
+        StaleReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
+        WentWith: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
+        Together: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
+        WeakPoint: "{domains} の障害で停止", "stops without {domains}";
+        WeakPoints: "{count} か所の障害で停止", "stops after {count} failures";
+        Needed: "必要 {needed} 台", "{needed} needed";
+        Intro:
+            "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
+            "etcd members {members} each have a vote; {leader} is leader.";
+        Single: "単一障害点：{domains}。", "Single points of failure: {domains}.";
+        Space: "", " ";
+        Comma: "、", ", ";
+        And: " と ", " and ";
+        Nobody: "なし", "none";
+        Next: "。", "; ";
+    }
+}
+
+texts! {
+    /// Messages that compare two placements under the same failures.
+    pub(crate) enum Changed {
+        WritesContinue: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
+        WritesStop: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
+        MoreNeeded:
+            "1 台足すと、クォーラムも {all} から {needed} に増える。",
+            "One more member raises the quorum from {all} to {needed}.";
+    }
+}
+
+texts! {
+    /// Names of actors, kinds of failure domain, example placements and cluster functions.
+    pub(crate) enum Name {
+        Failure: "障害", "Failure";
+        Client: "クライアント", "Client";
+        Operator: "運用者", "Operator";
+        Site: "拠点", "site";
+        Host: "ホスト", "host";
+        Rack: "ラック", "rack";
+        Power: "電源", "power";
+        Switch: "スイッチ", "switch";
+        Storage: "ストレージ", "storage";
+        Link: "回線", "link";
+        Software: "共通のソフトウェア", "shared software";
+        TwoSites: "2 拠点", "two sites";
+        SharedHypervisor: "2 拠点、ホスト共有", "two sites, shared host";
+        OneHypervisor: "1 ホスト", "one host";
+        ThreeSites: "3 拠点", "three sites";
+        HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
+        FourVoters: "3 拠点に 4 台", "four members";
+        RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
+        ContainerRestarts: "クラッシュしたコンテナは同じノードで再起動する", "crashed containers restart on the same node";
+        ServicesAsTheyStood: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
+        NewPods: "Pod の作成、スケール、ロールアウト", "new pods, scaling, rollouts";
+        EndpointUpdates: "Pod の増減や障害に応じたエンドポイントの更新", "endpoints are updated as pods start, stop or fail";
+        NodeFailures: "ノード障害の検知と Pod の再作成", "node failures are detected and pods are replaced";
+        Volumes: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
+        Credentials: "証明書とトークンの更新", "certificates and tokens are renewed";
+    }
+}
+
+texts! {
+    /// Recommendations for changing a placement.
+    pub(crate) enum Advice {
+        Survives:
+            "どの{kind}を 1 つ失っても書き込める。",
+            "Writes survive the loss of any one {kind}.";
+        ToSurvive:
+            "どの{kind}を 1 つ失っても書き込めるようにするには：",
+            "To survive the loss of any one {kind}:";
+        Move:
+            "投票メンバーを {count} 台、別の{kind}に移す。",
+            "Move {count} of the voting members to another {kind}.";
+        Add: "投票メンバーを {count} 台追加する。", "Increase the number of voting members by {count}.";
+        Remove: "投票メンバーを {count} 台削除する。", "Remove {count} of the voting members.";
+        New: "{kind}を {count} つ追加する。", "Increase the {kind} count by {count}.";
+        Carrying:
+            "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
+            "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
+    }
+}
+
+texts! {
+    /// A point on which the article is imprecise, wrong or incomplete.
+    pub enum Discrepancy {
+        /// The command that lists the API server addresses.
+        EndpointsCommand:
+            "kubectl get endpoints kube-apiserver -n default では何も見つからない。オブジェクト名は kubernetes で、現在は kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes で確認する。",
+            "kubectl get endpoints kube-apiserver -n default finds nothing: the object is called kubernetes. Use kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes.";
+        /// Which writes cross the tunnel.
+        EveryCommitCrosses:
+            "すべてのコミットが回線を経由するわけではない。リーダーが 2 台の側にいれば、同じ拠点のもう 1 台の応答でコミットできる。経由するのは、リーダーかクライアントが 1 台の側にいるとき。",
+            "Not every commit crosses the link. If the leader is in the two-member site, an acknowledgement from its neighbor is enough. A commit crosses only when the leader or the client is in the one-member site.";
+        /// When the old leader steps down.
+        StepDown:
+            "旧リーダーが降格するのは、分断から選挙タイムアウトの 1〜2 倍の時間が経過した後。デフォルトでは 1〜2 秒。",
+            "The old leader steps down one to two election timeouts after the partition: 1 to 2 s by default.";
+        /// The comparison with a single-member cluster.
+        OneVoter:
+            "2 台を載せたホストは単一障害点であって、1 台構成のクラスターと同じではない。残る 1 台だけでは、やはり書き込めない。",
+            "A host with two voting members is a single point of failure, not a single-member cluster: the third member cannot accept writes alone either.";
+        /// The fourth row of the article's table.
+        AllThreeUp:
+            "VPN だけが切れたとき、メンバーは 3 台とも動いている。重要なのは稼働している台数ではなく、相互に通信できる台数。",
+            "If only the VPN fails, all three members are still running. What matters is how many can reach each other, not how many are up.";
+        /// The state after the first row of the article's table.
+        NoMarginLeft:
+            "拠点 B を失った後も書き込めるが、障害への耐性はなくなる。残る 2 台のどちらを失っても止まる。",
+            "After site B is lost, writes continue with no fault tolerance: losing either remaining member stops them.";
+        /// Availability per endpoint.
+        PerEndpoint:
+            "kubeadm の積層 etcd トポロジーでは、API サーバーは同じノードの etcd しか使わない。可用性は API サーバーごとに異なる。",
+            "In kubeadm's stacked topology, each API server uses only its local etcd member, so availability differs between API servers.";
+        /// Data loss in a disaster.
+        DataLoss:
+            "拠点 A が壊滅すると、A の 2 台にしかなかったコミット済みの書き込みも失われる。B の 1 台は遅延のあるレプリカにすぎない。",
+            "If site A is destroyed, committed writes held only by its two members are lost, because the third member lags behind.";
+        /// The availability of two sites.
+        CopyNotUptime:
+            "2 拠点 2+1 構成の停止時間は、1 拠点に 3 台置く場合とほぼ同じ。得られるのはデータの複製であって、可用性ではない。",
+            "A 2+1 layout across two sites is down about as often as three members in one site. It adds an off-site copy, not availability.";
+    }
+}
+
+texts! {
+    /// Answers to the article's four questions, and the runbook entries.
+    pub(crate) enum AnswerText {
+        PowerOf:
+            "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
+            "Most voting members that lose power together: {count} ({domain}).";
+        PowerUnknown:
+            "電源が定義されていないため、同時に電源を失う台数は分からない。",
+            "No power domains are defined, so the number of members that lose power together is unknown.";
+        SitesKept:
+            "失ってもクォーラムを維持できる拠点：{domains}。",
+            "Sites that can be lost without losing quorum: {domains}.";
+        SitesFatal: "失うと書き込めなくなる拠点：{domains}。", "Sites whose loss stops all writes: {domains}.";
+        SitesUnknown: "拠点が定義されていない。", "No sites are defined.";
+        LinkKeepsLeader:
+            "{domain} が切れても、リーダーは {leader} のまま。",
+            "If {domain} goes down, {leader} remains the leader.";
+        LinkCausesElection:
+            "{domain} が切れると、リーダー {leader} は {since}〜{until} 秒で降格し、書き込みは {earliest}〜{latest} 秒止まる。",
+            "If {domain} goes down, the leader, {leader}, steps down in {since} to {until} s, and writes pause for {earliest} to {latest} s.";
+        LinkFatal:
+            "{domain} が切れると、すべての書き込みが止まる。",
+            "If {domain} goes down, all writes stop.";
+        LinksUnknown: "拠点間の回線が定義されていない。", "No links between sites are defined.";
+        SurvivorsServe:
+            "{domain} を失っても、{members} が書き込みを受け付ける。",
+            "Without {domain}, writes go through {members}.";
+        SurvivorsRead:
+            "{domain} を失うと、すべての書き込みが止まる。{members} はローカルの古い値しか返せない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
+            "Without {domain}, all writes stop, and {members} can serve only stale local reads. Existing pods keep running, but none are created or replaced.";
+        SurvivorsNone: "{domain} を失うと、メンバーが 1 台も残らない。", "Without {domain}, no members remain.";
+        CachedReads:
+            "書き込みが止まってから {earliest}〜{latest} 秒ほどは、API サーバーが watch キャッシュから読み取りに応答する。これに依存してはいけない。",
+            "For {earliest} to {latest} s after writes stop, API servers still serve reads from their watch cache. Do not rely on this.";
+        Heading: "etcd の配置と障害時の対応", "etcd placement and failure response";
+        Wait:
+            "一時的な障害（電源や回線が復旧する）なら、何もしない。復旧後にリーダーが選出され、書き込みが再開する。",
+            "If the failure is temporary (power or a link will return), do nothing. A leader will be elected, and writes will resume.";
+        Fence:
+            "恒久的な障害なら、失った側が二度と起動しないことを確認してから復旧する。両方が動くとスプリットブレインになる。",
+            "If the failure is permanent, first make sure that the lost members can never start again. Running both sides causes a split brain.";
+        Recover:
+            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらも、それ以降の書き込みを失う。",
+            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Both lose writes.";
+        MayLack:
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
+            "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";
+        HasAll:
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みがすべてある。",
+            "Without {domain}, every committed write survives on {members}.";
+        Replace:
+            "メンバーを入れ替えるときは、故障したメンバーを削除してから追加する。順序を逆にしない。",
+            "To replace a member, remove the failed one first and then add the new one, never the reverse.";
+    }
+}

@@ -1,0 +1,309 @@
+//! Messages for the `rule-book` lesson.
+
+use crate::template::fill;
+use crate::texts::texts;
+pub use crate::volume::Verdict;
+use crate::{Lang, Tone};
+use tsunagu_lessons::rule_book::UserAction;
+use tsunagu_lessons::rule_book::static_provisioning::{
+    Field, MatchResult, Outcome, Preference, Request, VOLUMES, VolumeMatch,
+};
+use tsunagu_model::cluster::Rule;
+
+texts! {
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
+        Claim: "PVC", "PVC";
+        Volumes: "PV", "PVs";
+        Omitted: "省略", "omitted";
+        NoClass: "クラスなし", "no class";
+        Later: "バインド後の動作", "After binding";
+        NewDisk: "新しいディスク", "a new disk";
+    }
+}
+
+texts! {
+    /// Notes on what happens to a PV after binding, for the article below the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Later {
+        Expansion:
+            "ボリュームは後から拡張できる。StorageClass で allowVolumeExpansion が有効なら、Pod を動かしたままでよい。",
+            "A volume can be expanded while its pod is running, if its StorageClass sets allowVolumeExpansion.";
+        ExpansionFails:
+            "大きすぎて拡張に失敗したら、要求サイズを減らせる。ただし、現在の容量より小さくはできない。",
+            "If expansion fails, you can request a smaller size, but not less than the current capacity: volumes cannot shrink.";
+        Snapshot:
+            "スナップショットには、取得時点までの書き込みが含まれる。ドライバーによっては別のゾーンにも復元できる。",
+            "A snapshot contains what was written before it was taken. Some drivers can restore it in another zone.";
+        Clone: "クローンは、元のボリュームと同じゾーンに作成される。", "A clone is provisioned in the same zone as its source.";
+        ScaleDown:
+            "StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
+            "Scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
+        NeverAttached:
+            "1 つの PVC に ReadWriteOnce と ReadOnlyMany を両方指定すると、バインドはされるがアタッチできない。",
+            "A PVC that lists both ReadWriteOnce and ReadOnlyMany is bound, but its volume is never attached.";
+        AccessModeNotEnforced:
+            "ファイル共有にはアタッチの操作がないため、ReadWriteOnce でも 2 つのノードから書き込めてしまう。",
+            "A file share has no attach step, so two nodes can write to it even with ReadWriteOnce.";
+        Contents:
+            "fsync していない書き込みは、ノードの電源が落ちると消える。",
+            "Writes that were not synced are lost if the node loses power.";
+    }
+}
+
+texts! {
+    /// The short note shown next to a PV.
+    enum Note {
+        Chosen: "バインド先", "bound";
+        After: "適合、優先度低", "matches, ranks lower";
+        Small: "容量不足", "too small";
+        Class: "クラスが違う", "wrong class";
+        VolumeMode: "volumeMode が違う", "wrong volumeMode";
+        Modes: "モードが足りない", "mode missing";
+        Labels: "ラベルがない", "label missing";
+        Taken: "予約済み", "reserved";
+        OutOfReach: "ノード外", "wrong node";
+        Provisioned: "新規作成", "provisioned";
+        NotNeeded: "不要", "not needed";
+        NotProvisioned: "作成不可", "not possible";
+    }
+}
+
+texts! {
+    /// The outcome for the PVC, or for the PV that the reader asked about.
+    enum Sentence {
+        Question: "{claim} の要求は {asked}、{volume} の容量は {size}。", "{claim} requests {asked}; {volume} has {size}.";
+        Yes: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
+        Small: "バインド不可。{size} は {asked} より小さい。", "No: {size} is less than {asked}.";
+        Class: "バインド不可。{volume} はクラスが違う。", "No: {volume} has a different class.";
+        VolumeMode: "バインド不可。{volume} は volumeMode が違う。", "No: {volume} has the wrong volumeMode.";
+        Modes: "バインド不可。{volume} にそのアクセスモードはない。", "No: {volume} lacks that access mode.";
+        Labels: "バインド不可。{volume} は selector に一致しない。", "No: {volume} does not match the selector.";
+        Taken: "バインド不可。{volume} は PVC {owner} 用。", "No: {volume} is reserved for PVC {owner}.";
+        OutOfReach: "バインド不可。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
+        After: "{volume} も条件に合うが、{chosen} が優先される。", "{volume} also matches, but {chosen} is preferred.";
+        Gets: "{claim} の要求は {asked}、バインド先は {size} の {volume}。", "{claim} requests {asked} and binds to {volume} ({size}).";
+        GetsExactly: "{claim} は {volume} にバインド。ちょうど {size}。", "{claim} binds to {volume}: exactly {size}.";
+        Stuck:
+            "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
+            "{claim} is bound, but web cannot start on {node}.";
+        Provisioned: "{asked} の PV が新たにプロビジョニングされる。", "A new {asked} PV is provisioned.";
+        Pending: "合う PV がなく、{claim} は Pending のまま。", "No PV matches, so {claim} stays Pending.";
+        Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
+        Unreadable: "「{asked}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{asked}\": PVC rejected.";
+    }
+}
+
+texts! {
+    /// The reason for each outcome.
+    enum Reason {
+        Question: "バインドされるだろうか。", "Will they bind?";
+        Whole: "PV は丸ごと割り当てられ、余りをほかの PVC は使えない。", "A PV is bound whole: no other PVC gets the rest.";
+        Fits: "サイズ、アクセスモード、クラスがすべて合う。", "Size, access mode and class all match.";
+        Small: "{size} は {have} バイト、{asked} は {want} バイト。", "{size} is {have} bytes, {asked} is {want}.";
+        Class: "サイズが合っても、StorageClass の一致が必要。", "Whatever the size, the StorageClass must match.";
+        Taken: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
+        Reserved: "claimRef でこの PVC を指す PV が優先される。", "A PV whose claimRef names the PVC is preferred.";
+        FewerModes: "アクセスモードの少ない PV が優先で、サイズはその次。", "PVs are ranked by fewest access modes, then by smallest size.";
+        Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
+        Waited: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer binds once the pod has a node.";
+        Stuck:
+            "{volume} は {home} 専用。Pod のノードが決まる前にバインドされた。",
+            "{volume} works only on {home}, and was bound before the pod had a node.";
+        Default: "省略するとデフォルトの standard になり、動的に作成される。", "The default class, standard, applies and provisions a PV.";
+        Driver: "standard にはプロビジョナーがある。", "standard has a provisioner.";
+        Unreadable: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
+    }
+}
+
+/// Returns the note shown next to a PV.
+#[must_use]
+pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
+    let note = match volume_match {
+        VolumeMatch::NotChecked => return "",
+        VolumeMatch::Chosen => Note::Chosen,
+        VolumeMatch::Outranked(_) => Note::After,
+        VolumeMatch::Mismatch(rule) => match rule {
+            Rule::VolumeTooSmall => Note::Small,
+            Rule::StorageClassMismatch => Note::Class,
+            Rule::VolumeModeMismatch => Note::VolumeMode,
+            Rule::AccessModesMismatch => Note::Modes,
+            Rule::LabelsMismatch => Note::Labels,
+            Rule::VolumeNodeAffinityConflict => Note::OutOfReach,
+            _ => Note::Taken,
+        },
+    };
+    note.text(lang)
+}
+
+/// Returns the note shown next to the disk that could be provisioned.
+#[must_use]
+pub fn note_on_new_disk(outcome: Outcome, lang: Lang) -> &'static str {
+    let note = match outcome {
+        Outcome::InvalidQuantity(_) | Outcome::Invalid(_) => return "",
+        Outcome::Bound(_) => Note::NotNeeded,
+        Outcome::Provisioned => Note::Provisioned,
+        Outcome::Pending(_) => Note::NotProvisioned,
+    };
+    note.text(lang)
+}
+
+/// The source of a verdict's reason.
+enum Explanation {
+    Text(Reason),
+    /// The rationale of a cluster rule.
+    Rule(Rule),
+}
+
+/// Returns the verdict after the last user action.
+#[must_use]
+pub fn verdict(
+    request: &Request,
+    result: &MatchResult,
+    last: Option<&UserAction>,
+    lang: Lang,
+) -> Verdict {
+    let asked = match last {
+        // The lesson opens with a question about the first PV.
+        None => Some(0),
+        Some(&UserAction::Guess(index)) => Some(index),
+        _ => None,
+    };
+    let chosen = match result.outcome {
+        Outcome::Bound(index) => Some(index),
+        _ => None,
+    };
+    let (tone, sentence, explanation) =
+        match asked.and_then(|index| volume_verdict(result.matches[index])) {
+            _ if last.is_none() => (
+                Tone::Plain,
+                Sentence::Question,
+                Explanation::Text(Reason::Question),
+            ),
+            Some(volume_verdict) => volume_verdict,
+            None => claim_verdict(request, result),
+        };
+    let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
+    let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
+    let values = [
+        ("claim", request.value_of(Field::Name)),
+        ("asked", request.size.trim()),
+        ("volume", volume.name),
+        ("size", volume.size),
+        ("owner", volume.claim),
+        ("home", volume.node),
+        ("node", request.value_of(Field::Node)),
+        ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
+        ("have", &bytes(volume.quantity().value())),
+        (
+            "want",
+            &bytes(request.quantity().ok().and_then(|size| size.value())),
+        ),
+    ];
+    let reason = match explanation {
+        Explanation::Text(reason) => fill(reason.text(lang), &values),
+        Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
+    };
+    Verdict {
+        tone,
+        sentence: fill(sentence.text(lang), &values),
+        reason,
+    }
+}
+
+/// Returns the verdict on a PV that the reader asked about.
+fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
+    let (sentence, explanation) = match volume_match {
+        VolumeMatch::NotChecked => return None,
+        VolumeMatch::Chosen => {
+            return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole)));
+        }
+        VolumeMatch::Outranked(preference) => (
+            Sentence::After,
+            Explanation::Text(preference_reason(preference)),
+        ),
+        VolumeMatch::Mismatch(rule) => match rule {
+            Rule::VolumeTooSmall => (Sentence::Small, Explanation::Text(Reason::Small)),
+            Rule::StorageClassMismatch => (Sentence::Class, Explanation::Text(Reason::Class)),
+            Rule::VolumeModeMismatch => (Sentence::VolumeMode, Explanation::Rule(rule)),
+            Rule::AccessModesMismatch => (Sentence::Modes, Explanation::Rule(rule)),
+            Rule::LabelsMismatch => (Sentence::Labels, Explanation::Rule(rule)),
+            Rule::VolumeNodeAffinityConflict => (Sentence::OutOfReach, Explanation::Rule(rule)),
+            _ => (Sentence::Taken, Explanation::Text(Reason::Taken)),
+        },
+    };
+    Some((Tone::Plain, sentence, explanation))
+}
+
+/// Returns the verdict on the PVC and the pod that uses it.
+fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Sentence, Explanation) {
+    let (sentence, explanation) = match result.outcome {
+        Outcome::Bound(_) if result.pod.is_err() => {
+            (Sentence::Stuck, Explanation::Text(Reason::Stuck))
+        }
+        Outcome::Bound(index) => {
+            let exactly = request
+                .quantity()
+                .is_ok_and(|size| size == VOLUMES[index].quantity());
+            let reason = match (request.waits_for_consumer(), exactly) {
+                _ if !VOLUMES[index].claim.is_empty() => Reason::Reserved,
+                (true, _) => Reason::Waited,
+                (_, true) => Reason::Fits,
+                (_, false) => Reason::Whole,
+            };
+            let sentence = if exactly {
+                Sentence::GetsExactly
+            } else {
+                Sentence::Gets
+            };
+            return (Tone::Works, sentence, Explanation::Text(reason));
+        }
+        Outcome::Provisioned => {
+            let default = request.value_of(Field::Class).is_empty();
+            return (
+                Tone::Works,
+                Sentence::Provisioned,
+                Explanation::Text(if default {
+                    Reason::Default
+                } else {
+                    Reason::Driver
+                }),
+            );
+        }
+        Outcome::Pending(rule) => (Sentence::Pending, Explanation::Rule(rule)),
+        Outcome::Invalid(rule) => (Sentence::Invalid, Explanation::Rule(rule)),
+        Outcome::InvalidQuantity(_) => {
+            (Sentence::Unreadable, Explanation::Text(Reason::Unreadable))
+        }
+    };
+    (Tone::Plain, sentence, explanation)
+}
+
+/// Explains why one matching PV is preferred over the others.
+#[must_use]
+pub fn preference(preference: Preference, lang: Lang) -> &'static str {
+    preference_reason(preference).text(lang)
+}
+
+fn preference_reason(preference: Preference) -> Reason {
+    match preference {
+        Preference::Reserved => Reason::Reserved,
+        Preference::FewerModes => Reason::FewerModes,
+        Preference::Smaller => Reason::Smaller,
+    }
+}
+
+/// Formats a number with thousands separators.
+fn group_digits(count: i64) -> String {
+    let digits = count.to_string();
+    let mut text = String::new();
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}

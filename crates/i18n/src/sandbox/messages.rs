@@ -1,0 +1,515 @@
+//! The Japanese and English message tables for [`tsunagu_model::sandbox`].
+
+use crate::texts::texts;
+
+texts! {
+    /// The message for each event.
+    pub(crate) enum EventText {
+        GuardDisabled: "以降、ガード {guard} を無効にする", "guard {guard} was disabled";
+        GuardEnabled: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
+        GuardBypassed: "ガード {guard} を無視した", "guard {guard} was bypassed";
+        NothingToDo: "変更はない", "there was nothing to do";
+        TemplateRolls:
+            "テンプレートを変更した。プール内のサンドボックスは古い版になった",
+            "the template changed, so the pool's members are now outdated";
+        TemplateEdited:
+            "テンプレートのアノテーションを変更した。プール内のサンドボックスはそのまま",
+            "a template annotation changed, which leaves the pool's members as they are";
+        PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
+        PoolDeleted: "プール {pool} を削除した", "pool {pool} was deleted";
+        MemberCreated: "プールが {sandbox} を作成した", "the pool created {sandbox}";
+        DiskProvisioned:
+            "{sandbox} 専用のディスク {volume} を作成した",
+            "{sandbox} got its own disk, {volume}";
+        MemberDropped: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
+        ClaimCreated: "クレーム {claim} を作成した", "claim {claim} was created";
+        WaitsForMember:
+            "{claim} は起動中のサンドボックスを最大 2 秒待つ",
+            "{claim} waits up to two seconds for a sandbox that is starting";
+        Picked: "{claim} 用に {sandbox} を選択した", "{sandbox} was selected for {claim}";
+        Adopted: "{sandbox} が {claim} に割り当てられた", "{claim} adopted {sandbox}";
+        AdoptionConflict:
+            "{sandbox} は割り当て済みだったため、{claim} は選び直す",
+            "{sandbox} was already taken, so {claim} retries";
+        ColdStarted:
+            "空きがないため、{claim} 用に {sandbox} をコールドスタートする",
+            "no sandbox is free, so {sandbox} is cold-started for {claim}";
+        ClaimDeleting: "クレーム {claim} は削除中", "claim {claim} is being deleted";
+        ClaimGoesLast:
+            "クレーム {claim} は、サンドボックスと Pod の後に削除される",
+            "claim {claim} will be deleted after its sandbox and pod";
+        ClaimReleased: "{claim} のファイナライザーを外した", "the finalizer of {claim} was removed";
+        ClaimGone: "クレーム {claim} が削除された", "claim {claim} was deleted";
+        ClaimExpired: "クレーム {claim} が期限切れになった", "claim {claim} expired";
+        VolumeRequested: "ボリューム {volume} を要求した", "volume {volume} was requested";
+        VolumeWaits:
+            "{volume} は最初の利用者を待つが、参照する Pod は現れない",
+            "{volume} waits for a pod to reference it, which will never happen";
+        VolumeBound: "{volume} がバインドされた", "{volume} is bound";
+        Selected: "{claim} には {volume} を使う", "{volume} was selected for {claim}";
+        VolumeReleased: "{volume} はデータごと保持された", "{volume} and its data were retained";
+        VolumeDeleted: "{volume} をデータごと削除した", "{volume} and its data were deleted";
+        VolumeDestroyed:
+            "{volume} をマウント中のままデータごと削除した",
+            "{volume} and its data were deleted while still mounted";
+        PodCreated: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
+        PodScheduled: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
+        PodRuns: "{pod} が起動した", "{pod} is running";
+        Protected: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
+        PodReleased: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
+        PodDeleting: "Pod {pod} は削除中", "pod {pod} is being deleted";
+        Failed:
+            "{pod} のコンテナが終了した。Pod は Failed のまま残る",
+            "the containers of {pod} were terminated, and the pod remains as Failed";
+        Restarted: "{pod} のコンテナが再起動した", "the container of {pod} restarted";
+        RestartedWithCopy:
+            "{pod} のコンテナが再起動し、現在のマウントのコピーを保持した",
+            "the container of {pod} restarted with its own copy of the mount";
+        Stopped: "{pod} のコンテナが停止した", "the containers of {pod} stopped";
+        PodGone: "Pod {pod} が削除された", "pod {pod} was deleted";
+        Mounted: "{volume} を {pod} の user_data にマウントした", "{volume} was mounted at user_data in {pod}";
+        MountedOver:
+            "{volume} を {pod} の emptyDir に重ねてマウントした",
+            "{volume} was mounted over the emptyDir of {pod}";
+        MountedOnHost:
+            "{volume} を、{pod} の emptyDir の外にマウントした",
+            "{volume} was mounted outside the emptyDir of {pod}";
+        AlreadyMounted: "{volume} はマウント済み", "{volume} is already mounted";
+        Chowned: "{volume} の所有者をエージェントに変更した", "the agent now owns {volume}";
+        ChownedFiles:
+            "{volume} の所有者をエージェントに変更した（ファイル {count} 個）",
+            "the agent now owns {volume} (files: {count})";
+        ChownRefused:
+            "{volume} の所有者を変更できなかった。マウントは残る",
+            "chown failed on {volume}, which stays mounted";
+        Signalled: "{pod} に .ready を書き込んだ", ".ready was written for {pod}";
+        SignalledNowhere:
+            ".ready を {pod} の user_data に書き込んだが、ボリュームは未マウント",
+            ".ready was written to user_data in {pod}, where no volume is mounted";
+        SignalledOnto:
+            ".ready が {volume} の中に書き込まれた",
+            ".ready was written into {volume}";
+        Woke:
+            "{pod} のエージェントが {volume} で処理を開始した",
+            "the agent in {pod} started working on {volume}";
+        WokeLate:
+            "{pod} のエージェントが、30 秒近く遅れて {volume} で処理を開始した",
+            "the agent in {pod} started working on {volume}, nearly 30 seconds late";
+        WokeBeside:
+            "{pod} のエージェントが、ボリュームなしで処理を開始した",
+            "the agent in {pod} started working without a volume";
+        Verified: "{pod} の中から {volume} が見える", "{volume} is visible inside {pod}";
+        AgentEnded: "{pod} のエージェントが終了した", "the agent in {pod} exited";
+        Unmounted: "{volume} を {pod} からアンマウントした", "{volume} was unmounted from {pod}";
+        UnmountedTop:
+            "{volume} のマウントを 1 つ解除した。{pod} にはあと {count} 個残っている",
+            "one mount of {volume} was removed; {pod} has {count} more";
+        UnmountedUnder:
+            "{volume} をアンマウントしたが、{pod} のエージェントは使い続けている",
+            "{volume} was unmounted, but the agent in {pod} is still using it";
+        NothingMounted: "{pod} には何もマウントされていない", "nothing is mounted in {pod}";
+        Wrote: "{pod} が {volume} に書き込んだ", "{pod} wrote to {volume}";
+        WroteLocally:
+            "{pod} が emptyDir に書き込んだ。ボリュームには残らない",
+            "{pod} wrote to its emptyDir instead of the volume";
+        Hangs: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
+        FilesRemoved: "{pod} が {volume} のファイルを削除した", "{pod} deleted the files on {volume}";
+        Linked:
+            "{pod} のエージェントが user_data をシンボリックリンクに置き換えた",
+            "the agent in {pod} replaced user_data with a symlink";
+        Owned:
+            "{pod} のエージェントが user_data を自分のディレクトリに置き換えた",
+            "the agent in {pod} replaced user_data with its own directory";
+        RemovedMountPoint:
+            "{pod} のエージェントが user_data を削除した",
+            "the agent in {pod} deleted user_data";
+        MountLost:
+            "{pod} の {volume} のマウントが、エラーなしに解除された",
+            "the mount of {volume} in {pod} silently disappeared with it";
+        UnmountedInside:
+            "{pod} の中からは、もうボリュームが見えない",
+            "the volume is no longer visible inside {pod}";
+        Suspended: "{sandbox} を一時停止した", "{sandbox} was suspended";
+        Resumed: "{sandbox} を再開した", "{sandbox} was resumed";
+        SandboxExpired: "{sandbox} が期限切れになった", "{sandbox} expired";
+        SandboxGone: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
+        RemovalBegan: "kubelet が {pod} の emptyDir の削除を始めた", "the kubelet started deleting the emptyDir of {pod}";
+        RemovalInside:
+            "kubelet が {pod} の emptyDir の削除を始め、{volume} の中まで進んだ",
+            "the kubelet started deleting the emptyDir of {pod} and descended into {volume}";
+        Wiped: "kubelet が {volume} のファイルをすべて削除した", "the kubelet deleted all files on {volume}";
+        PartlyWiped:
+            "kubelet が {volume} のファイルの一部を削除した",
+            "the kubelet deleted some of the files on {volume}";
+        Spared: "kubelet は {volume} のファイルを削除できなかった", "the kubelet could not delete the files on {volume}";
+        RemovalStuck:
+            "{pod} の emptyDir は、マウントが残っていて削除できない",
+            "the emptyDir of {pod} cannot be deleted while it contains a mount";
+        Removed: "{pod} の emptyDir が削除された", "the emptyDir of {pod} was deleted";
+        RemovedWithWork:
+            "{pod} の emptyDir が作業データごと削除された",
+            "the emptyDir of {pod} was deleted with the agent's data";
+        NodeDied: "{node} の電源が落ちた", "{node} lost power";
+        NodeCutOff: "{node} に到達できなくなった", "{node} is unreachable";
+        NodeRevived: "{node} が復帰した", "{node} is back";
+        Fenced: "{node} をフェンシングした", "{node} was fenced";
+        Cordoned: "{node} を cordon した", "{node} was cordoned";
+        DaemonStopped: "{node} のデーモンが停止した", "the daemon on {node} stopped";
+        DaemonStarted: "{node} のデーモンが復帰した", "the daemon on {node} is back";
+        StorageFailed: "ファイルサーバーが応答しなくなった", "the file server stopped responding";
+        StorageRecovered: "ファイルサーバーが復旧した", "the file server recovered";
+        More: "ほかに {count} 件", "and {count} more";
+    }
+}
+
+texts! {
+    /// The message for each rejection.
+    pub(crate) enum RejectionText {
+        UnknownClaim: "クレーム {claim} はもう存在しない。", "Claim {claim} no longer exists.";
+        NoClaim: "そのクレームは存在しない。", "The claim does not exist.";
+        UnknownSandbox: "サンドボックス {sandbox} はもう存在しない。", "Sandbox {sandbox} no longer exists.";
+        NoSandbox: "そのサンドボックスは存在しない。", "The sandbox does not exist.";
+        UnknownPod: "{pod} はもう存在しない。", "Pod {pod} no longer exists.";
+        NoPod: "その Pod は存在しない。", "The pod does not exist.";
+        UnknownVolume: "{volume} はもう存在しない。", "{volume} no longer exists.";
+        NoVolume: "そのボリュームは存在しない。", "The volume does not exist.";
+        UnknownNode: "そのノードは存在しない。", "The node does not exist.";
+        ClaimExists: "クレーム {claim} はすでに存在する。", "Claim {claim} already exists.";
+        VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
+        NoBidirectional:
+            "gVisor のサンドボックスで Bidirectional は使えない。",
+            "gVisor sandboxes do not support Bidirectional mounts.";
+        PoolMissing:
+            "{claim} が指定したプール {pool} が存在しない。",
+            "Pool {pool}, named by {claim}, does not exist.";
+        NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
+        PoolNotProgressing:
+            "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
+            "{sandbox} is unschedulable, and a replacement would be too.";
+        PodDeleting:
+            "{pod} は削除中のため、ファイナライザーを追加できない。",
+            "{pod} is being deleted, so no finalizer can be added.";
+        PvcNotBound:
+            "{volume} は未バインドで、マウント元のアドレスが分からない。",
+            "{volume} is not bound yet, so it has no address to mount.";
+        NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
+        NodeReachable: "{node} は応答している。", "{node} is reachable.";
+        NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
+        NoNodeYet: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
+        StorageUnreachable:
+            "ファイルサーバーが応答しないため、{volume} を操作できない。",
+            "The file server for {volume} is not responding.";
+        AgentNotRunning: "{pod} のエージェントは処理中でない。", "The agent in {pod} is not working.";
+        StaleHandle:
+            "{volume} はサーバーから削除され、{pod} のファイルハンドルは無効になった。",
+            "{volume} was deleted on the server, so {pod} has a stale file handle.";
+        ReadOnly: "{volume} は読み取り専用でマウントされている。", "{volume} is mounted read-only.";
+        PermissionDenied:
+            "{pod} のエージェントには、そのディレクトリを変更する権限がない。",
+            "The agent in {pod} has no permission to change that directory.";
+        NotItsFiles:
+            "{volume} の所有者は root で、{pod} のエージェントは書き込めない。",
+            "{volume} is owned by root, so the agent in {pod} cannot write to it.";
+        Busy:
+            "{volume} は使用中のため、アンマウントできない。",
+            "{volume} cannot be unmounted: it is busy.";
+        NotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
+        NothingVisible: "{pod} の中からボリュームは見えない。", "No volume is visible inside {pod}.";
+        ClaimFinalizer:
+            "{name} にファイナライザーが指定されていない。",
+            "{name} does not specify the finalizer.";
+        NoFinalizerLeft:
+            "{claim} にファイナライザーがないため、{volume} はバインドしない。",
+            "{claim} has no finalizer, so {volume} is not bound.";
+        MountBeforeOwnership:
+            "{pod} は、{volume} を使うクレームに属していない。",
+            "{pod} does not belong to a claim that uses {volume}.";
+        PodUnprotected:
+            "{pod} にファイナライザーがないか、すでに削除中。",
+            "{pod} has no finalizer, or is being deleted.";
+        MountOnRoot:
+            "{volume} を {pod} の emptyDir 自体に重ねてマウントしようとしている。",
+            "{volume} would be mounted over the emptyDir of {pod} itself.";
+        MountPointOutside:
+            "{pod} のマウントポイントは、デーモンが作成したディレクトリではない。",
+            "The mount point in {pod} was not created by the daemon.";
+        UnfitTemplate:
+            "{pod} のテンプレートでは、後からのマウントが伝播しないか、エージェントが解除できてしまう。",
+            "The template of {pod} blocks later mounts, or lets the agent undo them.";
+        AlreadyMounted:
+            "{pod} には、すでにマウントしたことがある。",
+            "{pod} already has, or has had, a mount.";
+        VolumeHasLiveWriter:
+            "{volume} は {other} にもマウントされている。",
+            "{volume} is also mounted in {other}.";
+        SignalBeforeMount:
+            "{pod} にはまだ使えるボリュームがない。",
+            "{pod} has no usable volume yet.";
+        ReadyOnVolume:
+            "{pod} の .ready を、ボリュームの中に書き込もうとしている。",
+            ".ready for {pod} would be written into the volume.";
+        StopWritersFirst:
+            "{pod} のエージェントがまだ終了していない。",
+            "The agent in {pod} has not exited.";
+        FinalizerBeforeUnmount:
+            "{pod} にはまだ {volume} がマウントされている。",
+            "{volume} is still mounted in {pod}.";
+        UnmountFirst:
+            "{pod} にはまだボリュームがマウントされている。",
+            "A volume is still mounted in {pod}.";
+        NodeNotFenced:
+            "{node} が応答しないため、{pod} の停止を確認できない。",
+            "{node} is unreachable, so termination of {pod} is unconfirmed.";
+        VolumeInUse: "{volume} は {other} にマウントされている。", "{volume} is mounted in {other}.";
+    }
+}
+
+texts! {
+    /// The rationale for each rule.
+    pub(crate) enum Reason {
+        UnknownClaim:
+            "削除したクレームは戻らない。同じ名前で作成しても別のクレームになる。",
+            "A deleted claim cannot be restored. Reusing its name creates a different claim.";
+        UnknownSandbox: "対象のサンドボックスが存在する必要がある。", "The sandbox must exist.";
+        UnknownPod:
+            "Pod は UID で識別される。同じ名前で再作成した Pod は別の Pod。",
+            "A pod is identified by its UID. A pod recreated with the same name is a different pod.";
+        UnknownVolume: "対象のボリュームが存在する必要がある。", "The volume must exist.";
+        UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
+        ClaimExists: "クレームの名前は一意。", "Claim names are unique.";
+        VolumeExists: "ボリュームの名前は一意。", "Volume names are unique.";
+        NoBidirectional:
+            "サンドボックス内のマウントは外に伝播しない。そのためデーモンはノード側で動く。",
+            "Mounts do not propagate out of such a sandbox, which is why the daemon runs on the node.";
+        PoolMissing:
+            "クレームはプールを名前で指定し、存在しなければ作成されるまで待つ。",
+            "A claim names its pool and waits until that pool exists.";
+        NotDue:
+            "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
+            "A controller acts on observed state, and here there is nothing to reconcile.";
+        PoolNotProgressing:
+            "スケジュールできない Pod を再作成しても同じ結果になるため、プールは待つ。",
+            "Replacing an unschedulable pod would only create more of them, so the pool waits.";
+        PodDeleting:
+            "削除が始まったオブジェクトには、ファイナライザーを追加できない。",
+            "Finalizers cannot be added to an object that is being deleted.";
+        PvcNotBound:
+            "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
+            "WaitForFirstConsumer provisions nothing until a pod that references the PVC is scheduled. Late binding has no such pod, so the StorageClass must use Immediate.";
+        NodeUnreachable: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
+        NodeReachable:
+            "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
+            "Only an unreachable node is fenced. A reachable one can simply be asked.";
+        NoDaemonOnNode:
+            "デーモンはノードごとに必要。停止中は復帰を待ち、ファイナライザーを強制的に外してはいけない。",
+            "Every node needs its daemon. While it is down, wait, and never remove the finalizers by force.";
+        StorageUnreachable:
+            "NFS のハードマウントは、サーバーが応答するまで待ち続ける。",
+            "A hard NFS mount blocks until the server responds.";
+        AgentNotRunning:
+            "エージェントは .ready を検知すると処理を始め、コンテナとともに終了する。",
+            "The agent starts working when it detects .ready, and exits with its container.";
+        StaleHandle:
+            "サーバーで削除されたファイルには、開いていたハンドルでもアクセスできない。",
+            "Files deleted on the server are inaccessible, even through open handles.";
+        ReadOnly: "読み取り専用マウントは、kubelet による削除も防ぐ。", "A read-only mount also prevents the kubelet from deleting files.";
+        PermissionDenied:
+            "エージェントは uid 1000 で動く。root が作成した場所には、chown されるまで書き込めない。",
+            "The agent runs as uid 1000. It cannot write to anything root created until ownership is changed.";
+        Busy:
+            "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
+            "A busy mount cannot be unmounted. A working directory inside the container counts as use on the node.";
+        NotVisible:
+            ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
+            ".ready can be visible when the volume is not, so check for the volume's contents.";
+        ClaimFinalizer:
+            "クレームが残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
+            "While the claim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
+        MountBeforeOwnership:
+            "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
+            "Mounting before the sandbox has an owner exposes one tenant's files to another.";
+        PodUnprotected:
+            "削除中の Pod にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
+            "Anything mounted in a terminating pod is deleted with it. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
+        MountOnRoot:
+            "gVisor は起動時のディレクトリを保持し続けるため、上に重ねたマウントは見えない。.ready もボリューム側に書き込まれる。",
+            "gVisor keeps the directory that it opened at startup, so a mount on top is invisible, and .ready ends up in the volume.";
+        MountPointOutside:
+            "エージェントは user_data をシンボリックリンクに置き換えられる。root がそれをたどると、ノード上の任意の場所にマウントされる。",
+            "An agent can replace user_data with a symlink. Root would follow it and mount anywhere on the node.";
+        UnfitTemplate:
+            "後からのマウントが伝播するには、HostToContainer、force-shared、ノード側の共有マウントがすべて必要。特権を持つエージェントはそれを解除できる。",
+            "A later mount propagates only with HostToContainer, force-shared and a shared mount on the node. A privileged agent can undo it.";
+        AlreadyMounted:
+            "バインドマウントは重なり、1 回の umount では 1 つしか解除されない。前回の .ready も残っているため、エージェントが早く動き出す。",
+            "Bind mounts stack, and each umount removes only one. The earlier .ready also remains, and starts the agent too soon.";
+        VolumeHasLiveWriter:
+            "この構成では、Kubernetes は 2 つの Pod による同じボリュームへの書き込みを防がない。オーケストレーターが防ぐ必要がある。",
+            "Kubernetes does not stop two pods from writing to one volume here, so the orchestrator must.";
+        SignalBeforeMount:
+            "マウント前に動き出したエージェントは、ボリュームの下に隠れるディレクトリに書き込む。",
+            "An agent that starts before the mount writes to a directory that the volume then hides.";
+        ReadyOnVolume:
+            "ボリューム内の .ready は次のセッションにも残る。別のクライアントから書き込むと、30 秒近く見えない。",
+            "Inside the volume, .ready persists into the next session. If another client writes it, it stays invisible for about 30 seconds.";
+        StopWritersFirst:
+            "umount -l を使った場合や、コンテナがマウントのコピーを持つ場合、書き込みは止まらない。アンマウント済みに見えたまま、2 つの Pod が書き込む。",
+            "A process keeps writing after umount -l, or through a container's own copy of the mount. The volume looks unmounted while two pods write to it.";
+        FinalizerBeforeUnmount:
+            "アンマウント前にファイナライザーを外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
+            "If the finalizer is removed before the unmount, the pod is cleaned up, and the kubelet deletes the contents of the mount.";
+        UnmountFirst:
+            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod のファイナライザーでは防げない。",
+            "When a pod terminates, the kubelet deletes its emptyDir recursively, including mounts. The pod finalizer does not prevent this.";
+        NodeNotFenced:
+            "到達できないだけのノードでは、エージェントもマウントも残っている。復帰すると kubelet がクリーンアップする。",
+            "On a node that is merely unreachable, the agent and the mount are still active. The kubelet cleans up when the node returns.";
+        VolumeInUse:
+            "Kubernetes が保護するのは、Pod が参照しているボリュームだけ。ここではどの Pod も参照しない。",
+            "Kubernetes protects only volumes that a pod references. Here no pod does.";
+    }
+}
+
+texts! {
+    /// The message for each harmful outcome.
+    pub(crate) enum HarmText {
+        FilesWiped:
+            "{volume} のファイルは kubelet に削除された。アンマウントしても戻らない。",
+            "The kubelet deleted the files on {volume}. Unmounting does not bring them back.";
+        Destroyed:
+            "{volume} は使用中に削除された。",
+            "{volume} was deleted while it was in use.";
+        TwoWriters:
+            "2 つの Pod が、互いを知らずに {volume} に書き込める。",
+            "Two pods can write to {volume} without coordination.";
+        StaleReady:
+            "{volume} に .ready が残っており、次のセッションのエージェントが早く動き出す。",
+            ".ready remains in {volume} and will start the next session's agent too soon.";
+        ForeignVolume:
+            "{pod} から、他者のボリュームが見える。",
+            "{pod} can access someone else's volume.";
+        Stacked: "{pod} のマウントが二重になっている。", "{pod} has two stacked mounts.";
+        Astray:
+            "{pod} 用のマウントが、ノード上の別のパスを覆っている。",
+            "The mount for {pod} covers a different path on the node.";
+        BesideVolume:
+            "{pod} のエージェントは、気づかずにボリュームの外で処理している。",
+            "The agent in {pod} is unknowingly working outside its volume.";
+        WaitsForever:
+            "{pod} のエージェントには .ready が見えず、待ち続ける。",
+            "The agent in {pod} cannot see .ready and waits forever.";
+        WorkLost:
+            "{pod} のデータは emptyDir とともに失われた。",
+            "The data of {pod} was lost with its emptyDir.";
+        Stuck:
+            "{pod} のクリーンアップは、マウントがある限り完了しない。",
+            "Cleanup of {pod} cannot finish while the mount exists.";
+    }
+}
+
+texts! {
+    /// The status messages of a session.
+    pub(crate) enum StatusText {
+        Nothing: "クレームはない。", "There is no claim.";
+        Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
+        Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
+        Stopped: "{claim} の {pod} は停止した。", "{pod} of {claim} has stopped.";
+        Pending: "{claim} に {pod} が割り当てられた。{volume} は未バインド。", "{claim} has {pod}; {volume} is not bound yet.";
+        Assigned: "{claim} に {pod} が割り当てられた。ボリュームは未マウント。", "{claim} has {pod}, but no volume yet.";
+        Protected:
+            "{pod} にファイナライザーが付いた。次はマウント。",
+            "{pod} has the finalizer; mounting is next.";
+        Mounted:
+            "{volume} は {pod} にマウントされた。エージェントには未通知。",
+            "{volume} is mounted in {pod}; the agent has not been signaled.";
+        Signalled: "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。", ".ready was written for {pod}; the agent is about to start.";
+        Working: "{pod} が {volume} で処理中。", "{pod} is working on {volume}.";
+        Hanging: "{pod} は {volume} への書き込みでハングしている。", "{pod} is blocked writing to {volume}.";
+        EndsMounted:
+            "{claim} は削除中。{volume} はまだ {pod} にマウントされている。",
+            "{claim} is being deleted; {volume} is still mounted in {pod}.";
+        EndsUnmounted:
+            "{claim} は削除中。ボリュームはアンマウント済み。",
+            "{claim} is being deleted; nothing is mounted.";
+        Expired: "{claim} は期限切れで、サンドボックスを失った。", "{claim} has expired and lost its sandbox.";
+        Over: "{claim} は終了した。", "{claim} has ended.";
+        OverKept:
+            "{claim} は終了し、{volume} はファイルごと残った。次のクレームが別の Pod で再開できる。",
+            "{claim} has ended, and {volume} keeps its files. The next claim can resume with it in another pod.";
+        /// The separator between two events.
+        Next: "。", "; ";
+    }
+}
+
+texts! {
+    /// The actor names.
+    pub(crate) enum ActorName {
+        Everybody: "該当するコンポーネント", "whichever component is next";
+        Person: "ユーザー", "the user";
+        Orchestrator: "オーケストレーター", "the orchestrator";
+        Agent: "サンドボックス内のエージェント", "the agent in the sandbox";
+        Fault: "障害", "a fault";
+        Provisioner: "プロビジョナー", "the provisioner";
+        ClaimController: "クレームコントローラー", "the claim controller";
+        PoolController: "プールコントローラー", "the pool controller";
+        SandboxController: "サンドボックスコントローラー", "the sandbox controller";
+        Scheduler: "スケジューラー", "the scheduler";
+        Kubelet: "kubelet", "the kubelet";
+        Collector: "ガベージコレクター", "the garbage collector";
+    }
+}
+
+texts! {
+    /// The ways in which a pod can terminate.
+    pub(crate) enum Teardown {
+        DeleteClaim: "クレームの削除（デフォルトの background）", "the claim is deleted (background)";
+        ExpireDelete: "クレームの期限切れ（Delete）", "the claim expires (Delete)";
+        DeleteForeground: "クレームの削除（foreground）", "the claim is deleted (foreground)";
+        ExpireForeground: "クレームの期限切れ（DeleteForeground）", "the claim expires (DeleteForeground)";
+        ExpireRetain: "クレームの期限切れ（Retain）", "the claim expires (Retain)";
+        ExpireSandbox: "サンドボックスの期限切れ", "the sandbox expires";
+        Suspend: "サンドボックスの一時停止", "the sandbox is suspended";
+        DeleteSandbox: "サンドボックスの削除", "the sandbox is deleted";
+        DeletePod: "Pod の削除", "the pod is deleted";
+        Drain: "ノードの drain", "the node is drained";
+        Evict: "ノードの圧迫による退避、再起動なしの終了", "node-pressure eviction, or exit without restart";
+        NodeDeath: "ノード障害とフェンシング", "the node fails and is fenced";
+        Restart: "コンテナのクラッシュと再起動", "the container crashes and restarts";
+    }
+}
+
+texts! {
+    /// The effect of a finalizer on a termination path.
+    pub(crate) enum FinalizerEffectText {
+        Yes: "有効。Pod は動き続ける", "keeps the pod running";
+        ObjectOnly: "オブジェクトが残るだけ", "keeps only the object";
+        No: "効果なし", "no effect";
+        NotNeeded: "不要", "not needed";
+    }
+}
+
+texts! {
+    /// The phases between creating a claim and using its volume.
+    pub(crate) enum PhaseName {
+        Schedule: "スケジューリング", "scheduling";
+        Provision: "ボリュームのプロビジョニング", "provisioning the volume";
+        Pull: "イメージの取得", "pulling the image";
+        Start: "サンドボックスの起動", "starting the sandbox";
+        Adopt: "ウォームアップ済みサンドボックスの割り当て", "adopting a warm sandbox";
+        Protect: "ファイナライザーの追加", "adding the finalizer";
+        Call: "デーモンの呼び出し", "calling the daemon";
+        Mount: "マウント", "mounting";
+        Chown: "ファイルの所有者の変更", "changing file ownership";
+        Poll: ".ready の検知", "detecting .ready";
+        Cache: "キャッシュの期限切れ待ち", "waiting for the cache to expire";
+    }
+}
+
+texts! {
+    /// The source of a timing figure.
+    pub(crate) enum BasisText {
+        Measured: "実測", "measured";
+        Reported: "公表値", "published";
+        Illustrative: "概算", "estimate";
+    }
+}

@@ -1,0 +1,100 @@
+//! Message templates with `{name}` placeholders.
+//!
+//! Messages are runtime templates rather than `format!` calls, so that a language adds only string
+//! data and no code. This saves 3 kB in the browser for the first lesson.
+
+/// Replaces each `{name}` in the template with its value. A placeholder without a value is replaced
+/// by its name.
+pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
+    let mut text = String::new();
+    for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
+        let mut replacement = piece;
+        for (name, value) in values {
+            if index % 2 == 1 && *name == piece {
+                replacement = value;
+            }
+        }
+        text.push_str(replacement);
+    }
+    text
+}
+
+/// Like `fill`, for a fixed set of names. This avoids generating code to build the name-value pairs
+/// at each call site.
+pub(crate) fn fill_in<const N: usize>(
+    template: &str,
+    names: &[&str; N],
+    values: [&str; N],
+) -> String {
+    let pairs: [(&str, &str); N] = std::array::from_fn(|index| (names[index], values[index]));
+    fill(template, &pairs)
+}
+
+/// Splits `text` at the characters that match `is_separator`.
+///
+/// All callers share this function to keep the binary small: each pattern type generates its own
+/// code, and a `char` pattern would pull in a byte search.
+pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator<Item = &str> {
+    text.split(is_separator)
+}
+
+/// The maximum number of events listed for one command.
+const MAX_LISTED_EVENTS: usize = 6;
+
+/// Joins the events of one command into a line. Events beyond the limit are summarized as a count.
+pub(crate) fn join_events(
+    events: usize,
+    separator: &str,
+    more: &str,
+    event: &dyn Fn(usize) -> String,
+) -> String {
+    let mut line = String::new();
+    for index in 0..events {
+        if index > 0 {
+            line += separator;
+        }
+        if index == MAX_LISTED_EVENTS {
+            return line
+                + &fill(
+                    more,
+                    &[("count", &(events - MAX_LISTED_EVENTS).to_string())],
+                );
+        }
+        line += &event(index);
+    }
+    line
+}
+
+/// Joins names into a list such as `a, b and c`.
+pub(crate) fn list(names: &[&str], comma: &str, and: &str) -> String {
+    let mut text = String::new();
+    for (index, name) in names.iter().enumerate() {
+        let separator = match names.len() - index {
+            _ if index == 0 => "",
+            1 => and,
+            _ => comma,
+        };
+        text.push_str(separator);
+        text.push_str(name);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{fill, list};
+
+    #[test]
+    fn fill_substitutes_every_placeholder() {
+        let values = [("a", "1"), ("b", "2")];
+        assert_eq!(fill("{b}と{a}、{b}", &values), "2と1、2");
+        assert_eq!(fill("nothing", &values), "nothing");
+    }
+
+    #[test]
+    fn list_uses_the_final_conjunction() {
+        assert_eq!(list(&[], "、", " と "), "");
+        assert_eq!(list(&["a"], "、", " と "), "a");
+        assert_eq!(list(&["a", "b", "c"], "、", " と "), "a、b と c");
+    }
+}

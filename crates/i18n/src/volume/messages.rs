@@ -1,0 +1,309 @@
+//! The Japanese and English message tables for [`tsunagu_model::volume`].
+//!
+//! The Japanese texts keep the terms of the book's chapter (要求, 実体, 区画, 繋ぐ, 見せる).
+
+use crate::texts::texts;
+
+texts! {
+    /// The message for each event.
+    pub(crate) enum EventText {
+        ClaimCreated:
+            "要求 {claim} が {count} GiB、{mode} を求めた",
+            "PVC {claim} requested {count} GiB, {mode}";
+        WaitsForFirstConsumer:
+            "要求 {claim} は、使う Pod の置き場所が決まるまで待つ",
+            "PVC {claim} waits until a pod that uses it has a node";
+        ProvisionedIn: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
+        Provisioned: "{volume} を作った", "{volume} was provisioned";
+        Bound:
+            "空いていた {volume} を {claim} に渡した。中身は前のまま",
+            "{volume} was bound to {claim} with its existing data";
+        Attached: "{volume} を {node} に繋いだ", "{volume} was attached to {node}";
+        AlreadyAttached:
+            "{volume} はもう {node} に繋がっている",
+            "{volume} is already attached to {node}";
+        Mounted: "{volume} を {pod} に見せた", "{volume} was mounted in {pod}";
+        MountedAsWell:
+            "{volume} を {pod} にも見せた。{node} の Pod {count} 個で共有している",
+            "{volume} was also mounted in {pod}: {count} pods on {node} share it";
+        AlreadyMounted:
+            "{volume} はもう {pod} から見えている",
+            "{pod} already mounts {volume}";
+        OneRival:
+            "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
+            "{pod} may not be the only writer to {volume}: one pod may still be running";
+        Rivals:
+            "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
+            "{pod} may not be the only writer to {volume}: {count} pods may still be running";
+        Answered: "{node} が {pod} の状態を報告した", "{node} reported on {pod}";
+        Unmounted:
+            "{volume} を {pod} から見えなくした",
+            "{volume} was unmounted from {pod}";
+        NothingMounted: "見えている Pod はない", "no pod has it mounted";
+        Detached:
+            "{volume} を {node} から外した",
+            "{volume} was detached from {node}";
+        ForceDetached:
+            "{volume} を、{node} の応答を待たずに外した",
+            "{volume} was force detached from {node}";
+        LeftUnconfirmed:
+            "{node} の {pod} が止まったかは、確かめていない",
+            "{pod} on {node} may still be running";
+        NothingAttached:
+            "{volume} はどのノードにも繋がっていない",
+            "{volume} is not attached";
+        KeptByOne:
+            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} stays Terminating while one pod uses it";
+        KeptByMany:
+            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} stays Terminating while {count} pods use it";
+        ClaimDeleted: "要求 {claim} が消えた", "PVC {claim} was deleted";
+        Released: "{volume} は Released になった", "{volume} is now Released";
+        VolumeDeleted:
+            "{volume} を中身ごと消した",
+            "{volume} and its data were deleted";
+        MadeAvailable:
+            "{volume} を次の要求のために空けた。中身は残っている",
+            "{volume} is Available for the next PVC, data included";
+        More: "ほかに {count} 件", "and {count} more";
+    }
+}
+
+texts! {
+    /// The message for each rejection.
+    pub(crate) enum RejectionText {
+        UnknownClass:
+            "class {other} は存在しない。",
+            "StorageClass {other} does not exist.";
+        InvalidSize:
+            "{other} が 0 GiB を要求している。",
+            "PVC {other} requests 0 GiB.";
+        ClaimExists: "要求 {claim} はすでにある。", "PVC {claim} already exists.";
+        UnknownClaim:
+            "要求 {other} はもうない。",
+            "PVC {other} no longer exists.";
+        NoSuchClaim: "そのような要求はない。", "The PVC does not exist.";
+        UnknownNode: "ノード {other} はない。", "Node {other} does not exist.";
+        NoSuchNode: "そのようなノードはない。", "The node does not exist.";
+        UnknownVolume: "{other} はもうない。", "{other} no longer exists.";
+        NoSuchVolume: "空けられる実体はない。", "There is no PV to make Available.";
+        ClaimTerminating:
+            "要求 {claim} は削除中なので、新しくは使えない。",
+            "PVC {claim} is being deleted, so new pods cannot use it.";
+        NotProvisioned:
+            "要求 {claim} の実体はまだない。「繋ぐ」でノードが決まり、そこで作る。",
+            "PVC {claim} has no PV yet: attaching selects a node, and the PV is provisioned there.";
+        ZoneMismatch:
+            "{node} には繋がらない。{volume} は {zone} にあり、{node} は {other} にある。",
+            "{volume} cannot be attached to {node}: {volume} is in {zone}, and {node} is in {other}.";
+        AttachedElsewhere:
+            "{node} には繋がらない。{volume} は {holder} に繋がっていて、{mode} はノード 1 台まで。",
+            "{volume} cannot be attached to {node}: {holder} has it, and {mode} allows one node.";
+        AttachedThere:
+            "{node} の Pod には見せられない。{volume} が繋がっているのは {holder}。",
+            "No pod on {node} can mount {volume}: it is attached to {holder}.";
+        AttachedNowhere:
+            "{node} の Pod には見せられない。{volume} はどのノードにも繋がっていない。",
+            "No pod on {node} can mount {volume}: it is not attached yet.";
+        SinglePodOnly:
+            "{pod} には見せられない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
+            "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
+        MountedByOne:
+            "{volume} は外せない。まだ {count} 個の Pod から見えている。",
+            "{volume} cannot be detached: one pod still uses it.";
+        MountedByMany:
+            "{volume} は外せない。まだ {count} 個の Pod から見えている。",
+            "{volume} cannot be detached: {count} pods still use it.";
+        NotReleased:
+            "{volume} は空けられない。空けられるのは、要求が消えて残った実体だけ。",
+            "{volume} cannot be made Available: it is not Released.";
+    }
+}
+
+texts! {
+    /// The rationale for each rule.
+    pub(crate) enum Reason {
+        UnknownClass:
+            "作り方を決める class（StorageClass）が必要。実際のクラスターは要求を受け付け、Pending のままにする。",
+            "The StorageClass defines how PVs are provisioned, so it must exist. A real cluster accepts the PVC and leaves it Pending.";
+        InvalidSize: "要求の大きさは 0 より大きい。", "A PVC must request more than 0 GiB.";
+        ClaimExists:
+            "同じ名前の要求は一つ。もう一度求めても実体は増えない。",
+            "PVC names are unique: creating one twice does not add a second PV.";
+        UnknownClaim:
+            "消えた要求は戻らない。同じ名前でも、次は別の要求。",
+            "A deleted PVC cannot be restored. Reusing its name creates a different PVC.";
+        UnknownNode:
+            "繋ぐ先のノードが存在する必要がある。",
+            "The target node must exist.";
+        UnknownVolume:
+            "存在しない実体は扱えない。",
+            "The PV must exist.";
+        ClaimTerminating:
+            "削除中の要求を、新しい Pod は使えない。使っている Pod はそのまま動く。",
+            "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
+        NotProvisioned:
+            "作る（プロビジョニング）、繋ぐ（アタッチ）、見せる（マウント）の順。",
+            "A volume is provisioned, then attached, then mounted.";
+        ZoneMismatch:
+            "ディスクは作った区画（ゾーン）から動かせない。",
+            "A disk stays in the zone where it was provisioned.";
+        AttachedElsewhere:
+            "二つのノードが別々に書くと、中身が壊れる。",
+            "Uncoordinated writes from two nodes corrupt the data.";
+        NotAttachedHere:
+            "見せるのはノードの kubelet。ノードにないものは見せられない。",
+            "The kubelet mounts only volumes attached to its node.";
+        SinglePodOnly:
+            "ReadWriteOncePod だけが Pod を数える。ほかのモードが数えるのはノード。",
+            "Only ReadWriteOncePod counts pods. The other modes count nodes.";
+        StillMounted:
+            "書き込み中のディスクは外さない。見えなくする（アンマウント）のが先。",
+            "A volume must be unmounted from all pods before it is detached.";
+        NotReleased:
+            "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、手動で空ける。",
+            "A bound PV belongs to its PVC. Only a Retain PV outlives it, and must be freed manually.";
+    }
+}
+
+texts! {
+    /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
+    pub(crate) enum StatusText {
+        Nothing: "要求がない。", "There is no PVC.";
+        Waiting:
+            "要求 {claim} は、使う Pod を待っている。",
+            "PVC {claim} is waiting for its first pod.";
+        Terminating:
+            "要求 {claim} は削除中。",
+            "PVC {claim} is being deleted.";
+        TwoMayWrite:
+            "{volume} に二重に書き込んでいるかもしれない。",
+            "{volume} may have two writers.";
+        Unconfirmed:
+            "{unreachable} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
+            "{unconfirmed} on {unreachable} may still be writing to {volume}.";
+        Zoned:
+            "{volume} は {zone} にある。",
+            "{volume} is in {zone}.";
+        Unattached:
+            "{volume} は、どのノードにも繋がっていない。",
+            "{volume} is not attached.";
+        Attached:
+            "{volume} は {nodes} に繋がっている。",
+            "{volume} is attached to {nodes}.";
+        Used:
+            "{nodes} の {pods}が {volume} を使っている。",
+            "{pods} on {nodes} uses {volume}.";
+        Shared:
+            "{nodes} の {count} 個の Pod が {volume} を共有している。",
+            "{count} pods on {nodes} share {volume}.";
+        UsedMultiNode:
+            "{volume} は {nodes} に繋がり、{pods}から見えている。",
+            "{volume} is attached to {nodes} and used by {pods}.";
+        SharedMultiNode:
+            "{nodes} の {count} 個の Pod が {volume} を共有している。",
+            "{count} pods on {nodes} share {volume}.";
+        Gone:
+            "要求 {claim} は消え、{volume} も中身ごと消えた。",
+            "PVC {claim} was deleted, along with {volume} and its data.";
+        GoneUnprovisioned:
+            "要求 {claim} は消えた。実体は作られていなかった。",
+            "PVC {claim} was deleted. No PV was provisioned.";
+        Kept:
+            "要求 {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
+            "PVC {claim} was deleted, but Retain keeps {volume} and its data.";
+        Available:
+            "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
+            "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
+        UnconfirmedStop:
+            "{unreachable} の {unconfirmed}が止まったかは、確かめられていない。",
+            "{unconfirmed} on {unreachable} may still be running.";
+        KeptOnNodes:
+            "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
+            "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
+        DeletedAfterDetach:
+            "要求 {claim} は消えた。{volume} は {nodes} が手放すまで消えない。",
+            "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
+
+        NoVolume: "実体なし", "no PV";
+        NoVolumeYet: "実体なし ・ 待っている", "no PV · waiting";
+        VolumeGone: "{volume} ・ 消えた", "{volume} · deleted";
+        VolumeFree:
+            "{volume} ・ 未接続",
+            "{volume} · not attached";
+        VolumeOnNodes:
+            "{volume} ・ {nodes}",
+            "{volume} · {nodes}";
+
+        FewPods: "{pods} ", "{pods}";
+        OnePod: "{count} 個の Pod ", "{count} pod";
+        ManyPods: "{count} 個の Pod ", "{count} pods";
+    }
+}
+
+texts! {
+    /// The reason that follows a [`StatusText`] sentence.
+    pub(crate) enum StatusReason {
+        Waiting:
+            "ノードが決まってから、そこで実体を作る。",
+            "The PV goes where that pod runs.";
+        Terminating:
+            "{pods}が使っているあいだ、pvc-protection が残す。",
+            "pvc-protection keeps it while used by {pods}.";
+        TwoMayWrite:
+            "{unreachable} の {unconfirmed}の停止を確認できていない。",
+            "{unconfirmed} on {unreachable} may still be running.";
+        Unconfirmed:
+            "応答を待たずに外したので、止まったかどうか分からない。",
+            "After a force detach, pod termination is unconfirmed.";
+        Zoned:
+            "どのノードにも繋がっていない。ほかの区画へは移せない。",
+            "It is not attached, and it cannot leave its zone.";
+        Unattached:
+            "Pod から見えるのは、繋いだノードの上だけ。",
+            "Pods can mount it only on an attached node.";
+        Attached:
+            "まだ、どの Pod からも見えていない。",
+            "No pod mounts it yet.";
+        OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
+        OnePod: "{mode} はクラスター全体で Pod 1 個まで。", "{mode} allows one pod in the whole cluster.";
+        NodesNotPods:
+            "{mode} が数えるのは Pod ではなくノード。",
+            "{mode} counts nodes, not pods.";
+        ManyNodes: "{mode} は何台のノードでもよい。", "{mode} allows any number of nodes.";
+    }
+}
+
+texts! {
+    /// Messages that compare the same actions under two settings.
+    pub(crate) enum Changed {
+        Allowed: "{before} では拒否され、{after} なら通る。", "Rejected with {before}, allowed with {after}.";
+        Rejected: "{before} なら通り、{after} では拒否される。", "Allowed with {before}, rejected with {after}.";
+        OtherRule:
+            "{after} でも拒否される。ただし理由が違う。",
+            "Also rejected with {after}, for a different reason.";
+        Same: "{after} にしても、ここまでは同じ。", "With {after}, the result is the same.";
+    }
+}
+
+texts! {
+    /// Separators and punctuation for composing messages.
+    pub(crate) enum Punctuation {
+        /// The separator between two sentences.
+        Space: "", " ";
+        Comma: "、", ", ";
+        And: " と ", " and ";
+        Next: "。", "; ";
+        End: "。", ".";
+    }
+}
+
+texts! {
+    /// The actor names.
+    pub(super) enum ActorName {
+        Person: "ユーザー", "the user";
+        AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
+        Kubelet: "kubelet", "the kubelet";
+    }
+}

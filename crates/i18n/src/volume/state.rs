@@ -1,0 +1,218 @@
+//! Selects the status message for a PVC and collects the values that fill it.
+
+use super::messages::{Punctuation, StatusReason, StatusText};
+use crate::template::{fill, fill_in, list};
+use crate::{Lang, Tone};
+use tsunagu_model::place::Zone;
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+};
+
+pub(super) struct State<'w> {
+    pub(super) sentence: StatusText,
+    pub(super) badge: StatusText,
+    pub(super) tone: Tone,
+    claim: &'w str,
+    facts: Option<Facts<'w>>,
+}
+
+/// A volume, with the nodes and pods that use it.
+struct Facts<'w> {
+    volume: &'w Volume,
+    /// The nodes that the volume is attached to.
+    nodes: Vec<&'w str>,
+    /// The pods that mount the volume.
+    pods: Vec<&'w str>,
+    /// The pods whose termination is unconfirmed.
+    unconfirmed: Vec<&'w str>,
+    /// The nodes of the unconfirmed pods.
+    unreachable_nodes: Vec<&'w str>,
+}
+
+impl<'w> State<'w> {
+    pub(super) fn new(world: &'w World, id: ClaimId) -> State<'w> {
+        let without_volume = |sentence, badge, claim| State {
+            sentence,
+            badge,
+            tone: Tone::Plain,
+            claim,
+            facts: None,
+        };
+        let Some(claim) = world.claim(id) else {
+            return without_volume(StatusText::Nothing, StatusText::NoVolume, "");
+        };
+        let name = claim.spec.name.as_str();
+        let volume = match claim.phase {
+            ClaimPhase::Pending => {
+                return without_volume(StatusText::Waiting, StatusText::NoVolumeYet, name);
+            }
+            ClaimPhase::Deleted { leftover_volume } => leftover_volume,
+            phase => phase.volume(),
+        };
+        let Some(volume) = volume.and_then(|id| world.volume(id)) else {
+            return without_volume(StatusText::GoneUnprovisioned, StatusText::NoVolume, name);
+        };
+        let facts = Facts::new(world, volume);
+        let free = facts.nodes.is_empty();
+        let badge = if free {
+            StatusText::VolumeFree
+        } else {
+            StatusText::VolumeOnNodes
+        };
+        let (sentence, badge) = match claim.phase {
+            ClaimPhase::Bound { .. } => (facts.bound(), badge),
+            ClaimPhase::Terminating { .. } => (StatusText::Terminating, badge),
+            _ if volume.phase == VolumePhase::Deleted => (StatusText::Gone, StatusText::VolumeGone),
+            _ if matches!(volume.phase, VolumePhase::Available { .. }) => {
+                (StatusText::Available, badge)
+            }
+            _ if free => (StatusText::Kept, badge),
+            _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::KeptOnNodes, badge),
+            _ => (StatusText::DeletedAfterDetach, badge),
+        };
+        let tone = match claim.phase {
+            _ if volume.phase == VolumePhase::Deleted => Tone::Plain,
+            _ if !facts.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
+                Tone::Danger
+            }
+            ClaimPhase::Deleted { .. } => Tone::Plain,
+            _ if facts.pods.is_empty() => Tone::Plain,
+            _ => Tone::Works,
+        };
+        State {
+            sentence,
+            badge,
+            tone,
+            claim: name,
+            facts: Some(facts),
+        }
+    }
+
+    /// Returns the reason for the status, or an empty string if the sentence needs none.
+    pub(super) fn reason(&self, lang: Lang) -> String {
+        let Some(facts) = &self.facts else {
+            let waits = self.sentence == StatusText::Waiting;
+            return if waits {
+                StatusReason::Waiting.text(lang).to_owned()
+            } else {
+                String::new()
+            };
+        };
+        let reason = match self.sentence {
+            StatusText::Terminating => StatusReason::Terminating,
+            StatusText::TwoMayWrite => StatusReason::TwoMayWrite,
+            StatusText::Unconfirmed => StatusReason::Unconfirmed,
+            // Unconfirmed pods take precedence over any other reason, unless the volume is deleted.
+            StatusText::Gone => return String::new(),
+            _ if !facts.unconfirmed.is_empty() => StatusReason::TwoMayWrite,
+            StatusText::Zoned => StatusReason::Zoned,
+            StatusText::Unattached => StatusReason::Unattached,
+            StatusText::Attached => StatusReason::Attached,
+            StatusText::Used if facts.volume.mode == AccessMode::ReadWriteOncePod => {
+                StatusReason::OnePod
+            }
+            StatusText::Used => StatusReason::OneNode,
+            StatusText::Shared => StatusReason::NodesNotPods,
+            StatusText::UsedMultiNode | StatusText::SharedMultiNode => StatusReason::ManyNodes,
+            _ => return String::new(),
+        };
+        self.fill(reason.text(lang), lang)
+    }
+
+    pub(super) fn render(&self, sentence: StatusText, lang: Lang) -> String {
+        self.fill(sentence.text(lang), lang)
+    }
+
+    fn fill(&self, template: &str, lang: Lang) -> String {
+        let Some(facts) = &self.facts else {
+            return fill(template, &[("claim", self.claim)]);
+        };
+        let join = |names: &[&str]| {
+            list(
+                names,
+                Punctuation::Comma.text(lang),
+                Punctuation::And.text(lang),
+            )
+        };
+        // Lists up to three pods by name, and counts longer lists.
+        let pods = |names: &[&str]| {
+            // Pods on different nodes may share a name, so those are counted too.
+            let template = match names.len() {
+                0..=3 if facts.nodes.len() <= 1 => StatusText::FewPods,
+                1 => StatusText::OnePod,
+                _ => StatusText::ManyPods,
+            };
+            fill(
+                template.text(lang),
+                &[("pods", &join(names)), ("count", &names.len().to_string())],
+            )
+        };
+        fill_in(
+            template,
+            &[
+                "claim",
+                "volume",
+                "zone",
+                "mode",
+                "nodes",
+                "pods",
+                "unconfirmed",
+                "unreachable",
+                "count",
+            ],
+            [
+                self.claim,
+                facts.volume.name.as_str(),
+                facts.volume.zone.as_ref().map_or("", Zone::as_str),
+                facts.volume.mode.as_str(),
+                &join(&facts.nodes),
+                &pods(&facts.pods),
+                &pods(&facts.unconfirmed),
+                &join(&facts.unreachable_nodes),
+                &facts.pods.len().to_string(),
+            ],
+        )
+    }
+}
+
+impl<'w> Facts<'w> {
+    fn new(world: &'w World, volume: &'w Volume) -> Facts<'w> {
+        let (mut nodes, mut pods, mut unconfirmed) = (Vec::new(), Vec::new(), Vec::new());
+        for attachment in &volume.attachments {
+            nodes.extend(world.node(attachment.node).map(|node| node.name.as_str()));
+            for pod in &attachment.pods {
+                pods.push(pod.as_str());
+            }
+        }
+        let mut unreachable_nodes = Vec::new();
+        for other in &volume.unconfirmed {
+            unconfirmed.push(other.pod.as_str());
+            let node = world.node(other.node).map_or("", |node| node.name.as_str());
+            if unreachable_nodes.last() != Some(&node) {
+                unreachable_nodes.push(node);
+            }
+        }
+        Facts {
+            volume,
+            nodes,
+            pods,
+            unconfirmed,
+            unreachable_nodes,
+        }
+    }
+
+    /// Selects the status message for a bound volume.
+    fn bound(&self) -> StatusText {
+        match (self.nodes.len(), self.pods.len()) {
+            _ if self.volume.may_have_concurrent_writers() => StatusText::TwoMayWrite,
+            (0, _) if !self.unconfirmed.is_empty() => StatusText::Unconfirmed,
+            (0, _) if self.volume.zone.is_some() => StatusText::Zoned,
+            (0, _) => StatusText::Unattached,
+            (_, 0) => StatusText::Attached,
+            (1, 1) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Used,
+            (1, _) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Shared,
+            (_, 1) => StatusText::UsedMultiNode,
+            _ => StatusText::SharedMultiNode,
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! The objects that a message names. A `World` keeps deleted objects, so every ID in its events
+//! resolves to a name.
+
+use crate::template::fill_in;
+use tsunagu_model::place::NodeId;
+use tsunagu_model::volume::{ClaimId, VolumeId, World};
+
+/// The name shown for an ID that is not in this simulation.
+const UNKNOWN_NAME: &str = "?";
+
+/// The values that fill the placeholders of an event or rejection message. All messages share this
+/// type, so that there is a single call that fills a template.
+#[derive(Default)]
+pub(super) struct TemplateArgs<'e> {
+    pub(super) claim: Option<ClaimId>,
+    pub(super) volume: Option<VolumeId>,
+    pub(super) node: Option<NodeId>,
+    /// The node that the volume is attached to.
+    pub(super) holder: Option<NodeId>,
+    pub(super) pod: &'e str,
+    pub(super) zone: &'e str,
+    pub(super) mode: &'e str,
+    /// Any other name in the message: the other pod, the node's zone, or an object that does not
+    /// exist.
+    pub(super) other: &'e str,
+    pub(super) count: u32,
+}
+
+impl TemplateArgs<'_> {
+    pub(super) fn fill(&self, template: &str, world: &World) -> String {
+        let claim = self.claim.and_then(|id| world.claim(id));
+        let volume = self.volume.and_then(|id| world.volume(id));
+        let node = |id: Option<NodeId>| {
+            id.and_then(|id| world.node(id))
+                .map_or(UNKNOWN_NAME, |node| node.name.as_str())
+        };
+        let mode = volume.map_or(self.mode, |volume| volume.mode.as_str());
+        fill_in(
+            template,
+            &[
+                "claim", "volume", "node", "holder", "pod", "zone", "mode", "other", "count",
+            ],
+            [
+                claim.map_or(UNKNOWN_NAME, |claim| claim.spec.name.as_str()),
+                volume.map_or(UNKNOWN_NAME, |volume| volume.name.as_str()),
+                node(self.node),
+                node(self.holder),
+                self.pod,
+                self.zone,
+                mode,
+                self.other,
+                &self.count.to_string(),
+            ],
+        )
+    }
+}

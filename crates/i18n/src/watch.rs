@@ -1,0 +1,152 @@
+//! Labels and messages around the diagnoses of a live cluster.
+
+use crate::Lang;
+use crate::texts::texts;
+
+texts! {
+    /// A label that contains no names from the user's cluster.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        AllNamespaces: "すべての Namespace", "all namespaces";
+        Save: "記録を保存", "Save recording";
+        Time: "表示する時刻", "Time shown";
+        Live: "ライブ", "Live";
+        Offline: "切断中", "Offline";
+        Recorded: "記録", "Recording";
+        ToLive: "現在に戻る", "Back to live";
+        ToEnd: "最後へ", "To the end";
+        Stopped: "tsunagu watch が応答しません。最後に受信した状態を表示しています。", "tsunagu watch is not responding. Showing the last known state.";
+        Connected: "クラスターに再接続しました。", "Reconnected to the cluster.";
+        Never: "要対処", "needs action";
+        AtMost: "以内", "at most";
+        Unknown: "不明", "unknown";
+        Untouched: "これは予測です。クラスターは変更していません。", "This is only a simulation. The cluster was not changed.";
+        Nodes: "ノード", "Nodes";
+        NoDisk: "なし", "no disk";
+        Cordoned: "cordon 中", "cordoned";
+        WhatIf: "もし", "What if";
+        IfDrained: "drain したら", "drained";
+        IfLost: "落ちたら", "lost";
+        IfZoneLost: "ゾーンごと", "zone lost";
+        Close: "閉じる", "Close";
+        History: "履歴", "History";
+        StartedWaiting: "が待機を開始", "started waiting";
+        Changed: "の診断が変化", "has a new diagnosis";
+        StoppedWaiting: "の待機が終了", "stopped waiting";
+        Before: "直前を表示", "Just before";
+        RunsNever: "起動しない", "never";
+        RunsMaybe: "場合による", "maybe";
+        RunsUnknown: "判定不能", "cannot tell";
+        RunsEventually: "起動する", "would run";
+        DataLoss: "データ損失", "data loss";
+        Blocked: "完了しない", "blocked";
+        Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
+        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "To create a complete dump, use the command shown in tsunagu what-if --help.";
+        NotChecked: "判定できない点", "What could not be checked";
+        Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "Pods that keep running, but might not be rescheduled if they stop";
+        Assumes: "前提", "Assumptions";
+    }
+}
+
+/// Formats the number of pods, PVCs and PVs that are waiting.
+#[must_use]
+pub fn waiting(count: usize, lang: Lang) -> String {
+    match (lang, count) {
+        (Lang::Ja, 0) => "ストレージ待ちのオブジェクトはありません".into(),
+        (Lang::Ja, _) => format!("{count} 件が待機中です"),
+        (Lang::En, 0) => "Nothing is waiting for storage".into(),
+        (Lang::En, 1) => "1 object is waiting".into(),
+        (Lang::En, _) => format!("{count} objects are waiting"),
+    }
+}
+
+/// Formats the number of nodes and of the disks attached to them.
+#[must_use]
+pub fn counts(nodes: usize, disks: usize, lang: Lang) -> String {
+    let s = |count| if count == 1 { "" } else { "s" };
+    match lang {
+        Lang::Ja => format!("{nodes} 台、ディスク {disks} 個"),
+        Lang::En => format!("{disks} disk{} on {nodes} node{}", s(disks), s(nodes)),
+    }
+}
+
+/// Formats the number of items that are not shown.
+#[must_use]
+pub fn more(count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("ほか {count} 件"),
+        Lang::En => format!("{count} more"),
+    }
+}
+
+/// Names the node that holds a disk needed elsewhere.
+#[must_use]
+pub fn held_by(node: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("{node} が使用中"),
+        Lang::En => format!("held by {node}"),
+    }
+}
+
+/// Returns the caption below the diagram of a fix. `later` is the time that the diagram shows.
+#[must_use]
+pub fn forecast(later: &str, lang: Lang) -> String {
+    let untouched = Label::Untouched.text(lang);
+    match lang {
+        Lang::Ja => format!("{later}の状態。{untouched}"),
+        Lang::En => format!("Predicted state {later}. {untouched}"),
+    }
+}
+
+/// Reports that the connection to the cluster has been lost since the given time of day.
+#[must_use]
+pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => {
+            format!("{since} からクラスターに接続できません（{reason}）。再接続しています。")
+        }
+        Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
+    }
+}
+
+/// Lists the resources that the user is not allowed to list.
+#[must_use]
+pub fn forbidden(resources: &[String], lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("参照権限がないリソース: {}", resources.join(", ")),
+        Lang::En => format!(
+            "You do not have permission to list: {}",
+            resources.join(", ")
+        ),
+    }
+}
+
+/// Lists the namespaces on which a verdict from a file is based.
+#[must_use]
+pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
+    let names = namespaces.join(", ");
+    match lang {
+        Lang::Ja => {
+            format!(
+                "入力に含まれる Namespace: {names}。ほかの Namespace の Pod は考慮していません。"
+            )
+        }
+        Lang::En => {
+            format!(
+                "Namespaces in the input: {names}. Pods in any other namespace were not considered."
+            )
+        }
+    }
+}
+
+/// Reports that there is nothing to diagnose in a namespace or in the whole cluster.
+#[must_use]
+pub fn empty(namespace: Option<&str>, lang: Lang) -> String {
+    match (lang, namespace) {
+        (Lang::Ja, Some(name)) => {
+            format!("Namespace {name} には、実行中または待機中のオブジェクトがありません。")
+        }
+        (Lang::En, Some(name)) => format!("Nothing is running or waiting in namespace {name}."),
+        (_, None) => waiting(0, lang),
+    }
+}

@@ -1,0 +1,107 @@
+//! Labels and messages around the diagnosis of pasted output.
+
+use crate::Lang;
+use crate::texts::texts;
+
+texts! {
+    /// A label that contains no names from the user's input.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "Pod が動かないとき", "Is your pod stuck?";
+        NavLink: "診断", "Diagnose";
+        Field: "kubectl や etcdctl の出力", "kubectl or etcdctl output";
+        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe output, events, YAML or logs, or drop a file.";
+        PrivacyNote: "このページ内だけで処理し、外部には送信しません。", "Your input never leaves the browser.";
+        Clear: "クリア", "Clear";
+        Examples: "例で試す：", "Examples:";
+        Loading: "読み込んでいます…", "Loading…";
+        NoScript:
+            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
+            "This page needs JavaScript to run the lessons and analyze what you paste.";
+        Analyzing: "解析中…", "Analyzing…";
+        NoDiagnosis:
+            "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
+            "No stuck object was found in the input. Paste the output of `kubectl describe pod`, including Events.";
+        Failed:
+            "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
+            "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
+        More: "続きはここに貼れます。", "Paste more here.";
+        OutsideKubernetes:
+            "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
+            "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
+        Objects: "待機中の対象", "Waiting";
+        Evidence: "根拠となる行", "Evidence";
+        Fixes: "対処（安全な順）", "Fixes, safest first";
+        Now: "現在の状態", "Current state";
+        Simulate: "動かして見る", "Simulate";
+        Elsewhere: "別のノード", "another node";
+        SomeNode: "ノード", "a node";
+        Unscheduled: "ノードは未定", "unscheduled";
+        Storage: "ストレージ", "storage";
+        Time: "時間", "Time";
+        Runs: "起動", "runs";
+        NeverRecovers: "対処しない限りこのまま", "will not recover without action";
+        IfAllMembersRespond: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
+        InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
+        Unreachable: "NotReady", "NotReady";
+        Deleted: "削除済み", "deleted";
+        NextStep: "次のステップ", "Next step";
+        PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
+        Copied: "コピー済み", "Copied";
+        CopyMarkdown: "Markdown でコピー", "Copy as Markdown";
+        Link: "リンク", "Link";
+        CopyLink: "リンクをコピー", "Copy link";
+        Replace: "名前を置き換える", "Replace names";
+        NoLink:
+            "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
+            "A link cannot be created because names and states alone do not reproduce this diagnosis. Copy it as Markdown instead.";
+        InvalidLink:
+            "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
+            "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
+        LinkContents: "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。", "The link contains only these objects and states, never the text you pasted.";
+        Risk: "注意", "Risk";
+        MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
+        FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
+        NodeNotReady: "ノードが NotReady", "A node is NotReady";
+        Pending: "PVC が Pending のまま", "A PVC stays Pending";
+        Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
+        Terminating: "PVC が Terminating のまま", "A PVC stays Terminating";
+        SiteDown: "拠点が 1 つ停止", "A whole site is down";
+        Etcd: "etcd にリーダーがいない", "etcd has no leader";
+    }
+}
+
+/// Formats an upper bound given in seconds. Above 90 seconds, it is rounded up to whole minutes.
+#[must_use]
+pub fn within(seconds: u64, lang: Lang) -> String {
+    match (lang, seconds) {
+        (Lang::Ja, 0) => "すぐに".into(),
+        (Lang::En, 0) => "immediately".into(),
+        (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
+        (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
+        (Lang::En, 1..=90) => format!("within {seconds} s"),
+        (Lang::En, _) => format!("within {} min", seconds.div_ceil(60)),
+    }
+}
+
+/// Formats a point on a timeline, given in seconds from now.
+#[must_use]
+pub fn time_offset(seconds: u64, lang: Lang) -> String {
+    match (lang, seconds / 60, seconds % 60) {
+        (Lang::Ja, 0, 0) => "現在".into(),
+        (Lang::Ja, 0, seconds) => format!("{seconds} 秒後"),
+        (Lang::Ja, minutes, seconds) => format!("{minutes} 分 {seconds} 秒後"),
+        (Lang::En, 0, 0) => "now".into(),
+        (Lang::En, 0, seconds) => format!("after {seconds} s"),
+        (Lang::En, minutes, seconds) => format!("after {minutes} min {seconds} s"),
+    }
+}
+
+/// Returns the label for the part of a long input that starts at `line`.
+#[must_use]
+pub fn from_line(line: i32, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("{line} 行目から"),
+        Lang::En => format!("From line {line}"),
+    }
+}

@@ -1,0 +1,312 @@
+//! Checks that every event, rejection, rule and state of `quorum` renders in both languages, with
+//! the names that it refers to.
+
+use std::collections::BTreeSet;
+use tsunagu_i18n::quorum::{self as messages, Discrepancy};
+use tsunagu_i18n::{Lang, Tone};
+use tsunagu_lessons::quorum::Preset;
+use tsunagu_model::Model;
+use tsunagu_model::quorum::{
+    Actor, ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, Members, Rejection,
+    Rule, World, WritePause,
+};
+use tsunagu_tests::placements::{domain, member};
+
+fn assert_well_formed(text: &str, lang: Lang) {
+    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    assert!(
+        !text.contains('?') || text.ends_with('?'),
+        "a name is missing: {text}"
+    );
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
+    match lang {
+        Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
+        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
+    }
+}
+
+/// Returns every kind of event, with members and domains from the article's placement.
+fn events() -> Vec<Event> {
+    let (m1, all) = (member(1), Members::first_n(3));
+    let added = |learner| Event::MemberAdded {
+        member: m1,
+        name: "m1".into(),
+        dependencies: Dependencies::default(),
+        learner,
+        links: Vec::new(),
+    };
+    let elected = |pause| Event::Elected { leader: m1, pause };
+    vec![
+        Event::DomainFailed(domain(0)),
+        Event::AlreadyFailed(domain(0)),
+        Event::DomainRepaired(domain(0)),
+        Event::NotFailed(domain(0)),
+        Event::MemberDown(m1),
+        Event::MemberUp(m1),
+        Event::DiskLost(m1),
+        Event::LeaderDown(m1),
+        Event::LeaderPartitioned(m1),
+        Event::UncommittedAppended { replicas: all },
+        elected(WritePause::Election),
+        elected(WritePause::LeaseBlocked),
+        elected(WritePause::QuorumRestored),
+        elected(WritePause::Disrupted),
+        elected(WritePause::LeaderKept),
+        Event::NoQuorum { up: 1, quorum: 2 },
+        Event::ElectionBlockedByLogs { candidates: all },
+        Event::LeaderDisrupted { by: m1 },
+        Event::CaughtUp {
+            member: m1,
+            dropped: 0,
+        },
+        Event::CaughtUp {
+            member: m1,
+            dropped: 2,
+        },
+        Event::Committed { replicas: all },
+        Event::ReplicatedUncommitted {
+            replicas: Members::singleton(m1),
+        },
+        added(false),
+        added(true),
+        Event::MemberStarted(m1),
+        Event::AlreadyStarted(m1),
+        Event::MemberPromoted(m1),
+        Event::MemberRemoved(m1),
+        Event::LeaderTransferred(m1),
+        Event::AlreadyLeader(m1),
+        Event::SnapshotTaken {
+            member: m1,
+            writes: 3,
+        },
+        Event::NewClusterForced {
+            survivor: m1,
+            lost_writes: 2,
+        },
+        Event::SnapshotRestored {
+            members: all,
+            lost_writes: 2,
+        },
+        Event::SplitBrain { leaders: all },
+    ]
+}
+
+fn rejections() -> Vec<Rejection> {
+    let m1 = member(1);
+    vec![
+        Rejection::UnknownDomain {
+            name: Some("hall-9".into()),
+        },
+        Rejection::UnknownDomain { name: None },
+        Rejection::UnknownMember {
+            name: Some("m9".into()),
+        },
+        Rejection::UnknownMember { name: None },
+        Rejection::MemberExists { member: m1 },
+        Rejection::TooManyMembers,
+        Rejection::MemberDown { member: m1 },
+        Rejection::LearnerOnlyReads { member: m1 },
+        Rejection::NoLeader { up: 1, voters: 3 },
+        Rejection::LeaderUnreachable {
+            member: m1,
+            leader: member(3),
+        },
+        Rejection::NotALearner { member: m1 },
+        Rejection::NotAVoter { member: m1 },
+        Rejection::TooManyLearners { learner: m1 },
+        Rejection::LearnerNotReady { member: m1 },
+        Rejection::NotEnoughStartedMembers {
+            started: 1,
+            quorum: 2,
+        },
+        Rejection::UnhealthyCluster {
+            unreachable: Members::first_n(2),
+        },
+        Rejection::NoSnapshot,
+    ]
+}
+
+#[test]
+fn events_and_rejections_have_distinct_messages() {
+    let world = Preset::TwoSites.world();
+    for lang in Lang::ALL {
+        let mut sentences = BTreeSet::new();
+        for event in events() {
+            let sentence = messages::event(&world, &event, lang);
+            assert_well_formed(&sentence, lang);
+            let subjects = ["m1", "site-a", "クォーラム", "quorum", "Quorum"];
+            assert!(
+                subjects.iter().any(|name| sentence.contains(name)),
+                "{event:?}: {sentence}"
+            );
+            println!("{sentence}");
+            sentences.insert(sentence);
+        }
+        // `Election` and `Disrupted` have the same text with different times; `LeaderKept` and
+        // `QuorumRestored` are identical.
+        assert_eq!(sentences.len(), events().len() - 1, "messages are distinct");
+        for rejection in rejections() {
+            let sentence = messages::rejection(&world, &rejection, lang);
+            assert_well_formed(&sentence, lang);
+            println!("{sentence}");
+            assert!(
+                sentences.insert(sentence),
+                "{rejection:?} duplicates another message"
+            );
+        }
+    }
+    let rules: BTreeSet<Rule> = rejections().iter().map(Rejection::rule).collect();
+    assert_eq!(
+        rules.len(),
+        Rule::ALL.len(),
+        "a rule is missing from the list of rejections"
+    );
+}
+
+#[test]
+fn fixed_texts_are_in_the_right_language() {
+    for lang in Lang::ALL {
+        for &rule in Rule::ALL {
+            assert_well_formed(messages::rule(rule, lang), lang);
+        }
+        for kind in DomainKind::ALL {
+            assert_well_formed(messages::kind(kind, lang), lang);
+        }
+        for function in ClusterFunction::ALL {
+            assert_well_formed(messages::cluster_function(function, lang), lang);
+        }
+        for preset in Preset::ALL {
+            assert_well_formed(messages::placement_name(preset, lang), lang);
+        }
+        for actor in [Actor::Environment, Actor::Client, Actor::Operator] {
+            assert_well_formed(messages::actor(actor, lang), lang);
+        }
+        for discrepancy in Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
+        }
+    }
+}
+
+/// Every state after one or two failures has a verdict, and a lost quorum is shown as a danger.
+#[test]
+fn every_state_has_a_verdict() {
+    let mut verdicts = BTreeSet::new();
+    for preset in Preset::ALL {
+        let start = preset.world();
+        let domains: Vec<_> = start.placement().domain_ids().iter().collect();
+        for &first in &domains {
+            for &second in &domains {
+                let mut world: World = start.clone();
+                world
+                    .apply(&Command::Fail(Domains::singleton(first).with(second)))
+                    .unwrap();
+                for lang in Lang::ALL {
+                    let verdict = messages::verdict(&world, lang);
+                    assert_well_formed(&verdict.sentence, lang);
+                    assert_well_formed(&verdict.reason, lang);
+                    assert_eq!(
+                        verdict.tone == Tone::Danger,
+                        world.leader().is_none(),
+                        "{verdict:?}"
+                    );
+                    if let Some(points) = messages::single_points(&world, lang) {
+                        assert_well_formed(&points, lang);
+                        assert!(world.leader().is_some());
+                    }
+                    verdicts.insert(verdict.full_text(lang));
+                }
+            }
+        }
+        for kind in DomainKind::ALL {
+            let change = start.placement().recommend_change(kind);
+            for lang in Lang::ALL {
+                assert_well_formed(&messages::change(&start, kind, change, lang), lang);
+            }
+        }
+    }
+    assert!(verdicts.len() >= 20, "{verdicts:#?}");
+}
+
+#[test]
+fn article_rows_render_as_expected() {
+    let mut world = Preset::TwoSites.world();
+    let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
+    assert_eq!(
+        verdict_text(&world, Lang::Ja),
+        "etcd は 3 台中 2 台がそろえば書き込める。あと 1 台まで失える。"
+    );
+    assert_eq!(
+        messages::single_points(&world, Lang::Ja).unwrap(),
+        "単一障害点：site-a、switch-a と ups-a。"
+    );
+    let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
+    world.apply(&Command::Fail(vpn)).unwrap();
+    assert_eq!(
+        verdict_text(&world, Lang::Ja),
+        "書き込めるのは m1 と m2 だけ。m3 からは読めるが、値が古い可能性がある。"
+    );
+    assert_eq!(
+        verdict_text(&world, Lang::En),
+        "Only m1 and m2 can write. m3 can still serve reads, but they may be stale."
+    );
+    let site = world.placement().recommend_change(DomainKind::Site);
+    assert_eq!(
+        messages::change(&world, DomainKind::Site, site, Lang::En),
+        "To survive the loss of any one site: Move 1 of the voting members to another site. Increase the site count by 1."
+    );
+}
+
+/// Checks the four questions and the runbook for every built-in placement and every leader.
+#[test]
+fn every_placement_has_answers_and_a_runbook() {
+    for preset in Preset::ALL {
+        for leader in 1..=3 {
+            let mut world = preset.world();
+            world.apply(&Command::MoveLeader(member(leader))).unwrap();
+            for lang in Lang::ALL {
+                let answers = messages::answers(&world, lang);
+                assert!(answers.iter().all(|lines| !lines.is_empty()));
+                answers
+                    .iter()
+                    .flatten()
+                    .for_each(|line| assert_well_formed(line, lang));
+                let runbook = messages::runbook(&world, lang);
+                runbook
+                    .lines()
+                    .for_each(|line| assert_well_formed(line, lang));
+                assert!(runbook.lines().count() >= 8, "{runbook}");
+            }
+        }
+    }
+}
+
+#[test]
+fn article_placement_has_the_expected_answers() {
+    let mut world = Preset::TwoSites.world();
+    let [_, sites, links, remaining] = messages::answers(&world, Lang::En);
+    assert_eq!(
+        sites[0],
+        "Sites that can be lost without losing quorum: site-b."
+    );
+    assert_eq!(sites[1], "Sites whose loss stops all writes: site-a.");
+    assert_eq!(links, ["If vpn goes down, m1 remains the leader."]);
+    assert!(
+        remaining[0].starts_with("Without site-a, all writes stop, and m3 can serve only stale"),
+        "{remaining:?}"
+    );
+    assert_eq!(remaining[1], "Without site-b, writes go through m1 and m2.");
+    assert!(
+        messages::runbook(&world, Lang::En).contains("committed writes may be missing from m3")
+    );
+    world.apply(&Command::MoveLeader(member(3))).unwrap();
+    let [_, _, links, _] = messages::answers(&world, Lang::En);
+    let cut = "If vpn goes down, the leader, m3, steps down in 0.9 to 2 s, and writes pause for 0.8 to 4 s.";
+    assert_eq!(links, [cut]);
+    assert!(messages::runbook(&world, Lang::En).contains("every committed write survives on m3"));
+    println!("{}", messages::runbook(&world, Lang::Ja));
+}

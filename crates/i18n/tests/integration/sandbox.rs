@@ -1,0 +1,704 @@
+//! Late binding: triggers every rule in order of precedence and renders every message in both
+//! languages.
+
+use std::collections::BTreeSet;
+use tsunagu_i18n::{Lang, sandbox as messages};
+use tsunagu_lessons::late_binding::latency::{Basis, cold_start, warm_start};
+use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
+use tsunagu_model::Model;
+use tsunagu_model::place::Name;
+use tsunagu_model::sandbox::{
+    Actor, ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
+    MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, TamperAction,
+    Template, UpdateStrategy, VolumeId, VolumeSpec, World, presets,
+};
+use tsunagu_model::testing::Explorable;
+use tsunagu_model::volume::VolumeBindingMode;
+
+fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+fn claim_id(world: &World, text: &str) -> ClaimId {
+    world.claim_named(&name(text)).unwrap()
+}
+
+/// The state after a sequence of commands.
+struct Fixture(World);
+
+impl Fixture {
+    fn after(commands: &[Command]) -> Fixture {
+        Fixture::with_world(presets::warm_world(), commands)
+    }
+
+    fn with_world(world: World, commands: &[Command]) -> Fixture {
+        let mut fixture = Fixture(world);
+        for command in commands {
+            fixture.apply(command.clone());
+        }
+        fixture
+    }
+
+    #[track_caller]
+    fn apply(&mut self, command: Command) {
+        self.0
+            .apply(&command)
+            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
+    }
+}
+
+/// IDs are allocated sequentially, so the first object of each kind always has the same ID.
+const CLAIM: ClaimId = presets::SESSION;
+const POD: PodId = presets::POD;
+const SANDBOX: SandboxId = presets::SANDBOX;
+const VOLUME: VolumeId = presets::VOLUME;
+
+fn bind() -> Command {
+    Command::BindMount {
+        pod: POD,
+        volume: VOLUME,
+        mode: MountMode::ReadWrite,
+        target: MountTarget::Subdirectory,
+    }
+}
+
+fn signal() -> Command {
+    Command::SignalReady {
+        pod: POD,
+        location: ReadyLocation::Directory,
+    }
+}
+
+/// A session whose pod has the finalizer.
+fn protected() -> Vec<Command> {
+    vec![
+        presets::claim(1),
+        presets::volume(1),
+        Command::SelectVolume {
+            claim: CLAIM,
+            volume: VOLUME,
+        },
+        Command::Settle,
+        Command::AddFinalizer { pod: POD },
+    ]
+}
+
+fn bound() -> Vec<Command> {
+    [protected(), vec![bind()]].concat()
+}
+
+fn working() -> Vec<Command> {
+    [bound(), vec![signal(), Command::Settle]].concat()
+}
+
+/// Returns a scenario that triggers `rule`. There is no wildcard arm, so a new rule does not
+/// compile until it has a scenario.
+fn scenario(rule: Rule) -> (Fixture, Command) {
+    let node = presets::warm_world().node_ids().next().unwrap();
+    let with_template = |template: Template, commands: &[Command]| {
+        let mut setup = presets::setup();
+        setup.template = template;
+        let mut world = World::new(setup);
+        world.run_until_stable();
+        Fixture::with_world(world, commands)
+    };
+    let then = |mut commands: Vec<Command>, more: &[Command]| {
+        commands.extend_from_slice(more);
+        Fixture::after(&commands)
+    };
+    match rule {
+        Rule::UnknownClaim => (
+            Fixture::after(&[]),
+            Command::RemoveFinalizers { claim: CLAIM },
+        ),
+        Rule::UnknownSandbox => (
+            Fixture::with_world(World::new(presets::setup()), &[]),
+            Command::Suspend { sandbox: SANDBOX },
+        ),
+        Rule::UnknownPod => (
+            Fixture::with_world(World::new(presets::setup()), &[]),
+            Command::AddFinalizer { pod: POD },
+        ),
+        Rule::UnknownVolume => (
+            Fixture::after(&[presets::claim(1)]),
+            Command::SelectVolume {
+                claim: CLAIM,
+                volume: VOLUME,
+            },
+        ),
+        Rule::UnknownNode => {
+            let mut setup = presets::setup();
+            setup.nodes.clear();
+            (
+                Fixture::with_world(World::new(setup), &[]),
+                Command::PowerOff { node },
+            )
+        }
+        Rule::ClaimExists => (Fixture::after(&[presets::claim(1)]), presets::claim(1)),
+        Rule::VolumeExists => (Fixture::after(&[presets::volume(1)]), presets::volume(1)),
+        Rule::BidirectionalUnsupported => {
+            let template = Template {
+                propagation: MountPropagation::Bidirectional,
+                ..Template::LATE_BINDING
+            };
+            (Fixture::after(&[]), Command::EditTemplate { template })
+        }
+        Rule::PoolNotFound => {
+            let fixture = Fixture::after(&[Command::DeletePool, presets::claim(1)]);
+            (
+                fixture,
+                Command::PickSandbox {
+                    claim: CLAIM,
+                    waited: false,
+                },
+            )
+        }
+        Rule::NotDue => (Fixture::after(&[]), Command::StopContainers { pod: POD }),
+        Rule::PoolNotProgressing => {
+            let mut setup = presets::setup();
+            setup.nodes.clear();
+            let fixture = Fixture::with_world(World::new(setup), &[Command::Settle]);
+            (fixture, Command::ReplacePoolMember { sandbox: SANDBOX })
+        }
+        Rule::PodTerminating => {
+            let fixture = Fixture::after(&[Command::DeletePod {
+                pod: POD,
+                force: false,
+            }]);
+            (fixture, Command::AddFinalizer { pod: POD })
+        }
+        Rule::PvcNotBound => {
+            let binding = VolumeBindingMode::WaitForFirstConsumer;
+            let spec = VolumeSpec {
+                binding,
+                ..VolumeSpec::new(name("data-1"))
+            };
+            let mut commands = protected();
+            commands[1] = Command::CreateVolume { spec };
+            (Fixture::after(&commands), bind())
+        }
+        Rule::NodeUnreachable => (then(protected(), &[Command::Disconnect { node }]), bind()),
+        Rule::NodeStillReachable => (Fixture::after(&[]), Command::Fence { node }),
+        Rule::NoDaemonOnNode => (then(protected(), &[Command::StopDaemon { node }]), bind()),
+        Rule::StorageUnreachable => (then(protected(), &[Command::StorageDown]), bind()),
+        Rule::AgentNotRunning => (Fixture::after(&protected()), Command::Write { pod: POD }),
+        Rule::StaleHandle => {
+            let bypass = Command::BypassGuard {
+                guard: Rule::VolumeInUse,
+                bypass: true,
+            };
+            let fixture = then(
+                working(),
+                &[bypass, Command::DeleteVolume { volume: VOLUME }],
+            );
+            (fixture, Command::Write { pod: POD })
+        }
+        Rule::ReadOnly => {
+            let (mode, target) = (MountMode::ReadOnly, MountTarget::Subdirectory);
+            let bind = Command::BindMount {
+                pod: POD,
+                volume: VOLUME,
+                mode,
+                target,
+            };
+            let fixture = then(protected(), &[bind, signal(), Command::Settle]);
+            (fixture, Command::Write { pod: POD })
+        }
+        Rule::PermissionDenied => (
+            Fixture::after(&working()),
+            Command::UnmountInside { pod: POD },
+        ),
+        Rule::Busy => {
+            let bypass = Command::BypassGuard {
+                guard: Rule::StopWritersFirst,
+                bypass: true,
+            };
+            (
+                then(working(), &[bypass]),
+                Command::Unmount {
+                    pod: POD,
+                    lazy: false,
+                },
+            )
+        }
+        Rule::NotVisible => (
+            Fixture::after(&protected()),
+            Command::VerifyMount { pod: POD },
+        ),
+        Rule::ClaimFinalizer => {
+            let spec = ClaimSpec {
+                finalizer: false,
+                ..ClaimSpec::new(name("session-1"))
+            };
+            (Fixture::after(&[]), Command::CreateClaim { spec })
+        }
+        Rule::MountBeforeOwnership => (
+            Fixture::after(&[
+                presets::volume(1),
+                Command::Settle,
+                Command::AddFinalizer { pod: POD },
+            ]),
+            bind(),
+        ),
+        Rule::PodUnprotected => {
+            let mut commands = protected();
+            commands.pop();
+            (Fixture::after(&commands), bind())
+        }
+        Rule::MountOnRoot => {
+            let (mode, target) = (MountMode::ReadWrite, MountTarget::Root);
+            (
+                Fixture::after(&protected()),
+                Command::BindMount {
+                    pod: POD,
+                    volume: VOLUME,
+                    mode,
+                    target,
+                },
+            )
+        }
+        Rule::MountPointOutside => (
+            then(
+                protected(),
+                &[Command::Tamper {
+                    pod: POD,
+                    action: TamperAction::Symlink,
+                }],
+            ),
+            bind(),
+        ),
+        Rule::IncompatibleTemplate => (
+            with_template(
+                Template {
+                    propagation: MountPropagation::None,
+                    ..Template::LATE_BINDING
+                },
+                &protected(),
+            ),
+            bind(),
+        ),
+        Rule::AlreadyMounted => (Fixture::after(&bound()), bind()),
+        Rule::VolumeHasLiveWriter => {
+            let mut fixture = Fixture::after(&bound());
+            fixture.apply(presets::claim(2));
+            let claim = claim_id(&fixture.0, "session-2");
+            fixture.apply(Command::SelectVolume {
+                claim,
+                volume: VOLUME,
+            });
+            fixture.apply(Command::Settle);
+            let pod = fixture.0.pod_of(claim).unwrap();
+            fixture.apply(Command::AddFinalizer { pod });
+            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
+            (
+                fixture,
+                Command::BindMount {
+                    pod,
+                    volume: VOLUME,
+                    mode,
+                    target,
+                },
+            )
+        }
+        Rule::SignalBeforeMount => (Fixture::after(&protected()), signal()),
+        Rule::ReadyOnVolume => (
+            Fixture::after(&bound()),
+            Command::SignalReady {
+                pod: POD,
+                location: ReadyLocation::Volume,
+            },
+        ),
+        Rule::StopWritersFirst => (
+            Fixture::after(&working()),
+            Command::Unmount {
+                pod: POD,
+                lazy: true,
+            },
+        ),
+        Rule::FinalizerBeforeUnmount => (
+            Fixture::after(&bound()),
+            Command::RemoveFinalizers { claim: CLAIM },
+        ),
+        Rule::UnmountFirst => (Fixture::after(&bound()), Command::Drain { node }),
+        Rule::NodeNotFenced => (
+            then(bound(), &[Command::PowerOff { node }]),
+            Command::RemoveFinalizers { claim: CLAIM },
+        ),
+        Rule::VolumeInUse => (
+            Fixture::after(&bound()),
+            Command::DeleteVolume { volume: VOLUME },
+        ),
+    }
+}
+
+#[test]
+fn every_rule_is_triggered_and_guards_can_be_bypassed() {
+    for rule in Rule::ALL {
+        let (mut fixture, command) = scenario(*rule);
+        let before = fixture.0.clone();
+        let result = fixture
+            .0
+            .apply(&command)
+            .map_err(|rejection| rejection.rule);
+        assert_eq!(result, Err(*rule), "{command:?}");
+        assert_eq!(
+            fixture.0, before,
+            "a rejected command changed the state: {command:?}"
+        );
+        if rule.is_guard() {
+            fixture.apply(Command::BypassGuard {
+                guard: *rule,
+                bypass: true,
+            });
+            let events = fixture
+                .0
+                .apply(&command)
+                .unwrap_or_else(|rejection| panic!("{rule:?}: {rejection:?}"));
+            assert_eq!(events[0], Event::GuardBypassed { guard: *rule });
+        }
+    }
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
+    assert!(Rule::GUARDS.iter().all(|rule| rule.is_guard()) && !Rule::ALL[0].is_guard());
+}
+
+#[test]
+fn every_rule_has_a_unique_slug_and_a_source() {
+    let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
+    assert_eq!(slugs.len(), Rule::ALL.len());
+    for rule in Rule::ALL {
+        let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
+        assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
+        assert!(
+            !rule.source().document.is_empty() && !rule.source().location.is_empty(),
+            "{rule:?}"
+        );
+    }
+}
+
+/// When several rules reject a command, the earliest is reported. This violates every check of a
+/// bind and then fixes them one at a time.
+#[test]
+fn bind_is_rejected_in_order_of_precedence() {
+    let mut setup = presets::setup();
+    setup.template.propagation = MountPropagation::None;
+    let mut fixture = Fixture::with_world(World::new(setup), &[Command::Settle]);
+    let node = fixture.0.node_ids().next().unwrap();
+    let spec = ClaimSpec {
+        finalizer: false,
+        ..ClaimSpec::new(name("session-1"))
+    };
+    for command in [
+        Command::BypassGuard {
+            guard: Rule::ClaimFinalizer,
+            bypass: true,
+        },
+        Command::CreateClaim { spec },
+        Command::BypassGuard {
+            guard: Rule::ClaimFinalizer,
+            bypass: false,
+        },
+        Command::Settle,
+        Command::StopDaemon { node },
+        Command::StorageDown,
+        Command::Disconnect { node },
+        Command::Tamper {
+            pod: POD,
+            action: TamperAction::Symlink,
+        },
+    ] {
+        fixture.apply(command);
+    }
+    let (mode, root) = (MountMode::ReadWrite, MountTarget::Root);
+    let bind_on_root = Command::BindMount {
+        pod: POD,
+        volume: VOLUME,
+        mode,
+        target: root,
+    };
+    let rejecting_rule =
+        |fixture: &Fixture, command: &Command| fixture.0.decide(command).unwrap_err().rule;
+    let bypass = |guard| Command::BypassGuard {
+        guard,
+        bypass: true,
+    };
+    let fixes = [
+        (Rule::UnknownVolume, vec![presets::volume(1)]),
+        (
+            Rule::PvcNotBound,
+            vec![Command::BindVolume { volume: VOLUME }],
+        ),
+        (Rule::NodeUnreachable, vec![Command::RestoreNode { node }]),
+        (Rule::NoDaemonOnNode, vec![Command::StartDaemon { node }]),
+        (Rule::StorageUnreachable, vec![Command::StorageUp]),
+        (Rule::ClaimFinalizer, vec![bypass(Rule::ClaimFinalizer)]),
+        (
+            Rule::MountBeforeOwnership,
+            vec![Command::SelectVolume {
+                claim: CLAIM,
+                volume: VOLUME,
+            }],
+        ),
+        (
+            Rule::PodUnprotected,
+            vec![Command::AddFinalizer { pod: POD }],
+        ),
+        (Rule::MountOnRoot, vec![]),
+    ];
+    for (rule, fix) in fixes {
+        assert_eq!(rejecting_rule(&fixture, &bind_on_root), rule);
+        for command in fix {
+            fixture.apply(command);
+        }
+    }
+    for (rule, fix) in [
+        (Rule::MountPointOutside, bypass(Rule::MountPointOutside)),
+        (
+            Rule::IncompatibleTemplate,
+            bypass(Rule::IncompatibleTemplate),
+        ),
+    ] {
+        assert_eq!(rejecting_rule(&fixture, &bind()), rule);
+        fixture.apply(fix);
+    }
+    fixture.apply(bind());
+    assert_eq!(
+        rejecting_rule(&fixture, &bind()),
+        Rule::MountPointOutside.max(Rule::AlreadyMounted)
+    );
+}
+
+fn assert_well_formed(text: &str, lang: Lang) {
+    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    assert!(!text.contains('?'), "a name is missing: {text}");
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
+    match lang {
+        Lang::Ja => assert!(
+            text.chars().any(japanese) || text.contains("kubelet"),
+            "no Japanese: {text}"
+        ),
+        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
+    }
+}
+
+/// Visits every state of a long random walk over the candidate commands, with guards both bypassed
+/// and enforced.
+fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>)) {
+    let mut number = 1_u32;
+    let mut below = |limit: usize| {
+        number = number.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+        (number >> 8) as usize % limit.max(1)
+    };
+    for round in 0..600 {
+        let mut setup = presets::setup();
+        setup.storage.mount_method = [MountMethod::Nfs, MountMethod::Bind][round % 2];
+        setup.storage.root_squash = round % 5 == 4;
+        setup.template.propagation = [MountPropagation::HostToContainer, MountPropagation::None]
+            [usize::from(round % 3 == 2)];
+        setup.template.privileged = round % 4 == 3;
+        setup.template.disk =
+            (round % 7 == 6).then_some(tsunagu_model::volume::ReclaimPolicy::Delete);
+        let mut world = World::new(setup);
+        world.run_until_stable();
+        for guard in Rule::GUARDS.iter().filter(|_| round % 4 > 0) {
+            world
+                .apply(&Command::BypassGuard {
+                    guard: *guard,
+                    bypass: true,
+                })
+                .unwrap();
+        }
+        for command in working().into_iter().filter(|_| round % 2 > 0) {
+            // If the setup rejects the command, start the walk without it.
+            let _ = world.apply(&command);
+        }
+        for step in 0..80 {
+            let mut commands = world.candidate_commands();
+            if step % 6 > 0 {
+                commands
+                    .retain(|command| !matches!(command.actor(), Actor::Environment | Actor::User));
+            }
+            commands.push(Command::Settle);
+            commands.extend(parameterized_commands(&world, step));
+            let command = commands[below(commands.len())].clone();
+            let outcome = world.apply(&command);
+            assert_eq!(world.violated_invariant(), None, "{command:?}");
+            observe(&world, &command, outcome.as_deref());
+        }
+    }
+}
+
+/// Returns commands that need arguments to be chosen.
+fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
+    let current = *world.template();
+    let mut commands = vec![
+        presets::claim(1 + step % 3),
+        presets::volume(1 + step % 3),
+        Command::EditTemplate {
+            template: Template {
+                sticky: !current.sticky,
+                ..current
+            },
+        },
+        Command::EditTemplate {
+            template: Template {
+                force_shared: !current.force_shared,
+                ..current
+            },
+        },
+        Command::EditPool {
+            replicas: 1 + step as u32 % 3,
+            strategy: UpdateStrategy::Recreate,
+        },
+        Command::BypassGuard {
+            guard: Rule::GUARDS[step % Rule::GUARDS.len()],
+            bypass: !step.is_multiple_of(3),
+        },
+    ];
+    let binding = VolumeBindingMode::WaitForFirstConsumer;
+    let spec = VolumeSpec {
+        binding,
+        ..VolumeSpec::new(name("waits"))
+    };
+    commands.push(Command::CreateVolume { spec });
+    let spec = VolumeSpec {
+        files: 9,
+        nested: false,
+        owner: FileOwner::Agent,
+        reclaim: tsunagu_model::volume::ReclaimPolicy::Retain,
+        ..VolumeSpec::new(name("flat"))
+    };
+    commands.push(Command::CreateVolume { spec });
+    if step % 75 == 74 {
+        commands.push(Command::DeletePool);
+    }
+    for claim in world.claim_ids() {
+        commands.push(Command::PickSandbox {
+            claim,
+            waited: !step.is_multiple_of(2),
+        });
+    }
+    for pod in world.pod_ids() {
+        commands.extend([
+            Command::VerifyMount { pod },
+            Command::RemovePodFinalizer { pod },
+            Command::RemoveFiles { pod },
+            Command::UnmountInside { pod },
+            Command::RestartContainer { pod },
+            Command::Tamper {
+                pod,
+                action: [
+                    TamperAction::Symlink,
+                    TamperAction::OwnDirectory,
+                    TamperAction::Remove,
+                ][step % 3],
+            },
+            Command::SignalReady {
+                pod,
+                location: [ReadyLocation::Volume, ReadyLocation::Server][step % 2],
+            },
+        ]);
+        if let Some(volume) = world.volume_ids().last() {
+            let target = [
+                MountTarget::Root,
+                MountTarget::Subdirectory,
+                MountTarget::HostPath,
+            ][step % 3];
+            commands.push(Command::BindMount {
+                pod,
+                volume,
+                mode: MountMode::ReadWrite,
+                target,
+            });
+        }
+    }
+    commands.extend(
+        world
+            .sandbox_ids()
+            .map(|sandbox| Command::ExpireSandbox { sandbox }),
+    );
+    commands
+}
+
+#[test]
+fn random_walk_messages_render_in_both_languages() {
+    let (mut events, mut harms) = (BTreeSet::new(), BTreeSet::new());
+    let kind = |debug: String| debug.split([' ', '(']).next().unwrap().to_owned();
+    walk(|world, command, outcome| {
+        for lang in Lang::ALL {
+            assert_well_formed(messages::actor(command.actor(), lang), lang);
+            match outcome {
+                Ok(emitted) => {
+                    for event in emitted {
+                        assert_well_formed(&messages::event(world, event, lang), lang);
+                        events.insert(kind(format!("{event:?}")));
+                    }
+                    assert_well_formed(&messages::events(world, emitted, lang), lang);
+                }
+                Err(rejection) => {
+                    assert_well_formed(&messages::rejection(world, rejection, lang), lang);
+                }
+            }
+            for harm in world.harms() {
+                assert_well_formed(&messages::harm(world, harm, lang), lang);
+                harms.insert(kind(format!("{harm:?}")));
+            }
+            for claim in world.claim_ids() {
+                assert_well_formed(&messages::verdict(world, claim, lang).1, lang);
+            }
+        }
+    });
+    assert_eq!(
+        (events.len(), harms.len()),
+        (71, 11),
+        "an event or harm kind was not covered"
+    );
+}
+
+#[test]
+fn rules_and_labels_render_in_both_languages() {
+    for lang in Lang::ALL {
+        for rule in Rule::ALL {
+            assert_well_formed(messages::rule(*rule, lang), lang);
+            let (fixture, command) = scenario(*rule);
+            let rejection = fixture.0.decide(&command).unwrap_err();
+            assert_well_formed(&messages::rejection(&fixture.0, &rejection, lang), lang);
+        }
+        for path in TerminationPath::ALL {
+            assert_well_formed(messages::termination_path(path, lang), lang);
+        }
+        for effect in [
+            FinalizerEffect::KeepsRunning,
+            FinalizerEffect::NoEffect,
+            FinalizerEffect::KeepsObject,
+            FinalizerEffect::NotNeeded,
+        ] {
+            assert_well_formed(messages::finalizer_effect(effect, lang), lang);
+        }
+        for part in
+            cold_start()
+                .iter()
+                .chain(&warm_start(MountMethod::Nfs, 1, ReadyLocation::Server))
+        {
+            assert_well_formed(messages::phase_name(part.phase, lang), lang);
+        }
+        for discrepancy in messages::Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
+        }
+        for basis in [Basis::Measured, Basis::Reported, Basis::Illustrative] {
+            assert_well_formed(messages::basis(basis, lang), lang);
+        }
+        let unnamed = Rejection {
+            rule: Rule::UnknownNode,
+            refs: ObjectRefs::default(),
+        };
+        assert_well_formed(
+            &messages::rejection(&presets::warm_world(), &unnamed, lang),
+            lang,
+        );
+    }
+}

@@ -1,0 +1,353 @@
+//! Checks that every event, rejection, rule, state and label renders in both languages, with the
+//! names that it refers to.
+
+use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_i18n::volume::{self, Discrepancy};
+use tsunagu_i18n::{Label, Lang, Tone, invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::{
+    AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
+};
+use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::volume_fixture::Fixture;
+
+/// Click sequences that reach interesting states. Each is extended with every possible click.
+const PREFIXES: [&[UserAction]; 8] = [
+    &[],
+    &[UserAction::Attach(NODE_A)],
+    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::DeleteClaim,
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::ForceDetach,
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::ForceDetach,
+        UserAction::Attach(NODE_B),
+    ],
+    &[
+        UserAction::Attach(NODE_A),
+        UserAction::Attach(NODE_B),
+        UserAction::Mount(NODE_A),
+        UserAction::Mount(NODE_B),
+    ],
+    &[UserAction::Attach(NODE_A), UserAction::DeleteClaim],
+];
+
+fn every_setting() -> impl Iterator<Item = Settings> {
+    AccessMode::ALL.into_iter().flat_map(|mode| {
+        VolumeBindingMode::ALL.into_iter().flat_map(move |binding| {
+            ReclaimPolicy::ALL.into_iter().flat_map(move |reclaim| {
+                [false, true].map(move |zones| Settings {
+                    mode,
+                    binding,
+                    zones,
+                    reclaim,
+                })
+            })
+        })
+    })
+}
+
+/// Visits every state that is two clicks beyond a prefix.
+fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
+    for settings in every_setting() {
+        for prefix in PREFIXES {
+            for first in UserAction::ALL {
+                for second in UserAction::ALL {
+                    let clicks = prefix.iter().copied().chain([first, second]);
+                    observe(&UserAction::replay(settings, clicks));
+                }
+            }
+        }
+    }
+}
+
+fn assert_well_formed(text: &str, lang: Lang) {
+    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    assert!(
+        !text.contains('?') || text.ends_with('?'),
+        "a name is missing: {text}"
+    );
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
+    match lang {
+        Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
+        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
+    }
+}
+
+fn event_name(event: &Event) -> &'static str {
+    match event {
+        Event::ClaimCreated { .. } => "ClaimCreated",
+        Event::WaitForFirstConsumer { .. } => "WaitForFirstConsumer",
+        Event::Provisioned { .. } => "Provisioned",
+        Event::Bound { .. } => "Bound",
+        Event::Attached { .. } => "Attached",
+        Event::AlreadyAttached { .. } => "AlreadyAttached",
+        Event::Mounted { .. } => "Mounted",
+        Event::AlreadyMounted { .. } => "AlreadyMounted",
+        Event::ConcurrentWritersPossible { .. } => "ConcurrentWritersPossible",
+        Event::PodConfirmed { .. } => "PodConfirmed",
+        Event::Unmounted { .. } => "Unmounted",
+        Event::NothingMounted { .. } => "NothingMounted",
+        Event::Detached { .. } => "Detached",
+        Event::ForceDetached { .. } => "ForceDetached",
+        Event::PodUnconfirmed { .. } => "PodUnconfirmed",
+        Event::NothingAttached { .. } => "NothingAttached",
+        Event::ClaimTerminating { .. } => "ClaimTerminating",
+        Event::ClaimDeleted { .. } => "ClaimDeleted",
+        Event::Released { .. } => "Released",
+        Event::VolumeDeleted { .. } => "VolumeDeleted",
+        Event::MadeAvailable { .. } => "MadeAvailable",
+    }
+}
+
+#[test]
+fn page_events_render_in_both_languages() {
+    let mut covered = BTreeSet::new();
+    let mut check = |world: &World, events: &[Event]| {
+        for event in events {
+            covered.insert(event_name(event));
+            for lang in Lang::ALL {
+                assert_well_formed(&volume::event(world, event, lang), lang);
+                assert_well_formed(&volume::events(world, events, lang), lang);
+            }
+        }
+    };
+    for settings in every_setting() {
+        check(
+            &settings.world().0,
+            &settings.initial_state().initial_events(),
+        );
+    }
+    walk(|timeline| {
+        for step in timeline.past() {
+            if let Ok(events) = &step.outcome {
+                check(timeline.now(), events);
+            }
+        }
+    });
+    // The page always creates a new pod and never unmounts a single one, so these two events occur
+    // only in the model. They are tested below.
+    assert_eq!(covered.len(), 21 - 2, "covered: {covered:?}");
+    assert!(!covered.contains("AlreadyMounted") && !covered.contains("PodConfirmed"));
+}
+
+#[test]
+fn page_rejections_render_in_both_languages() {
+    let mut covered = BTreeMap::new();
+    walk(|timeline| {
+        for rejection in timeline.past().iter().filter_map(|step| step.rejection()) {
+            for lang in Lang::ALL {
+                assert_well_formed(&volume::rejection(timeline.now(), rejection, lang), lang);
+            }
+            *covered.entry(World::slug(rejection)).or_insert(0) += 1;
+        }
+    });
+    let covered: Vec<&str> = covered.into_keys().collect();
+    assert_eq!(
+        covered,
+        [
+            "attached-elsewhere",
+            "claim-exists",
+            "claim-terminating",
+            "not-attached-here",
+            "not-provisioned",
+            "not-released",
+            "single-pod-only",
+            "still-mounted",
+            "unknown-claim",
+            "unknown-volume",
+            "zone-mismatch",
+        ]
+    );
+}
+
+#[test]
+fn model_only_events_render() {
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadWriteOnce", "attach data node-a"],
+    );
+    fixture.ok("mount data node-a web-1");
+    let repeated = fixture.ok("mount data node-a web-1");
+    fixture.ok("force-detach data");
+    let confirmed = fixture.ok("unmount data node-a web-1");
+    let names: Vec<&str> = repeated.iter().chain(&confirmed).map(event_name).collect();
+    assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
+    for event in repeated.iter().chain(&confirmed) {
+        for lang in Lang::ALL {
+            let sentence = volume::event(&fixture.world, event, lang);
+            assert_well_formed(&sentence, lang);
+            assert!(sentence.contains("web-1"), "{sentence}");
+        }
+    }
+}
+
+#[test]
+fn story_only_rejections_include_the_requested_name() {
+    let fixture = Fixture::new(false);
+    let requested = || Name::new("something").unwrap();
+    let rejections = [
+        (Rejection::UnknownStorageClass { class: requested() }, true),
+        (Rejection::InvalidSize { claim: requested() }, true),
+        (
+            Rejection::UnknownNode {
+                node: Some(requested()),
+            },
+            true,
+        ),
+        (Rejection::UnknownNode { node: None }, false),
+        (
+            Rejection::UnknownClaim {
+                claim: Some(requested()),
+            },
+            true,
+        ),
+        (Rejection::UnknownClaim { claim: None }, false),
+        (
+            Rejection::UnknownVolume {
+                volume: Some(requested()),
+            },
+            true,
+        ),
+        (Rejection::UnknownVolume { volume: None }, false),
+    ];
+    for (rejection, named) in rejections {
+        for lang in Lang::ALL {
+            let sentence = volume::rejection(&fixture.world, &rejection, lang);
+            assert_well_formed(&sentence, lang);
+            assert_eq!(sentence.contains("something"), named, "{sentence}");
+        }
+    }
+}
+
+#[test]
+fn link_errors_render_with_their_numbers() {
+    let errors = [
+        (LinkError::NotALink, None),
+        (LinkError::UnsupportedVersion { version: 7 }, Some("7")),
+        (LinkError::TooLong, Some("8192")),
+        (LinkError::ChecksumMismatch, None),
+        (LinkError::InvalidState, None),
+    ];
+    let mut sentences = BTreeSet::new();
+    for (error, number) in errors {
+        for lang in Lang::ALL {
+            let sentence = invalid_link(&error, lang);
+            assert_well_formed(&sentence, lang);
+            assert!(
+                number.is_none_or(|number| sentence.contains(number)),
+                "{sentence}"
+            );
+            sentences.insert(sentence);
+        }
+    }
+    assert_eq!(sentences.len(), 10, "messages are distinct");
+    for lang in Lang::ALL {
+        assert_well_formed(&unknown_lesson("nowhere", lang), lang);
+        assert!(unknown_lesson("nowhere", lang).contains("nowhere"));
+    }
+}
+
+#[test]
+fn every_state_has_a_verdict_and_a_badge() {
+    let mut tones = BTreeSet::new();
+    walk(|timeline| {
+        let world = timeline.now();
+        for claim in world.claim_ids() {
+            for lang in Lang::ALL {
+                let verdict = volume::verdict(world, claim, lang);
+                assert_well_formed(&verdict.sentence, lang);
+                tones.insert(verdict.tone as u8);
+                assert_well_formed(&volume::badge(world, claim, lang), lang);
+            }
+        }
+    });
+    assert_eq!(
+        tones,
+        BTreeSet::from([Tone::Plain as u8, Tone::Works as u8, Tone::Danger as u8])
+    );
+}
+
+#[test]
+fn two_writers_always_have_the_danger_tone() {
+    walk(|timeline| {
+        let world = timeline.now();
+        for claim in world.claim_ids() {
+            if world
+                .volume_of(claim)
+                .is_ok_and(|volume| volume.may_have_concurrent_writers())
+            {
+                assert_eq!(volume::verdict(world, claim, Lang::En).tone, Tone::Danger);
+            }
+        }
+    });
+}
+
+#[test]
+fn fixed_texts_are_in_the_right_language() {
+    for lang in Lang::ALL {
+        for &rule in Rule::ALL {
+            assert_well_formed(volume::rule(rule, lang), lang);
+        }
+        for discrepancy in Discrepancy::ALL {
+            assert_well_formed(discrepancy.text(lang), lang);
+        }
+    }
+    for label in Label::ALL {
+        assert!(
+            !label.text(Lang::Ja).is_empty() && !label.text(Lang::En).is_empty(),
+            "{label:?}"
+        );
+    }
+}
+
+#[test]
+fn language_is_selected_by_tag() {
+    let tags = [
+        ("ja", Lang::Ja),
+        ("en", Lang::En),
+        ("en-GB", Lang::En),
+        ("EN", Lang::En),
+        ("enm", Lang::Ja),
+        ("fr", Lang::Ja),
+        ("", Lang::Ja),
+    ];
+    for (tag, lang) in tags {
+        assert_eq!(Lang::from_tag(tag), lang, "{tag:?}");
+    }
+}
+
+/// These rejections need input that the chapter's controls cannot produce.
+#[test]
+fn chapter_never_triggers_story_only_rejections() {
+    walk(|timeline| {
+        let rejection = timeline.last().and_then(|step| step.rejection());
+        let story_only = matches!(
+            rejection,
+            Some(
+                Rejection::UnknownStorageClass { .. }
+                    | Rejection::InvalidSize { .. }
+                    | Rejection::UnknownClaim { claim: None }
+                    | Rejection::UnknownNode { .. }
+            )
+        );
+        assert!(!story_only, "{rejection:?}");
+    });
+}

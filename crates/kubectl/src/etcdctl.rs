@@ -1,0 +1,325 @@
+//! The observed state of an etcd cluster: its members, the health of its endpoints, and the errors
+//! in its logs.
+
+pub mod output;
+
+use crate::phrases::Phrases;
+use crate::redact::redact;
+use crate::syntax::lines::Line;
+use crate::syntax::prompt::command;
+use crate::syntax::tree::Node;
+use crate::syntax::yaml::parse_json;
+use output::{MemberRow, Output, StatusRow};
+use std::sync::LazyLock;
+
+/// A member in `etcdctl member list`.
+#[derive(Clone, Debug)]
+pub struct Member {
+    /// The name or, if the member has never started, its ID.
+    pub name: String,
+    /// The client URLs.
+    pub endpoints: Vec<String>,
+    /// Whether the member has ever started.
+    pub started: bool,
+    /// Whether it is a learner (a non-voting member).
+    pub learner: bool,
+    /// The 1-based input line.
+    pub line: u32,
+}
+
+impl From<MemberRow> for Member {
+    fn from(row: MemberRow) -> Member {
+        Member {
+            started: row.has_started(),
+            name: if row.name.is_empty() {
+                format!("{:x}", row.id)
+            } else {
+                row.name
+            },
+            endpoints: row.client_urls,
+            learner: row.is_learner == Some(true),
+            line: row.line,
+        }
+    }
+}
+
+/// An endpoint in `etcdctl endpoint status` or `endpoint health`.
+#[derive(Clone, Debug, Default)]
+pub struct Endpoint {
+    /// The URL, without credentials.
+    pub address: String,
+    /// Whether it responded.
+    pub up: bool,
+    /// Whether it passed a health check, which requires quorum.
+    pub healthy: bool,
+    /// Whether it is the leader.
+    pub is_leader: bool,
+    /// Whether it reports that there is no leader.
+    pub leaderless: bool,
+    /// Whether it is a learner (a non-voting member).
+    pub learner: bool,
+    /// The 1-based input line.
+    pub line: u32,
+}
+
+/// A problem that a log line or an error message indicates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Symptom {
+    /// Two members belong to different clusters.
+    ClusterIdMismatch,
+    /// A member was removed from the cluster.
+    MemberRemoved,
+    /// A member has lost log entries that it had acknowledged.
+    RaftLogLost,
+    /// A member's `--initial-cluster` does not match the cluster's member list.
+    MemberListMismatch,
+    /// A membership change was rejected because it would lose quorum.
+    ReconfigurationRejected,
+    /// There is no leader, or requests time out.
+    Unavailable,
+}
+
+/// Lowercase messages of etcd 3.3 to 3.6 (server/etcdserver, rafthttp, membership) and of the API
+/// server.
+const SYMPTOMS: &[(Symptom, &str)] = &[
+    (Symptom::ClusterIdMismatch, "cluster id mismatch"),
+    (Symptom::ClusterIdMismatch, "cluster-id mismatch"),
+    (
+        Symptom::MemberRemoved,
+        "the member has been permanently removed from the cluster",
+    ),
+    (
+        Symptom::MemberRemoved,
+        "member has been removed from the cluster",
+    ),
+    (
+        Symptom::RaftLogLost,
+        "was the raft log corrupted, truncated, or lost",
+    ),
+    (Symptom::MemberListMismatch, "member count is unequal"),
+    (Symptom::MemberListMismatch, "has already been bootstrapped"),
+    (Symptom::MemberListMismatch, "could not match member"),
+    (
+        Symptom::ReconfigurationRejected,
+        "re-configuration failed due to not enough started members",
+    ),
+    (
+        Symptom::ReconfigurationRejected,
+        "etcdserver: unhealthy cluster",
+    ),
+    (Symptom::Unavailable, "etcdserver: no leader"),
+    (Symptom::Unavailable, "etcdserver: request timed out"),
+    (Symptom::Unavailable, "error: context deadline exceeded"),
+    (
+        Symptom::Unavailable,
+        "error: rpc error: code = unknown desc = context deadline exceeded",
+    ),
+    (
+        Symptom::Unavailable,
+        "lost the tcp streaming connection with peer",
+    ),
+    (Symptom::Unavailable, "is starting a new election at term"),
+];
+
+static SYMPTOM_PHRASES: LazyLock<Phrases> =
+    LazyLock::new(|| Phrases::new(SYMPTOMS.iter().map(|(_, text)| *text)));
+
+/// The text that precedes a member's name or ID in a log line, most specific first.
+const MEMBER_PREFIXES: &[&str] = &[
+    "{Name:",
+    "\"error\":\"member ",
+    "\"local-member-name\":\"",
+    "\"remote-peer-name\":\"",
+    "\"remote-peer-id\":\"",
+    "\"local-member-id\":\"",
+    "\"name\":\"",
+];
+
+const MAX_MENTIONED_MEMBERS: usize = 20;
+
+/// Everything that the input shows about etcd.
+#[derive(Clone, Debug, Default)]
+pub struct Etcd {
+    /// The last member list.
+    pub members: Vec<Member>,
+    /// The last result for each endpoint.
+    pub endpoints: Vec<Endpoint>,
+    /// The number of `--endpoints` on the command line, or 0 if the input does not show it.
+    pub requested_endpoints: usize,
+    /// Each symptom, with the line of its first occurrence.
+    pub symptoms: Vec<(Symptom, u32)>,
+    /// The member names and IDs that appear in the logs.
+    pub mentioned_members: Vec<String>,
+}
+
+impl Etcd {
+    /// Whether the input shows nothing about etcd.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.members.is_empty() && self.endpoints.is_empty() && self.symptoms.is_empty()
+    }
+
+    /// Marks the endpoints of learners, which only the member list identifies.
+    pub(crate) fn mark_learners(&mut self) {
+        for endpoint in &mut self.endpoints {
+            endpoint.learner |= self
+                .members
+                .iter()
+                .any(|member| member.learner && member.endpoints.contains(&endpoint.address));
+        }
+    }
+
+    /// Counts the `--endpoints` of an etcdctl command line.
+    pub(crate) fn read_command(&mut self, command: &str) {
+        let Some((_, rest)) = command
+            .split_once("--endpoints")
+            .filter(|_| command.contains("etcdctl"))
+        else {
+            return;
+        };
+        let list = rest
+            .trim_start_matches(['=', ' ', '"', '\''])
+            .split([' ', '"', '\''])
+            .next()
+            .unwrap_or_default();
+        self.requested_endpoints = list
+            .split(',')
+            .filter(|address| !address.is_empty())
+            .count();
+    }
+
+    /// Reads the [`Output`] at the start of `lines`. Returns its number of lines, or 0 if there is
+    /// none.
+    pub(crate) fn read_output(&mut self, lines: &[Line<'_>]) -> usize {
+        let Some(first) = lines
+            .first()
+            .filter(|line| output::starts_output(&line.text))
+        else {
+            return 0;
+        };
+        // `-w fields` separates its records by blank lines.
+        let is_field = |line: &Line<'_>| line.trimmed().starts_with('"');
+        let belongs = |&index: &usize| {
+            !lines[index].text.is_empty() && command(&lines[index].text).is_none()
+                || (is_field(first) && lines.get(index + 1).is_some_and(is_field))
+        };
+        let length = (0..lines.len()).take_while(belongs).count();
+        match output::parse_lines(&lines[..length]) {
+            Ok(Output::Members(rows)) => {
+                self.members = rows.into_iter().map(Member::from).collect()
+            }
+            Ok(Output::Status { rows, unreachable }) => {
+                unreachable
+                    .iter()
+                    .for_each(|row| self.add_health(&row.endpoint, false, row.line));
+                self.add_statuses(rows, first.number);
+            }
+            Ok(Output::Health(rows)) => {
+                rows.iter()
+                    .for_each(|row| self.add_health(&row.endpoint, row.healthy, row.line));
+            }
+            Err(_) => return 0,
+        }
+        length
+    }
+
+    /// Reads a single health result or log line. Returns `false` if the line is not about etcd.
+    pub(crate) fn read_line(&mut self, text: &str, line: u32) -> bool {
+        let text = text.trim();
+        // `endpoint health -w json`
+        if text.starts_with("[{\"endpoint\":") {
+            let Ok(rows) = parse_json(text, line) else {
+                return false;
+            };
+            let result = |row: &Node<'_>| {
+                Some((
+                    row.text_at(&["endpoint"])?.to_owned(),
+                    row.parsed_at(&["health"])?,
+                ))
+            };
+            for (address, healthy) in rows.list().iter().filter_map(result) {
+                self.add_health(&address, healthy, line);
+            }
+            return true;
+        }
+        for (separator, healthy) in [(" is healthy: ", true), (" is unhealthy: ", false)] {
+            if let Some((address, _)) = text.split_once(separator) {
+                self.add_health(address.trim_start_matches("member "), healthy, line);
+                return true;
+            }
+        }
+        if let Some(address) = output::unreachable_endpoint(text) {
+            self.add_health(address, false, line);
+            return true;
+        }
+        let is_log =
+            text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
+        if is_log {
+            self.add_mentioned_members(text);
+        }
+        let symptom = SYMPTOM_PHRASES
+            .matches(text)
+            .first()
+            .and_then(|index| SYMPTOMS.get(*index));
+        let Some((symptom, _)) = symptom else {
+            return is_log;
+        };
+        if !self.symptoms.iter().any(|(known, _)| known == symptom) {
+            self.symptoms.push((*symptom, line));
+        }
+        true
+    }
+
+    fn add_statuses(&mut self, rows: Vec<StatusRow>, first_line: u32) {
+        let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
+        if leaders.iter().any(|leader| leader.id != leaders[0].id) {
+            self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
+            self.mentioned_members
+                .extend(leaders.iter().map(|leader| leader.endpoint.clone()));
+        }
+        for row in rows {
+            self.add_endpoint(Endpoint {
+                address: row.endpoint,
+                up: true,
+                healthy: false,
+                is_leader: row.is_leader,
+                leaderless: row.errors.contains("no leader"),
+                learner: row.is_learner,
+                line: row.line,
+            });
+        }
+    }
+
+    fn add_health(&mut self, address: &str, healthy: bool, line: u32) {
+        self.add_endpoint(Endpoint {
+            address: address.into(),
+            up: healthy,
+            healthy,
+            line,
+            ..Endpoint::default()
+        });
+    }
+
+    fn add_endpoint(&mut self, mut endpoint: Endpoint) {
+        endpoint.address = redact(&endpoint.address);
+        self.endpoints
+            .retain(|earlier| earlier.address != endpoint.address);
+        self.endpoints.push(endpoint);
+    }
+
+    fn add_mentioned_members(&mut self, text: &str) {
+        for prefix in MEMBER_PREFIXES {
+            let Some((_, rest)) = text.split_once(prefix) else {
+                continue;
+            };
+            let name: String = rest
+                .chars()
+                .take_while(|next| next.is_ascii_alphanumeric() || matches!(next, '-' | '.' | '_'))
+                .collect();
+            let known = &mut self.mentioned_members;
+            if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
+                known.push(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+//! Parses the output of `kubectl` and `etcdctl`, and prints a simulated cluster the way `kubectl`
+//! does.
+//!
+//! [`read`] accepts any mix of tables, `describe` output, YAML, JSON and logs, even if truncated.
+//! It returns an [`ObservedState`], in which every value keeps the input line that it came from.
+//!
+//! ```
+//! let table = "\
+//! NAME    READY   STATUS    RESTARTS   AGE
+//! web-0   0/1     Pending   0          5m
+//! ";
+//! let observed = tsunagu_kubectl::read(table);
+//! assert!(observed.pods.get("", "web-0").is_some());
+//! ```
+
+pub mod etcdctl;
+pub mod message;
+pub mod observed;
+pub mod parse;
+mod phrases;
+pub mod placeholder;
+pub mod print;
+mod redact;
+mod syntax;
+
+pub use observed::ObservedState;
+pub use parse::{Resource, read};
+pub use redact::redact;
+pub use syntax::lines::Lines;

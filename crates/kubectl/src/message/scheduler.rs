@@ -1,0 +1,142 @@
+//! Parses the scheduler's FailedScheduling message:
+//! `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
+
+use super::kind::FilterReason;
+use super::patterns::REASONS;
+
+/// Whether every reason in a scheduler message is known to be unrelated to storage. Extended
+/// resources, scheduler extenders and startup taints may all belong to a CSI driver.
+pub fn rules_out_storage(message: &str) -> bool {
+    const UNRELATED: [&str; 10] = [
+        "cpu",
+        "memory",
+        "hugepages",
+        "gpu",
+        "pods",
+        "affinity",
+        "selector",
+        "topology spread",
+        "ports",
+        "no nodes",
+    ];
+    reasons(message).into_iter().all(|(reason, _, wording)| {
+        let has = |any: &[&str]| {
+            any.iter()
+                .any(|word| wording.to_ascii_lowercase().contains(word))
+        };
+        !reason.is_storage_related()
+            && !has(&["csi", "disk", "storage", "volume"])
+            && (reason != FilterReason::Other || has(&UNRELATED))
+    })
+}
+
+/// Parses a message into its reasons, each with its node count and wording.
+pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
+    // Ignore the preemption result and the trailing plugin messages.
+    let end = ["preemption:", "no new claims to deallocate"]
+        .iter()
+        .filter_map(|wording| message.find(wording))
+        .min();
+    let message = &message[..end.unwrap_or(message.len())];
+    let list = message
+        .split_once("available:")
+        .map_or(message, |(_, list)| list);
+    let mut reasons: Vec<(FilterReason, u32, String)> = Vec::new();
+    for part in split_reasons(list) {
+        let part = part.trim().trim_end_matches('.');
+        if part.is_empty() || part == "not found" {
+            continue;
+        }
+        let digits = part.bytes().take_while(u8::is_ascii_digit).count();
+        let count = part[..digits].parse().unwrap_or(0);
+        let wording = part[digits..].trim().trim_start_matches("node(s) ");
+        let lowercase = wording.to_ascii_lowercase();
+        let known = REASONS
+            .iter()
+            .find(|known| lowercase.contains(known.pattern));
+        reasons.push((
+            known.map_or(FilterReason::Other, |known| known.kind),
+            count,
+            wording.into(),
+        ));
+    }
+    // Every node has at least one reason, so a list that covers fewer nodes is truncated.
+    let total = message
+        .split_once("nodes are available")
+        .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
+    let counted: u32 = reasons
+        .iter()
+        .map(|reason| reason.1)
+        .fold(0, u32::saturating_add);
+    if total.is_some_and(|total| counted > 0 && counted < total)
+        && !reasons.iter().any(|reason| reason.0.is_storage_related())
+    {
+        reasons.clear();
+    }
+    // The list ends with a period. Without one, its last reason may be truncated.
+    if end.is_none()
+        && !message.trim_end().ends_with('.')
+        && reasons
+            .last()
+            .is_some_and(|last| last.0 == FilterReason::Other)
+    {
+        reasons.pop();
+    }
+    reasons
+}
+
+/// The fixed wording of every known scheduler reason, in lowercase.
+pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
+    REASONS.iter().map(|reason| reason.pattern)
+}
+
+/// Splits the list at each comma or period that precedes a number, so that those inside a reason
+/// are kept.
+fn split_reasons(list: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut begin = 0;
+    for (index, _) in list.match_indices([',', '.']) {
+        let rest = list[index + 1..].trim_start();
+        if rest.len() < list[index + 1..].len() && rest.starts_with(|c: char| c.is_ascii_digit()) {
+            parts.push(&list[begin..index]);
+            begin = index + 1;
+        }
+    }
+    parts.push(&list[begin..]);
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{FilterReason, reasons};
+
+    #[test]
+    fn parses_predicate_names_of_old_schedulers() {
+        let message =
+            "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
+        let found: Vec<_> = reasons(message).into_iter().map(|entry| entry.0).collect();
+        assert_eq!(
+            found,
+            [FilterReason::NoVolume, FilterReason::VolumeAffinity]
+        );
+    }
+
+    #[test]
+    fn parses_node_count_of_each_reason() {
+        let message = "0/12 nodes are available: 1 node(s) didn't match pod anti-affinity rules, 1 node(s) had untolerated taint \
+             {node.kubernetes.io/unreachable: }, 2 node(s) had volume node affinity conflict, 8 Insufficient cpu. preemption: 0/12 nodes are available: 1 No";
+        let found: Vec<_> = reasons(message)
+            .into_iter()
+            .map(|(reason, count, _)| (reason, count))
+            .collect();
+        assert_eq!(
+            found,
+            [
+                (FilterReason::Other, 1),
+                (FilterReason::Unreachable, 1),
+                (FilterReason::VolumeAffinity, 2),
+                (FilterReason::Other, 8)
+            ]
+        );
+    }
+}

@@ -1,0 +1,23 @@
+//! The Kubernetes objects that are read, with only the fields that a diagnosis uses.
+
+mod constraints;
+mod event;
+mod meta;
+mod node;
+mod policy;
+mod resources;
+mod storage;
+mod table;
+mod workload;
+
+pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, UNREACHABLE};
+pub use event::{Event, REPEAT_INTERVAL};
+pub use meta::{Meta, Object};
+pub use node::Node;
+pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};
+pub(crate) use resources::ContainerType;
+pub use resources::{Container, PodResources, Requirements};
+pub use storage::{Attachment, Claim, Driver, NO_PROVISIONER, StorageClass, Volume, is_multi_node};
+pub use table::Table;
+pub(crate) use workload::REVISION_LABEL;
+pub use workload::{Pod, Workload, WorkloadKey};

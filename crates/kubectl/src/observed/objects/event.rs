@@ -1,0 +1,55 @@
+//! Kubernetes events.
+
+use crate::message::{Message, MessageKind};
+use crate::observed::values::{Kind, When};
+use crate::syntax::lines::Lines;
+
+/// An ongoing error is reported again within this many seconds: backoff and event throttling take
+/// up to five minutes each.
+pub const REPEAT_INTERVAL: u64 = 900;
+
+/// An event, or a standalone message.
+#[derive(Clone, Debug, Default)]
+pub struct Event {
+    /// The kind of the involved object.
+    pub kind: Kind,
+    /// The namespace of the involved object, or empty if it is unknown.
+    pub namespace: String,
+    /// The name of the involved object, or empty if it is unknown.
+    pub name: String,
+    /// The event's reason, such as `FailedMount`.
+    pub reason: String,
+    /// The parsed message.
+    pub message: Message,
+    /// When it was last seen.
+    pub last_seen: When,
+    /// When it was first seen.
+    pub first_seen: When,
+    /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does;
+    /// then `first_seen` is only a lower bound.
+    pub count: Option<u32>,
+    /// Whether it is from the `kubectl describe` output of its object.
+    pub described: bool,
+    /// The input lines that it came from.
+    pub lines: Lines,
+}
+
+impl Event {
+    /// Returns whether it is too old to be about an ongoing error.
+    pub fn is_outdated(&self) -> bool {
+        self.last_seen.min_age_secs > Some(REPEAT_INTERVAL)
+    }
+
+    /// Returns whether it reports a failure with an unrecognized message.
+    pub fn is_unrecognized_failure(&self) -> bool {
+        self.message.kind == MessageKind::Other && self.reason.contains("Failed")
+    }
+
+    /// Returns whether it is known to have last occurred before `other`.
+    pub fn is_older_than(&self, other: &Event) -> bool {
+        self.last_seen
+            .min_age_secs
+            .zip(other.last_seen.min_age_secs)
+            .is_some_and(|(ours, theirs)| ours > theirs)
+    }
+}

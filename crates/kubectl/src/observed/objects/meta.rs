@@ -1,0 +1,91 @@
+//! Object metadata, and the trait and macro that all observed objects share.
+
+use crate::observed::values::{Fact, Kind, When};
+
+/// The metadata that all objects have.
+#[derive(Clone, Debug, Default)]
+pub struct Meta {
+    /// The namespace. Empty if it is unknown or the object is cluster-scoped.
+    pub namespace: String,
+    /// The name. Empty if the input describes the object without naming it.
+    pub name: String,
+    /// The line on which the object first appears.
+    pub line: u32,
+    /// When the object was created.
+    pub creation_timestamp: When,
+    /// When its deletion was requested.
+    pub deleted: Option<Fact<When>>,
+    /// The finalizers.
+    pub finalizers: Option<Fact<Vec<String>>>,
+    /// Whether the input has its `kubectl describe` output, down to the events.
+    pub described: bool,
+    /// Whether the input has its YAML or JSON as stored by the API server.
+    pub has_manifest: bool,
+    /// The paths of its fields that the simulator does not model. A pod has them in its
+    /// constraints.
+    pub unmodeled: Vec<String>,
+}
+
+impl Meta {
+    /// Whether it may be in `namespace`. An unknown (empty) namespace matches any.
+    pub fn may_be_in(&self, namespace: &str) -> bool {
+        self.namespace.is_empty() || namespace.is_empty() || self.namespace == namespace
+    }
+
+    /// The namespace, or `default` if the input does not show one.
+    pub fn namespace_or_default(&self) -> &str {
+        if self.namespace.is_empty() {
+            "default"
+        } else {
+            &self.namespace
+        }
+    }
+
+    /// Returns its finalizers other than PVC and PV protection, which Kubernetes removes once the
+    /// object is unused.
+    pub fn foreign_finalizers(&self) -> Option<String> {
+        let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
+        let foreign: Vec<&str> = all
+            .filter(|finalizer| {
+                !matches!(
+                    *finalizer,
+                    "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"
+                )
+            })
+            .collect();
+        (!foreign.is_empty()).then(|| foreign.join(", "))
+    }
+}
+
+/// A named Kubernetes object.
+pub trait Object: Clone + Default {
+    /// The kind of the object.
+    const KIND: Kind;
+    /// Returns the metadata.
+    fn meta(&self) -> &Meta;
+    /// Returns the metadata for modification.
+    fn meta_mut(&mut self) -> &mut Meta;
+}
+
+macro_rules! objects {
+    ($($(#[$doc:meta])* $name:ident: $kind:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
+        $(#[$doc])*
+        #[derive(Clone, Debug, Default)]
+        pub struct $name {
+            /// The object's metadata.
+            pub meta: Meta,
+            $($(#[$field_doc])* pub $field: $type,)*
+        }
+        impl Object for $name {
+            const KIND: Kind = Kind::$kind;
+
+            fn meta(&self) -> &Meta {
+                &self.meta
+            }
+            fn meta_mut(&mut self) -> &mut Meta {
+                &mut self.meta
+            }
+        }
+    )*};
+}
+pub(super) use objects;

@@ -1,0 +1,105 @@
+//! The policies that restrict eviction and admission.
+
+use super::meta::{Meta, Object, objects};
+use super::resources::{PodResources, Requirements};
+use crate::observed::values::Kind;
+use tsunagu_model::cluster::{Requirement, ResourceList};
+
+objects! {
+    /// A PodDisruptionBudget.
+    DisruptionBudget: DisruptionBudget {
+        /// `spec.selector`; `None` selects no pod.
+        selector: Option<Vec<Requirement>>,
+        /// `status.desiredHealthy`; `None` if the controller could not compute it.
+        desired_healthy: Option<u32>,
+        /// Whether the status is missing or older than the spec.
+        status_outdated: bool,
+        /// `unhealthyPodEvictionPolicy: AlwaysAllow`
+        always_evicts_unhealthy: bool,
+    }
+    /// A ResourceQuota.
+    ResourceQuota: ResourceQuota {
+        /// `spec.scopes` and `spec.scopeSelector`
+        scopes: Vec<Requirement>,
+        /// `spec.hard`
+        hard: ResourceList,
+        /// `status.used`
+        used: ResourceList,
+    }
+    /// A LimitRange.
+    LimitRange: LimitRange {
+        /// `spec.limits`
+        limits: Vec<LimitRangeItem>,
+    }
+}
+
+/// How a Job reacts when a pod is deleted, which counts as a failure.
+///
+/// Source: Kubernetes v1.36, `pkg/controller/job/job_controller.go`.
+#[derive(Clone, Copy, Debug)]
+pub struct JobPolicy {
+    /// How many more pods can fail and still be replaced.
+    pub retries_left: u32,
+    /// `podReplacementPolicy: Failed`: the replacement waits until the old pod has terminated.
+    pub waits_for_termination: bool,
+    /// Whether the Job is deleted once it has failed, by `ttlSecondsAfterFinished` or by its
+    /// CronJob.
+    pub deleted_when_finished: bool,
+}
+
+/// One entry of a LimitRange's `spec.limits`.
+#[derive(Clone, Debug)]
+pub struct LimitRangeItem {
+    /// `Container`, `Pod` or `PersistentVolumeClaim`.
+    pub(crate) kind: String,
+    pub(crate) defaults: Requirements,
+    pub(crate) min: ResourceList,
+    pub(crate) max: ResourceList,
+}
+
+impl ResourceQuota {
+    /// Whether the quota controller has yet to compute the usage of some resource.
+    pub fn status_outdated(&self) -> bool {
+        self.hard
+            .iter()
+            .any(|(name, _)| !name.starts_with("count/") && self.used.get(name).is_none())
+    }
+}
+
+impl LimitRange {
+    fn items(&self, kind: &str) -> impl Iterator<Item = &LimitRangeItem> {
+        self.limits.iter().filter(move |item| item.kind == kind)
+    }
+
+    /// Fills in the requests and limits that a new pod's containers omit.
+    pub fn apply_defaults(&self, pod: &mut PodResources) {
+        for item in self.items("Container") {
+            pod.containers
+                .iter_mut()
+                .for_each(|container| container.resources.default_to(&item.defaults));
+        }
+    }
+
+    /// Whether a pod, with its defaults applied, is within `min` and `max`.
+    pub fn admits_pod(&self, pod: &PodResources) -> bool {
+        self.items("Container").all(|item| {
+            pod.containers
+                .iter()
+                .all(|container| item.admits(&container.resources))
+        }) && self.items("Pod").all(|item| item.admits(&pod.total()))
+    }
+
+    /// Whether it restricts the size of new PVCs.
+    pub fn restricts_claims(&self) -> bool {
+        self.items("PersistentVolumeClaim").next().is_some()
+    }
+}
+
+impl LimitRangeItem {
+    fn admits(&self, Requirements { requests, limits }: &Requirements) -> bool {
+        self.min.iter().all(|(name, min)| requests.amount(name) >= min)
+            && self.max.iter().all(|(name, max)| limits.get(name).is_some_and(|limit| limit <= max))
+            // A default limit below the request makes the pod invalid.
+            && self.defaults.limits.iter().all(|(name, _)| requests.amount(name) <= limits.amount(name))
+    }
+}

@@ -1,0 +1,138 @@
+//! The requests and limits of a pod's containers, and what they add up to.
+//!
+//! Source: Kubernetes v1.36, `component-helpers/resource/helpers.go`.
+
+use tsunagu_model::cluster::ResourceList;
+
+/// A `resources` field.
+#[derive(Clone, Debug, Default)]
+pub struct Requirements {
+    /// `requests`
+    pub requests: ResourceList,
+    /// `limits`
+    pub limits: ResourceList,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ContainerType {
+    Init,
+    Sidecar,
+    Regular,
+}
+
+/// A regular, init or sidecar container.
+#[derive(Clone, Debug)]
+pub struct Container {
+    /// The container name.
+    pub name: String,
+    pub(crate) kind: ContainerType,
+    /// Its requests and limits.
+    pub resources: Requirements,
+}
+
+/// Everything that contributes to the requests and limits of a pod.
+#[derive(Clone, Debug, Default)]
+pub struct PodResources {
+    /// The containers, in start order.
+    pub containers: Vec<Container>,
+    /// `spec.resources`, which overrides the sum of the containers.
+    pub(crate) pod_level: Requirements,
+    /// `spec.overhead`, which a RuntimeClass sets.
+    pub overhead: ResourceList,
+}
+
+impl Requirements {
+    /// Fills in the missing requests and limits from `defaults`.
+    pub fn default_to(&mut self, defaults: &Requirements) {
+        self.requests.default_to(&defaults.requests);
+        self.limits.default_to(&defaults.limits);
+    }
+
+    /// Returns only the requests and limits that `other` also sets.
+    pub fn restricted_to(&self, other: &Requirements) -> Requirements {
+        let shared = |ours: &ResourceList, theirs: &ResourceList| {
+            ours.iter()
+                .filter(|(name, _)| theirs.get(name).is_some())
+                .collect()
+        };
+        Requirements {
+            requests: shared(&self.requests, &other.requests),
+            limits: shared(&self.limits, &other.limits),
+        }
+    }
+
+    /// The CPU and memory amounts, by their names in a ResourceQuota.
+    fn compute(&self) -> [(&'static str, Option<u64>); 4] {
+        [
+            ("requests.cpu", self.requests.get("cpu")),
+            ("requests.memory", self.requests.get("memory")),
+            ("limits.cpu", self.limits.get("cpu")),
+            ("limits.memory", self.limits.get("memory")),
+        ]
+    }
+}
+
+impl PodResources {
+    /// The effective requests and limits of the whole pod.
+    pub(crate) fn total(&self) -> Requirements {
+        Requirements {
+            requests: self.sum(|resources| &resources.requests),
+            limits: self.sum(|resources| &resources.limits),
+        }
+    }
+
+    /// What the pod takes from a node's `allocatable`.
+    pub fn node_requests(&self) -> ResourceList {
+        let mut requests = self.sum(|resources| &resources.requests);
+        requests.set("pods", ResourceList::UNIT);
+        requests
+    }
+
+    /// Sums the selected amounts over the pod. An init container runs alongside only the sidecars
+    /// that started before it.
+    fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
+        let (mut running, mut peak) = (ResourceList::default(), ResourceList::default());
+        for container in &self.containers {
+            let mut combined = running.clone();
+            combined.add(select(&container.resources));
+            peak.raise_to(&combined);
+            if container.kind != ContainerType::Init {
+                running = combined;
+            }
+        }
+        let mut total = select(&self.pod_level).clone();
+        total.default_to(&peak);
+        // A pod-level limit stands in for a request only if no container has one.
+        total.default_to(&self.pod_level.limits);
+        total.add(&self.overhead);
+        total
+    }
+
+    /// The CPU and memory requests and limits that some container omits. Pod-level resources waive
+    /// them.
+    pub(super) fn unspecified(&self) -> Vec<&'static str> {
+        let waived = self
+            .pod_level
+            .compute()
+            .iter()
+            .any(|(_, amount)| amount.is_some());
+        let amounts = self
+            .containers
+            .iter()
+            .flat_map(|container| container.resources.compute());
+        amounts
+            .filter(|(_, amount)| amount.is_none() && !waived)
+            .map(|(name, _)| name)
+            .collect()
+    }
+
+    pub(super) fn is_best_effort(&self) -> bool {
+        let all = self
+            .containers
+            .iter()
+            .map(|container| &container.resources)
+            .chain([&self.pod_level]);
+        all.flat_map(Requirements::compute)
+            .all(|(_, amount)| amount.unwrap_or(0) == 0)
+    }
+}

@@ -1,0 +1,156 @@
+//! PVCs, PVs, StorageClasses, VolumeAttachments and CSIDrivers.
+
+use super::meta::{Meta, Object, objects};
+use crate::observed::values::{
+    AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Size, TextFact, Topology,
+    VolumeMode, VolumeStatus, text,
+};
+use crate::placeholder;
+use tsunagu_model::cluster::{Label, NodeSelectorTerm, Requirement};
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// The provisioner of a StorageClass whose PVs are statically provisioned.
+pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+objects! {
+    /// A PersistentVolumeClaim.
+    Claim: Pvc {
+        /// Pending, Bound, Lost or Terminating.
+        status: Option<Fact<ClaimStatus>>,
+        /// The name of its PV, or an empty string if it has none.
+        volume: TextFact,
+        /// Its current capacity.
+        capacity: Option<Fact<Size>>,
+        /// Its requested size.
+        request: Option<Fact<Size>>,
+        /// Its access modes, abbreviated as by kubectl: `RWO,RWX`.
+        modes: Option<Fact<AccessModeList>>,
+        /// The name of its StorageClass, or an empty string if it has none.
+        class: TextFact,
+        /// Filesystem or Block.
+        volume_mode: Option<Fact<Parsed<VolumeMode>>>,
+        /// Whether it explicitly sets `storageClassName: ""`, and so does not get the default
+        /// StorageClass.
+        classless: bool,
+        /// The pods that use it.
+        used_by: Option<Fact<Vec<String>>>,
+        /// The node that the scheduler selected for it.
+        selected_node: TextFact,
+        /// The provisioner that was asked to provision its volume.
+        provisioner: TextFact,
+        /// The type and message of each of its conditions.
+        conditions: Vec<Fact<String>>,
+        /// The label selector that its PV must match.
+        selector: Option<Fact<Vec<Requirement>>>,
+        /// The object with which it is garbage-collected, such as `pod/web-0`.
+        owner: Option<Fact<Owner>>,
+    }
+    /// A PersistentVolume.
+    Volume: Pv {
+        /// Available, Bound, Released, Failed or Terminating.
+        status: Option<Fact<VolumeStatus>>,
+        /// Its `claimRef`, as `namespace/name`.
+        claim: TextFact,
+        /// The name of its StorageClass, or an empty string if it has none.
+        class: TextFact,
+        /// Its capacity.
+        capacity: Option<Fact<Size>>,
+        /// Its access modes, abbreviated.
+        modes: Option<Fact<AccessModeList>>,
+        /// Retain or Delete.
+        reclaim: Option<Fact<Parsed<ReclaimPolicy>>>,
+        /// Filesystem or Block.
+        volume_mode: Option<Fact<Parsed<VolumeMode>>>,
+        /// Its node affinity, simplified to label keys and allowed values.
+        topology: Option<Topology>,
+        /// Its exact node affinity, if the input has its manifest.
+        affinity: Option<Vec<NodeSelectorTerm>>,
+        /// Its labels, which include the zone of older PVs.
+        labels: Vec<Label>,
+        /// Its CSI driver.
+        driver: TextFact,
+        /// Its CSI `volumeHandle`.
+        handle: TextFact,
+        /// Whether it was dynamically provisioned.
+        provisioned: Option<bool>,
+    }
+    /// A StorageClass.
+    StorageClass: StorageClass {
+        /// Its provisioner.
+        provisioner: TextFact,
+        /// Immediate or WaitForFirstConsumer.
+        binding: Option<Fact<Parsed<VolumeBindingMode>>>,
+        /// Whether it is the default StorageClass.
+        default: Option<bool>,
+        /// Its `allowVolumeExpansion`.
+        allow_expansion: Option<bool>,
+        /// The reclaim policy of the PVs that it provisions: Retain or Delete.
+        reclaim: Option<Fact<Parsed<ReclaimPolicy>>>,
+        /// Its `allowedTopologies`, as label keys and allowed values.
+        topology: Option<Topology>,
+    }
+    /// A VolumeAttachment.
+    Attachment: VolumeAttachment {
+        /// The name of the attacher.
+        driver: TextFact,
+        /// The name of the PV.
+        volume: TextFact,
+        /// The name of the node.
+        node: TextFact,
+        /// Whether the volume is attached to the node.
+        attached: Option<Fact<bool>>,
+        /// The message of `status.attachError`.
+        attach_error: TextFact,
+        /// The message of `status.detachError`.
+        detach_error: TextFact,
+    }
+    /// A CSIDriver.
+    Driver: CsiDriver {
+        /// Whether its volumes have to be attached.
+        attach_required: Option<bool>,
+    }
+}
+
+impl Claim {
+    /// Returns the name for use in messages, or a placeholder if it is unknown.
+    pub fn name(&self) -> &str {
+        placeholder::name_or(&self.meta.name, placeholder::CLAIM)
+    }
+
+    /// Whether a Job owns it, so that it is garbage-collected with that Job.
+    pub fn is_owned_by_job(&self) -> bool {
+        self.owner
+            .value()
+            .is_some_and(|owner| owner.kind == Kind::Job)
+    }
+}
+
+impl Volume {
+    /// The namespace and name in `spec.claimRef`. The namespace is empty if the input omits it.
+    pub fn claim_ref(&self) -> Option<(&str, &str)> {
+        text(&self.claim)?.split_once('/')
+    }
+}
+
+/// Whether the access modes were observed and allow several nodes.
+pub fn is_multi_node(modes: &Option<Fact<AccessModeList>>) -> bool {
+    modes.value().is_some_and(|modes| {
+        modes.contains(AccessMode::ReadWriteMany) || modes.contains(AccessMode::ReadOnlyMany)
+    })
+}
+
+impl StorageClass {
+    /// Returns whether the StorageClass is known to have no provisioner.
+    pub fn is_static(&self) -> bool {
+        text(&self.provisioner) == Some(NO_PROVISIONER)
+    }
+}
+
+impl Attachment {
+    /// Whether `status.attached` was observed to be true.
+    pub fn is_attached(&self) -> bool {
+        self.attached
+            .as_ref()
+            .is_some_and(|attached| attached.value)
+    }
+}

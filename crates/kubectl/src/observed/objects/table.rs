@@ -1,0 +1,146 @@
+//! A collection of observed objects of one kind.
+
+use super::meta::{Meta, Object};
+use std::collections::HashMap;
+
+/// The objects of one kind, indexed by name.
+#[derive(Clone, Debug)]
+pub struct Table<T> {
+    objects: Vec<T>,
+    by_name: HashMap<String, Vec<usize>>,
+}
+
+impl<T> Default for Table<T> {
+    fn default() -> Table<T> {
+        Table {
+            objects: Vec::new(),
+            by_name: HashMap::new(),
+        }
+    }
+}
+
+impl<T> std::ops::Index<usize> for Table<T> {
+    type Output = T;
+
+    fn index(&self, index: usize) -> &T {
+        &self.objects[index]
+    }
+}
+
+impl<T> std::ops::IndexMut<usize> for Table<T> {
+    fn index_mut(&mut self, index: usize) -> &mut T {
+        &mut self.objects[index]
+    }
+}
+
+impl<T: Object> Table<T> {
+    /// Iterates mutably, in input order. Names must not be changed.
+    pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
+        self.objects.iter_mut()
+    }
+
+    /// Returns the index of the first object with this name.
+    pub fn position(&self, name: &str) -> Option<u32> {
+        self.find("", name).map(|index| index as u32)
+    }
+
+    /// Iterates over the objects in input order.
+    pub fn iter(&self) -> std::slice::Iter<'_, T> {
+        self.objects.iter()
+    }
+
+    /// The objects whose namespace is exactly `namespace`.
+    pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &T> {
+        self.objects
+            .iter()
+            .filter(move |object| object.meta().namespace == namespace)
+    }
+
+    /// Returns whether the table is empty.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.objects.is_empty()
+    }
+
+    /// Returns the object with this name. An unknown namespace matches any namespace.
+    pub fn get(&self, namespace: &str, name: &str) -> Option<&T> {
+        self.find(namespace, name).map(|index| &self.objects[index])
+    }
+
+    /// Returns the object with this name for modification.
+    pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
+        self.find(namespace, name)
+            .map(|index| &mut self.objects[index])
+    }
+
+    fn find(&self, namespace: &str, name: &str) -> Option<usize> {
+        let named = self.by_name.get(name)?;
+        let fits = |index: &&usize| self.objects[**index].meta().may_be_in(namespace);
+        let same = |index: &&usize| self.objects[**index].meta().namespace == namespace;
+        named
+            .iter()
+            .find(same)
+            .or_else(|| named.iter().find(fits))
+            .copied()
+    }
+
+    /// Adds an object, or replaces the one with the same name. Returns its index.
+    pub fn insert(&mut self, object: T) -> u32 {
+        let index = self.find_or_insert(&object.meta().namespace, &object.meta().name, 0);
+        self.objects[index] = object;
+        index as u32
+    }
+
+    /// Removes the objects for which `keep` returns `false`. Positions may change.
+    pub fn retain(&mut self, keep: impl Fn(&Meta) -> bool) {
+        if !self.objects.iter().all(|object| keep(object.meta())) {
+            std::mem::take(self)
+                .objects
+                .into_iter()
+                .filter(|object| keep(object.meta()))
+                .for_each(|object| _ = self.insert(object));
+        }
+    }
+
+    pub(crate) fn into_last(mut self) -> Option<T> {
+        self.objects.pop()
+    }
+
+    fn find_or_insert(&mut self, namespace: &str, name: &str, line: u32) -> usize {
+        self.find(namespace, name).unwrap_or_else(|| {
+            let mut new = T::default();
+            *new.meta_mut() = Meta {
+                namespace: namespace.into(),
+                name: name.into(),
+                line,
+                ..Meta::default()
+            };
+            self.objects.push(new);
+            self.by_name
+                .entry(name.into())
+                .or_default()
+                .push(self.objects.len() - 1);
+            self.objects.len() - 1
+        })
+    }
+
+    /// Returns the object with this name, inserting it if necessary.
+    pub fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
+        let index = self.find_or_insert(namespace, name, line);
+        let object = &mut self.objects[index];
+        if object.meta().namespace.is_empty() {
+            object.meta_mut().namespace = namespace.into();
+        }
+        object
+    }
+
+    pub(crate) fn resolve_ages(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
+        for object in &mut self.objects {
+            let meta = object.meta_mut();
+            meta.creation_timestamp.resolve_age(now, uncertainty);
+            if let Some(deleted) = &mut meta.deleted {
+                deleted.value.resolve_age(now, uncertainty);
+            }
+        }
+    }
+}

@@ -1,0 +1,308 @@
+//! The pass that runs after parsing: converts timestamps to ages, drops stale events, and fills in
+//! what only events or related objects reveal.
+//!
+//! Events outlive their objects, and a StatefulSet reuses the names of its pods and PVCs.
+
+use super::objects::{Event, Meta, Pod, REPEAT_INTERVAL};
+use super::state::ObservedState;
+use super::values::{
+    ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, non_empty,
+};
+use crate::message::MessageKind;
+use std::collections::{HashMap, HashSet};
+
+impl ObservedState {
+    /// Derives the current time from objects for which the input has both an age and a creation
+    /// timestamp.
+    fn infer_now_from_ages(&self) -> Option<i64> {
+        let pods = self.pods.iter().map(|pod| pod.meta.creation_timestamp);
+        let created = pods.chain(
+            self.claims
+                .iter()
+                .map(|claim| claim.meta.creation_timestamp),
+        );
+        created
+            .filter_map(|when| {
+                when.at?
+                    .checked_add(u32::try_from(when.min_age_secs?).ok()?.into())
+            })
+            .min()
+    }
+
+    /// Converts timestamps to ages and adds the facts that only events show, once all input is
+    /// parsed. `uncertainty` is how many seconds later than `now` the input may have been captured.
+    pub(crate) fn finalize(&mut self, uncertainty: u64) {
+        self.record_heartbeat(self.infer_now_from_ages());
+        let (now, uncertainty) = (self.now, self.has_clock.then_some(uncertainty));
+        self.pods.resolve_ages(now, uncertainty);
+        self.pods
+            .iter_mut()
+            .filter_map(|pod| pod.finished_at.as_mut())
+            .for_each(|ended| ended.resolve_age(now, uncertainty));
+        self.claims.resolve_ages(now, uncertainty);
+        self.volumes.resolve_ages(now, uncertainty);
+        self.nodes.resolve_ages(now, uncertainty);
+        self.nodes
+            .iter_mut()
+            .for_each(|node| node.last_transition.resolve_age(now, uncertainty));
+        self.classes.resolve_ages(now, uncertainty);
+        self.attachments.resolve_ages(now, uncertainty);
+        for event in &mut self.events {
+            event.last_seen.resolve_age(now, uncertainty);
+            event.first_seen.resolve_age(now, uncertainty);
+        }
+        self.etcd.mark_learners();
+        self.assign_unnamed_events();
+        self.infer_objects_from_events();
+        remove_stale_events(self);
+        for index in 0..self.events.len() {
+            self.infer_from_event(index);
+        }
+        self.infer_claims_from_volumes();
+        self.infer_volumes_from_attachments();
+    }
+
+    /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
+    fn infer_volumes_from_attachments(&mut self) {
+        for attachment in self
+            .attachments
+            .iter()
+            .filter(|attachment| attachment.detach_error.is_some())
+        {
+            if let Some(name) =
+                non_empty(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name))
+            {
+                self.volumes.entry("", name, attachment.meta.line);
+            }
+        }
+    }
+
+    /// Infers a PVC from its bound PV, if a pod mounts the PVC and it is not in the input.
+    fn infer_claims_from_volumes(&mut self) {
+        let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
+        for volume in self
+            .volumes
+            .iter()
+            .filter(|volume| volume.status.is(VolumeStatus::Bound))
+        {
+            let Some((namespace, name)) = volume.claim_ref() else {
+                continue;
+            };
+            if !self.listed.contains(&Kind::Pvc)
+                && mounted.contains(name)
+                && self.claims.get(namespace, name).is_none()
+            {
+                let claim = self.claims.entry(namespace, name, volume.meta.line);
+                claim.status = volume
+                    .status
+                    .as_ref()
+                    .map(|status| Fact::new(ClaimStatus::Bound, status.line));
+                claim.modes.clone_from(&volume.modes);
+                claim.volume = fact(&volume.meta.name, volume.meta.line);
+            }
+        }
+    }
+
+    /// Assigns each event that names no object to the pending object of its kind, if there is
+    /// exactly one.
+    fn assign_unnamed_events(&mut self) {
+        let only = |waiting: Vec<&Meta>| match waiting.as_slice() {
+            [meta] => Some((meta.namespace.clone(), meta.name.clone())),
+            _ => None,
+        };
+        let is_pending = |pod: &&Pod| {
+            pod.status
+                .value()
+                .is_some_and(|status| status.is_starting() || status.is_initializing())
+        };
+        let pod = only(
+            self.pods
+                .iter()
+                .filter(is_pending)
+                .map(|pod| &pod.meta)
+                .collect(),
+        );
+        let unscheduled =
+            |pod: &&Pod| pod.status.is(PodStatus::Pending) && pod.node_name().is_none();
+        let unscheduled = only(
+            self.pods
+                .iter()
+                .filter(unscheduled)
+                .map(|pod| &pod.meta)
+                .collect(),
+        );
+        let claim = only(
+            self.claims
+                .iter()
+                .filter(|claim| claim.status.is(ClaimStatus::Pending))
+                .map(|claim| &claim.meta)
+                .collect(),
+        );
+        for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
+            let meta = match event.kind {
+                Kind::Pod if pod.is_none() && event.message.kind == MessageKind::Unschedulable => {
+                    &unscheduled
+                }
+                Kind::Pod => &pod,
+                Kind::Pvc => &claim,
+                _ => continue,
+            };
+            if let Some((namespace, name)) = meta {
+                (event.namespace, event.name) = (namespace.clone(), name.clone());
+            }
+        }
+    }
+
+    /// Adds the pods and PVCs that only an event names.
+    fn infer_objects_from_events(&mut self) {
+        for event in &self.events {
+            match event.kind {
+                _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
+                Kind::Pod => {
+                    _ = self
+                        .pods
+                        .entry(&event.namespace, &event.name, event.lines.0)
+                }
+                Kind::Pvc => {
+                    _ = self
+                        .claims
+                        .entry(&event.namespace, &event.name, event.lines.0)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Infers the node or the owner of a pod from an event.
+    fn infer_from_event(&mut self, index: usize) {
+        let event = &self.events[index];
+        let line = event.lines.0;
+        match event.message.kind {
+            MessageKind::Scheduled => {
+                let (Some(pod), Some(node)) = (
+                    self.pods.get_mut(&event.namespace, &event.name),
+                    event.message.get("node"),
+                ) else {
+                    return;
+                };
+                if pod.meta.namespace.is_empty() {
+                    let named_pod = event.message.get("pod").and_then(|pod| pod.split_once('/'));
+                    pod.meta.namespace = named_pod
+                        .map_or(event.namespace.as_str(), |(namespace, _)| namespace)
+                        .into();
+                }
+                let node = node.split(' ').next().unwrap_or(node);
+                let is_truncated = self.nodes.get("", node).is_none()
+                    && self
+                        .nodes
+                        .iter()
+                        .any(|other| other.meta.name.starts_with(node));
+                if pod.node.is_none() && !is_truncated {
+                    pod.node = fact(node, line);
+                }
+            }
+            MessageKind::PodCreated => {
+                let name = event.message.get("pod").unwrap_or_default();
+                let Some(pod) = self.pods.get_mut(&event.namespace, name) else {
+                    return;
+                };
+                if pod.owner.is_none() {
+                    pod.owner = Some(Fact::new(Some(Owner::new(event.kind, &event.name)), line));
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// What the events of one object show about its lifetime, in seconds ago.
+#[derive(Default)]
+struct Lifetime {
+    /// When it was last known to be unscheduled (a pod) or unbound (a PVC).
+    pending: Option<u64>,
+    /// The oldest event in its `kubectl describe` output, which selects events by UID.
+    oldest_described: u64,
+}
+
+/// Removes the events of earlier objects with the same name, and those that later events supersede.
+fn remove_stale_events(observed: &mut ObservedState) {
+    let subject = |event: &Event| match event.kind {
+        Kind::Pod => observed
+            .pods
+            .get(&event.namespace, &event.name)
+            .map(|pod| &pod.meta),
+        Kind::Pvc => observed
+            .claims
+            .get(&event.namespace, &event.name)
+            .map(|claim| &claim.meta),
+        Kind::Pv => observed
+            .volumes
+            .get("", &event.name)
+            .map(|volume| &volume.meta),
+        _ => None,
+    };
+    let subjects: Vec<_> = observed.events.iter().map(subject).collect();
+    let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();
+    for (event, meta) in observed.events.iter().zip(&subjects) {
+        // Events that name no object may belong to different objects.
+        let Some(meta) = meta.filter(|meta| !meta.name.is_empty()) else {
+            continue;
+        };
+        let lifetime = lifetimes
+            .entry((event.kind, &meta.namespace, &meta.name))
+            .or_default();
+        lifetime.pending = lifetime.pending.into_iter().chain(pending_at(event)).min();
+        if event.described {
+            lifetime.oldest_described = lifetime
+                .oldest_described
+                .max(event.first_seen.min_age_secs.unwrap_or(u64::MAX));
+        }
+    }
+    let stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
+        let Some(meta) = meta else { return false };
+        let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
+        let described = lifetime
+            .filter(|_| meta.described && !event.described)
+            .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL));
+        let superseded = lifetime.and_then(|lifetime| superseded_before(event, lifetime.pending?));
+        // kubectl rounds ages down.
+        [meta.creation_timestamp.max_age(), described, superseded]
+            .into_iter()
+            .flatten()
+            .any(|limit| event.last_seen.min_age_secs > Some(limit.saturating_add(limit / 8 + 5)))
+    });
+    let mut stale = stale.collect::<Vec<_>>().into_iter();
+    observed.events.retain(|_| stale.next() == Some(false));
+}
+
+/// Returns the age at which an event shows its object to have been unscheduled or unbound.
+fn pending_at(event: &Event) -> Option<u64> {
+    use MessageKind::*;
+    match (event.kind, event.message.kind) {
+        (Kind::Pod, kind)
+            if matches!(kind, Scheduled | Unschedulable) || event.reason == "FailedScheduling" =>
+        {
+            event.last_seen.min_age_secs
+        }
+        (
+            Kind::Pvc,
+            WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing
+            | ExternalProvisioning | Provisioning | VolumeTaken | VolumeMismatch,
+        ) => event.first_seen.min_age_secs,
+        _ => None,
+    }
+}
+
+/// Returns the age beyond which an event cannot apply to an object that was still pending `pending`
+/// seconds ago.
+fn superseded_before(event: &Event, pending: u64) -> Option<u64> {
+    use MessageKind::*;
+    match (event.kind, event.message.kind) {
+        (Kind::Pod, Unschedulable | BindingFailed | ScaleUp | Other) => None,
+        (Kind::Pod, _) | (Kind::Pvc, Provisioned) => Some(pending),
+        (Kind::Pvc, ProvisioningFailed | ClassMissing) => {
+            Some(pending.saturating_add(REPEAT_INTERVAL))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,251 @@
+//! The observed state of a whole cluster.
+
+use super::objects::{
+    Attachment, Claim, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
+    ResourceQuota, StorageClass, Table, Volume, Workload,
+};
+use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus, When};
+use crate::etcdctl::Etcd;
+use crate::syntax::lines::Lines;
+use std::collections::{HashMap, HashSet};
+use tsunagu_model::volume::ReclaimPolicy;
+
+/// Everything that was parsed from the input.
+#[derive(Clone, Debug, Default)]
+pub struct ObservedState {
+    /// Pods.
+    pub pods: Table<Pod>,
+    /// PersistentVolumeClaims.
+    pub claims: Table<Claim>,
+    /// PersistentVolumes.
+    pub volumes: Table<Volume>,
+    /// Nodes.
+    pub nodes: Table<Node>,
+    /// StorageClasses.
+    pub classes: Table<StorageClass>,
+    /// VolumeAttachments.
+    pub attachments: Table<Attachment>,
+    /// CSIDrivers.
+    pub drivers: Table<Driver>,
+    /// Deployments.
+    pub deployments: Table<Workload>,
+    /// StatefulSets.
+    pub stateful_sets: Table<Workload>,
+    /// Table rows of Deployments and StatefulSets, which show only replica counts.
+    pub workload_rows: Vec<(Kind, Workload)>,
+    /// The first file system error in container logs, by pod name (empty if the input does not name
+    /// the pod).
+    pub io_errors: HashMap<String, Fact<&'static str>>,
+    /// The commands whose output is in the input.
+    pub commands: Vec<String>,
+    /// ReplicaSets.
+    pub replica_sets: Table<Workload>,
+    /// DaemonSets.
+    pub daemon_sets: Table<Workload>,
+    /// Jobs.
+    pub jobs: Table<Workload>,
+    /// PodDisruptionBudgets.
+    pub budgets: Table<DisruptionBudget>,
+    /// ResourceQuotas.
+    pub quotas: Table<ResourceQuota>,
+    /// LimitRanges.
+    pub limit_ranges: Table<LimitRange>,
+    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was
+    /// not read. Otherwise it may simply have no objects.
+    pub request_known: bool,
+    /// The kinds that kubectl was not allowed to list.
+    pub forbidden: Vec<Kind>,
+    /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
+    pub has_incomplete_document: bool,
+    /// Whether such a document is a List, so that whole objects may be missing.
+    pub has_incomplete_list: bool,
+    /// When the last pod that used a PV left a node, keyed by PV and node name. No object records
+    /// this, so it is known only from a watch.
+    pub released: HashMap<(String, String), When>,
+    /// The events, in input order.
+    pub events: Vec<Event>,
+    /// The kinds for which the input has a complete list. An object that is not in such a list does
+    /// not exist.
+    pub listed: Vec<Kind>,
+    /// The `--context` of the input. Suggested commands repeat it, so that they target the same
+    /// cluster.
+    pub context: Option<String>,
+    /// The `--kubeconfig` of the input, for the same reason.
+    pub kubeconfig: Option<String>,
+    /// The single namespace that the input covers, if that is known.
+    pub scope: Option<String>,
+    /// The kind and last name of a table at the very end of the input, which may be truncated.
+    pub last_row: Option<(Kind, String)>,
+    /// The objects whose events are known to be complete, because other output follows them.
+    pub complete_events: HashSet<(Kind, String)>,
+    /// Whether the input visibly ends in the middle of a line.
+    pub truncated: bool,
+    /// Whether the events of all objects are known to be complete.
+    pub all_events_complete: bool,
+    /// The objects that `kubectl` reported as not found.
+    pub missing: Vec<(Kind, String)>,
+    /// The observed state of etcd.
+    pub etcd: Etcd,
+    /// The lines that could not be parsed.
+    pub unparsed_lines: Vec<Lines>,
+    /// The latest timestamp in the input, in Unix seconds.
+    pub now: Option<i64>,
+    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does
+    /// not.
+    pub has_clock: bool,
+}
+
+impl ObservedState {
+    /// Returns whether nothing was parsed.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.pods.is_empty()
+            && self.claims.is_empty()
+            && self.volumes.is_empty()
+            && self.nodes.is_empty()
+            && self.attachments.is_empty()
+            && self.events.is_empty()
+            && self.etcd.is_empty()
+    }
+
+    /// Returns whether the input has all events of an object. If the input may be truncated, the
+    /// absence of an event proves nothing.
+    pub fn has_all_events(&self, kind: Kind, name: &str) -> bool {
+        self.all_events_complete || self.complete_events.contains(&(kind, name.to_owned()))
+    }
+
+    /// Returns the newest PV whose `claimRef` still names a PVC that is missing or Pending. It is
+    /// Available if the UID has been cleared, as after an interrupted rebinding.
+    pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
+        // A PVC without a status is only named by events, which outlive it.
+        if self
+            .claims
+            .get(namespace, claim)
+            .and_then(|claim| claim.status.value())
+            .is_some_and(|status| *status != ClaimStatus::Pending)
+        {
+            return None;
+        }
+        let retained = self.volumes.iter().filter(|volume| {
+            matches!(
+                volume.status.value(),
+                Some(VolumeStatus::Released | VolumeStatus::Available)
+            ) && volume.claim_ref() == Some((namespace, claim))
+        });
+        retained.min_by_key(|volume| {
+            (
+                !volume.reclaim.is(ReclaimPolicy::Retain),
+                volume.meta.creation_timestamp.min_age_secs,
+            )
+        })
+    }
+
+    /// The first StorageClass that is annotated as the default.
+    pub fn default_class(&self) -> Option<&StorageClass> {
+        self.classes
+            .iter()
+            .find(|class| class.default == Some(true))
+    }
+
+    /// Returns the workloads of a kind in [`Kind::WORKLOADS`], or the Deployments for any other
+    /// kind.
+    pub fn workloads(&self, kind: Kind) -> &Table<Workload> {
+        match kind {
+            Kind::StatefulSet => &self.stateful_sets,
+            Kind::ReplicaSet => &self.replica_sets,
+            Kind::DaemonSet => &self.daemon_sets,
+            Kind::Job => &self.jobs,
+            _ => &self.deployments,
+        }
+    }
+
+    /// The mutable form of [`Self::workloads`].
+    pub fn workloads_mut(&mut self, kind: Kind) -> &mut Table<Workload> {
+        match kind {
+            Kind::StatefulSet => &mut self.stateful_sets,
+            Kind::ReplicaSet => &mut self.replica_sets,
+            Kind::DaemonSet => &mut self.daemon_sets,
+            Kind::Job => &mut self.jobs,
+            _ => &mut self.deployments,
+        }
+    }
+
+    /// Returns whether the input has a complete list of this kind.
+    pub fn lists(&self, kind: Kind) -> bool {
+        self.listed.contains(&kind)
+    }
+
+    /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
+    pub fn would_list(&self, kind: Kind, name: &str) -> bool {
+        let beyond = self
+            .last_row
+            .as_ref()
+            .is_some_and(|(other_kind, last)| *other_kind == kind && name >= last.as_str());
+        self.lists(kind) && !beyond
+            || self
+                .missing
+                .iter()
+                .any(|(other_kind, other)| *other_kind == kind && other == name)
+    }
+
+    /// Returns whether a PVC is known not to exist. A list covers only one namespace.
+    pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
+        let namespace_listed = || {
+            self.scope.as_deref() == Some(namespace)
+                || self
+                    .claims
+                    .iter()
+                    .any(|claim| claim.meta.namespace == namespace)
+        };
+        self.claims.get(namespace, name).is_none()
+            && self.would_list(Kind::Pvc, name)
+            && !namespace.is_empty()
+            && namespace_listed()
+    }
+
+    /// Removes the objects that a later output shows to be gone.
+    pub(crate) fn forget(&mut self, kind: Kind, gone: impl Fn(&Meta) -> bool) {
+        let keep = |meta: &Meta| !gone(meta);
+        match kind {
+            Kind::Pod => self.pods.retain(keep),
+            Kind::Pvc => self.claims.retain(keep),
+            Kind::Pv => self.volumes.retain(keep),
+            Kind::Node => self.nodes.retain(keep),
+            Kind::VolumeAttachment => self.attachments.retain(keep),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn record_timestamp(&mut self, at: Option<i64>) {
+        self.now = self.now.max(at);
+    }
+
+    /// Records a timestamp that a running cluster keeps renewing.
+    pub(crate) fn record_heartbeat(&mut self, at: Option<i64>) {
+        self.record_timestamp(at);
+        self.has_clock |= at.is_some();
+    }
+
+    /// Returns the manifest of a workload, if the input has it.
+    pub fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
+        let table = Kind::WORKLOADS
+            .contains(&kind)
+            .then(|| self.workloads(kind))?;
+        table
+            .get(namespace, name)
+            .filter(|workload| workload.template.constraints.from_manifest)
+    }
+
+    /// Returns the manifest of a pod's direct controller, if the input has it.
+    pub fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
+        let (kind, name) = pod.controller()?;
+        self.manifest(kind, &pod.meta.namespace, name)
+    }
+
+    /// Returns the policy of a pod's Job, if deleting the pod would fail that Job.
+    pub fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
+        self.controller_of(pod)?
+            .job
+            .filter(|job| job.retries_left == 0)
+    }
+}

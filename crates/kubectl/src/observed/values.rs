@@ -1,0 +1,21 @@
+//! The typed values of object fields.
+//!
+//! Parsing never fails. Text that is not recognized is kept, so that it can be shown to the user,
+//! and it compares unequal to every known value.
+
+mod fact;
+mod kind;
+mod owner;
+mod parsed;
+mod status;
+mod storage;
+mod taint;
+
+pub use fact::{Fact, Observation, TextFact, Topology, When, fact, lines, non_empty, text};
+pub(crate) use fact::{TIMESTAMP_UNCERTAINTY_SECS, parsed};
+pub use kind::Kind;
+pub use owner::Owner;
+pub use parsed::Parsed;
+pub use status::{ClaimStatus, NodeStatus, PodStatus, Readiness, VolumeStatus};
+pub use storage::{AccessModeList, Size, VolumeMode};
+pub use taint::{NodeTaint, ObservedEffect};

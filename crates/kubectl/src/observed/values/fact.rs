@@ -1,0 +1,143 @@
+//! Observed values with the input line that they came from, and observed points in time.
+
+use crate::syntax::lines::Lines;
+use std::fmt::Display;
+
+/// An observed value and the input line that it came from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fact<T> {
+    /// The value.
+    pub value: T,
+    /// The line number, starting at 1.
+    pub line: u32,
+}
+
+impl<T> Fact<T> {
+    /// Creates a fact from input line `line`. Line 0 marks an assumed value.
+    pub const fn new(value: T, line: u32) -> Self {
+        Self { value, line }
+    }
+}
+
+/// Accessors for a field that may not have been observed.
+pub trait Observation<T> {
+    /// The value, if it was observed.
+    fn value(&self) -> Option<&T>;
+
+    /// Whether the field was observed and equals `expected`.
+    fn is<U>(&self, expected: U) -> bool
+    where
+        T: PartialEq<U>,
+    {
+        self.value().is_some_and(|value| *value == expected)
+    }
+
+    /// The value as kubectl prints it, if it was observed.
+    fn display(&self) -> Option<String>
+    where
+        T: Display,
+    {
+        self.value().map(T::to_string)
+    }
+}
+
+impl<T> Observation<T> for Option<Fact<T>> {
+    fn value(&self) -> Option<&T> {
+        self.as_ref().map(|fact| &fact.value)
+    }
+}
+
+/// Converts observed text to the type of its field.
+pub(crate) fn parsed<T: for<'t> From<&'t str>>(text: TextFact) -> Option<Fact<T>> {
+    text.map(|text| Fact::new(text.value.as_str().into(), text.line))
+}
+
+/// A string fact that may be unknown.
+pub type TextFact = Option<Fact<String>>;
+
+/// Topology requirements: node label keys and the allowed values for each.
+pub type Topology = Fact<Vec<(String, Vec<String>)>>;
+
+/// Returns the string, if it is known.
+#[must_use]
+pub fn text(value: &TextFact) -> Option<&str> {
+    value.as_ref().map(|fact| fact.value.as_str())
+}
+
+/// Returns the string, if it is known and not empty.
+pub fn non_empty(value: &TextFact) -> Option<&str> {
+    text(value).filter(|text| !text.is_empty())
+}
+
+/// Returns the line of a fact as a range, or `(0, 0)` if the fact is unknown.
+pub fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
+    fact.as_ref().map_or((0, 0), |fact| (fact.line, fact.line))
+}
+
+/// Creates a string fact.
+pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
+    Some(Fact {
+        value: value.into(),
+        line,
+    })
+}
+
+/// The uncertainty of ages that are derived from timestamps, in seconds. The input does not say
+/// when it was captured, but a cluster writes some timestamp at least this often, so the latest one
+/// is at most about this old.
+pub(crate) const TIMESTAMP_UNCERTAINTY_SECS: u64 = 40;
+
+/// The time of an occurrence, in seconds before the input was captured.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct When {
+    /// The minimum age in seconds.
+    pub min_age_secs: Option<u64>,
+    /// How many seconds older it may be, or `None` if the input gives no upper bound.
+    uncertainty: Option<u64>,
+    /// The time in Unix seconds, if the input has a timestamp instead of an age.
+    pub at: Option<i64>,
+}
+
+impl When {
+    pub(crate) fn min_age_secs(seconds: Option<u64>) -> When {
+        When {
+            min_age_secs: seconds,
+            uncertainty: Some(0),
+            at: None,
+        }
+    }
+
+    /// Creates a time from a Unix timestamp in seconds. The age is computed once the whole input
+    /// has been read.
+    pub fn at(seconds: Option<i64>) -> When {
+        When {
+            at: seconds,
+            ..When::default()
+        }
+    }
+
+    /// Returns the maximum age in seconds.
+    pub fn max_age(self) -> Option<u64> {
+        Some(self.min_age_secs?.saturating_add(self.uncertainty?))
+    }
+
+    /// Merges a later observation. An age from a table and a timestamp from a manifest complement
+    /// each other.
+    pub fn update(&mut self, later: When) {
+        *self = When {
+            at: later.at.or(self.at),
+            ..if later.min_age_secs.is_some() {
+                later
+            } else {
+                *self
+            }
+        };
+    }
+
+    pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
+        if let (None, Some(at), Some(now)) = (self.min_age_secs, self.at, now) {
+            (self.min_age_secs, self.uncertainty) =
+                (Some(u64::try_from(now - at).unwrap_or(0)), uncertainty);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! Resource kinds and the names that kubectl accepts for them.
+
+use crate::placeholder;
+
+/// The kinds of objects that the parser recognizes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Kind {
+    /// A pod.
+    Pod,
+    /// A PersistentVolumeClaim.
+    Pvc,
+    /// A PersistentVolume.
+    Pv,
+    /// A node.
+    Node,
+    /// A StorageClass.
+    StorageClass,
+    /// A VolumeAttachment.
+    VolumeAttachment,
+    /// A CSINode.
+    CsiNode,
+    /// A CSIDriver.
+    CsiDriver,
+    /// An event.
+    Event,
+    /// A Deployment.
+    Deployment,
+    /// A ReplicaSet.
+    ReplicaSet,
+    /// A StatefulSet.
+    StatefulSet,
+    /// A DaemonSet.
+    DaemonSet,
+    /// A Job.
+    Job,
+    /// A PodDisruptionBudget.
+    DisruptionBudget,
+    /// A ResourceQuota.
+    ResourceQuota,
+    /// A LimitRange.
+    LimitRange,
+    /// Any other kind, or an unknown one.
+    #[default]
+    Other,
+}
+
+impl Kind {
+    /// The kinds that are read as a [`Workload`](crate::observed::Workload).
+    pub const WORKLOADS: [Kind; 5] = [
+        Kind::Deployment,
+        Kind::StatefulSet,
+        Kind::ReplicaSet,
+        Kind::DaemonSet,
+        Kind::Job,
+    ];
+
+    /// Parses any name that kubectl accepts for a kind.
+    #[must_use]
+    pub fn from_name(name: &str) -> Kind {
+        let name = name.split('.').next().unwrap_or_default();
+        match name.to_ascii_lowercase().as_str() {
+            "pod" | "pods" | "po" => Kind::Pod,
+            "persistentvolumeclaim" | "persistentvolumeclaims" | "pvc" => Kind::Pvc,
+            "persistentvolume" | "persistentvolumes" | "pv" => Kind::Pv,
+            "node" | "nodes" | "no" => Kind::Node,
+            "storageclass" | "storageclasses" | "sc" => Kind::StorageClass,
+            "volumeattachment" | "volumeattachments" => Kind::VolumeAttachment,
+            "csinode" | "csinodes" => Kind::CsiNode,
+            "csidriver" | "csidrivers" => Kind::CsiDriver,
+            "event" | "events" | "ev" => Kind::Event,
+            "deployment" | "deployments" | "deploy" => Kind::Deployment,
+            "replicaset" | "replicasets" | "rs" => Kind::ReplicaSet,
+            "statefulset" | "statefulsets" | "sts" => Kind::StatefulSet,
+            "daemonset" | "daemonsets" | "ds" => Kind::DaemonSet,
+            "job" | "jobs" => Kind::Job,
+            "poddisruptionbudget" | "poddisruptionbudgets" | "pdb" => Kind::DisruptionBudget,
+            "resourcequota" | "resourcequotas" | "quota" => Kind::ResourceQuota,
+            "limitrange" | "limitranges" | "limits" => Kind::LimitRange,
+            _ => Kind::Other,
+        }
+    }
+
+    /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
+    pub fn object(self, name: &str) -> String {
+        format!(
+            "{}/{}",
+            self.short_name(),
+            placeholder::name_or(placeholder::observed_name(name), "?")
+        )
+    }
+
+    /// Returns the name of the kind for use in kubectl commands.
+    #[must_use]
+    pub const fn short_name(self) -> &'static str {
+        match self {
+            Kind::Pod => "pod",
+            Kind::Pvc => "pvc",
+            Kind::Pv => "pv",
+            Kind::Node => "node",
+            Kind::StorageClass => "storageclass",
+            Kind::VolumeAttachment => "volumeattachment",
+            Kind::CsiNode => "csinode",
+            Kind::CsiDriver => "csidriver",
+            Kind::Event => "event",
+            Kind::Deployment => "deployment",
+            Kind::ReplicaSet => "replicaset",
+            Kind::StatefulSet => "statefulset",
+            Kind::DaemonSet => "daemonset",
+            Kind::Job => "job",
+            Kind::DisruptionBudget => "pdb",
+            Kind::ResourceQuota => "resourcequota",
+            Kind::LimitRange => "limitrange",
+            Kind::Other => "object",
+        }
+    }
+}

@@ -1,0 +1,13 @@
+//! Parsers that turn kubectl output and API objects into the [observed state](crate::observed).
+
+mod command;
+mod describe;
+mod event;
+mod manifest;
+mod reader;
+mod resource;
+mod table;
+
+pub use command::KubectlArgs;
+pub use reader::read;
+pub use resource::Resource;

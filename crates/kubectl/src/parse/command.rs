@@ -1,0 +1,113 @@
+//! Parses the command lines in the input, which determine how their output is interpreted.
+
+use crate::observed::Kind;
+
+/// The parsed arguments of a kubectl command.
+#[derive(Debug, Default, PartialEq)]
+pub struct KubectlArgs<'t> {
+    /// The verb, such as `get`, `describe` or `logs`.
+    pub verb: &'t str,
+    /// The first object that it names, or empty.
+    pub name: &'t str,
+    /// The value of `-o`.
+    pub output: &'t str,
+    /// `-A`
+    pub all_namespaces: bool,
+    /// `-w`
+    pub watch: bool,
+    /// The value of `-n`, or empty.
+    pub namespace: &'t str,
+    /// The value of `--context`, or empty.
+    pub context: &'t str,
+    /// The requested kinds that are recognized.
+    pub kinds: Vec<Kind>,
+    /// Whether it selects only some objects: by name, by selector, or through a pipe.
+    pub filtered: bool,
+}
+
+impl KubectlArgs<'_> {
+    /// Parses a kubectl command line. Only `get`, `describe` and `logs` set `verb`.
+    pub fn parse(command: &str) -> KubectlArgs<'_> {
+        let mut args = KubectlArgs::default();
+        let first_command = command.split('|').next().unwrap_or_default();
+        let (mut words, mut positional) = (first_command.split_whitespace().skip(1), Vec::new());
+        while let Some(word) = words.next() {
+            let short = || {
+                word.split_at_checked(2)
+                    .filter(|_| word.starts_with('-') && !word.starts_with("--"))
+            };
+            let (flag, value) = short().or(word.split_once('=')).unwrap_or((word, ""));
+            let mut value = || {
+                if value.is_empty() {
+                    words.next().unwrap_or_default()
+                } else {
+                    value.trim_start_matches('=')
+                }
+            };
+            match flag {
+                "-n" | "--namespace" => args.namespace = value(),
+                "--context" => args.context = value(),
+                "-l" | "--selector" | "--field-selector" => args.filtered = true,
+                "-A" | "--all-namespaces" => args.all_namespaces = true,
+                "-w" | "--watch" => args.watch = true,
+                "-o" | "--output" => args.output = value(),
+                "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by"
+                | "-L" => _ = value(),
+                _ if word.starts_with('-') => {}
+                _ => positional.push(word),
+            }
+        }
+        let (verb, kinds, names) = match &positional[..] {
+            ["logs", names @ ..] => ("logs", "pod", names),
+            [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
+            _ => return args,
+        };
+        let (kinds, name) = kinds
+            .split_once('/')
+            .unwrap_or((kinds, names.first().copied().unwrap_or_default()));
+        (args.verb, args.name) = (verb, name.trim_start_matches("pod/"));
+        args.kinds = kinds
+            .split(',')
+            .map(Kind::from_name)
+            .filter(|kind| *kind != Kind::Other)
+            .collect();
+        args.filtered |= verb == "get" && (first_command != command || !name.is_empty());
+        args
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Kind, KubectlArgs};
+
+    #[test]
+    fn option_values_are_not_parsed_as_names() {
+        for line in [
+            "kubectl get -n shop pods -o wide",
+            "k -nshop get po -owide",
+            "kubectl get pod --namespace=shop",
+        ] {
+            assert_eq!(
+                KubectlArgs {
+                    output: "",
+                    ..KubectlArgs::parse(line)
+                },
+                KubectlArgs {
+                    verb: "get",
+                    namespace: "shop",
+                    kinds: vec![Kind::Pod],
+                    ..KubectlArgs::default()
+                },
+                "{line}"
+            );
+        }
+        for line in [
+            "kubectl get pods -lapp=web",
+            "kubectl get pod web-0",
+            "kubectl get pods | head",
+            "kubectl get pod/web-0",
+        ] {
+            assert!(KubectlArgs::parse(line).filtered, "{line}");
+        }
+    }
+}

@@ -1,0 +1,221 @@
+//! Parses single-line events from `kubectl get events`, `kubectl describe` and component logs.
+
+use crate::message::{Message, MessageKind};
+use crate::observed::{Event, Kind, When};
+use crate::syntax::lines::Lines;
+use crate::syntax::time::parse_age;
+
+/// Creates an event for an object, with an empty message.
+pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
+    Event {
+        kind,
+        namespace: namespace.into(),
+        name: name.into(),
+        lines,
+        ..Event::default()
+    }
+}
+
+/// Parses an event row in the column layout of any kubectl version, with or without a header.
+/// Returns the event and its unparsed message, which is the text after the reason.
+pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
+    let words: Vec<&str> = line.split_ascii_whitespace().take(14).collect();
+    let type_index = words
+        .iter()
+        .position(|word| matches!(*word, "Normal" | "Warning"))?;
+    let reason = *words.get(type_index + 1)?;
+    if !reason.starts_with(|c: char| c.is_ascii_uppercase())
+        || !reason.bytes().all(|byte| byte.is_ascii_alphanumeric())
+    {
+        return None;
+    }
+    let mut event = new_event(Kind::Other, "", "", (number, number));
+    event.reason = reason.into();
+    let mut ages: Vec<u64> = Vec::new();
+    for (index, word) in words[..type_index].iter().enumerate() {
+        let word = word.trim_matches(['|', '-', '*', ')']);
+        if let Some(age) = parse_age(word) {
+            ages.push(age);
+        } else if let (Some((kind, name)), true) = (word.split_once('/'), index > 0) {
+            (event.kind, event.name) = (Kind::from_name(kind), name.into());
+        } else if Kind::from_name(word) != Kind::Other && index > 0 {
+            (event.kind, event.name) = (Kind::from_name(word), words[index - 1].into());
+        } else if index == 0 && words.get(1).is_some_and(|next| parse_age(next).is_some()) {
+            event.namespace = word.into();
+        }
+    }
+    let mut rest = after(line, words[type_index])
+        .and_then(|rest| after(rest, reason))
+        .unwrap_or_default()
+        .trim_start();
+    let first = rest.split_ascii_whitespace().next().unwrap_or_default();
+    if let Some((kind, name)) = first.split_once('/').filter(|(kind, _)| {
+        kind.bytes()
+            .all(|byte| byte.is_ascii_alphabetic() || byte == b'.')
+    }) {
+        (event.kind, event.name) = (Kind::from_name(kind), name.into());
+        rest = after(rest, first).unwrap_or_default();
+    } else if parse_age(first).is_some() || first == "<unknown>" {
+        ages.extend(parse_age(first));
+        event.count = Some(1);
+        rest = after(rest, first).unwrap_or_default().trim_start();
+        if let Some((repeats, remainder)) = rest
+            .strip_prefix("(x")
+            .and_then(|rest| rest.split_once(')'))
+        {
+            ages.extend(repeats.split_ascii_whitespace().last().and_then(parse_age));
+            event.count = repeats
+                .split(' ')
+                .next()
+                .and_then(|count| count.parse().ok());
+            rest = remainder;
+        }
+        // Skip the From column.
+        rest = rest.trim_start();
+        rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
+    }
+    event.last_seen = When::min_age_secs(ages.iter().min().copied());
+    event.first_seen = When::min_age_secs(ages.iter().max().copied());
+    Some((event, rest.trim()))
+}
+
+fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
+    line.split_once(word).map(|(_, rest)| rest)
+}
+
+/// Parses an event or error in a component's log, and the object that the line names.
+pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
+    if !["=\"", "Name:\"", "(UID:"]
+        .iter()
+        .any(|marker| line.contains(marker))
+    {
+        return None;
+    }
+    let line = line.replace("\\\"", "\"");
+    let line = line.as_str();
+    let quoted = |key: &str| {
+        let (_, rest) = line.split_once(key)?;
+        rest.split_once('"').map(|(value, _)| value)
+    };
+    let named = [
+        ("object=\"", Kind::Other),
+        ("pod=\"", Kind::Pod),
+        ("PVC=\"", Kind::Pvc),
+    ];
+    let object = named
+        .iter()
+        .find_map(|(key, kind)| Some((*kind, quoted(key)?)));
+    // Older kubelet logs have `pod "web-0" (UID: "…")`.
+    let quoted_pod = line.split_once("(UID:").and_then(|(before, _)| {
+        before
+            .trim_end()
+            .strip_suffix('"')?
+            .rsplit_once("pod \"")
+            .map(|(_, name)| name)
+    });
+    let object = object.or(quoted_pod.map(|name| (Kind::Pod, name)));
+    let reference =
+        quoted("Name:\"").map(|name| (quoted("Namespace:\"").unwrap_or_default(), name));
+    let (kind, (namespace, name)) = match (object, reference) {
+        (Some((kind, name)), _) => (kind, name.split_once('/').unwrap_or(("", name))),
+        (None, Some(reference)) => (Kind::Other, reference),
+        (None, None) => return None,
+    };
+    let object_kind = quoted("kind=\"")
+        .or_else(|| quoted("Kind:\""))
+        .map_or(kind, Kind::from_name);
+    let mut event = new_event(object_kind, namespace, name, (number, number));
+    let recorded = || line.split_once("reason: '")?.1.split('\'').next();
+    event.reason = quoted("reason=\"")
+        .or_else(|| quoted("Reason:\""))
+        .or_else(recorded)
+        .unwrap_or_default()
+        .into();
+    // The backoff doubles on each failure, so the failures have lasted about as long as the next
+    // delay.
+    let backoff = line
+        .split_once("(durationBeforeRetry ")
+        .and_then(|(_, rest)| rest.split(')').next());
+    event.first_seen = When::min_age_secs(backoff.and_then(|delay| {
+        if delay.ends_with("ms") {
+            Some(0)
+        } else {
+            parse_age(delay)
+        }
+    }));
+    let message = line
+        .split_once("message=\"")
+        .or_else(|| line.split_once("Note:\""))
+        .map_or(line, |(_, message)| message);
+    event.message = Message::from_event(&event.reason, message.trim_end_matches('"'));
+    (event.message.kind != MessageKind::Other).then_some(event)
+}
+
+/// Returns the only kind of object that a message can refer to, for messages that do not name one.
+pub(crate) fn implied_kind(message: &Message) -> Kind {
+    match message.kind {
+        // The scheduler's message names the PV. The PV controller's does not.
+        MessageKind::ClaimLost if message.get("volume").is_some() => Kind::Pod,
+        MessageKind::WaitForFirstConsumer
+        | MessageKind::WaitForPodScheduled
+        | MessageKind::NoClass
+        | MessageKind::ClassMissing
+        | MessageKind::ExternalProvisioning
+        | MessageKind::Provisioning
+        | MessageKind::ProvisioningFailed
+        | MessageKind::Provisioned
+        | MessageKind::VolumeTaken
+        | MessageKind::VolumeMismatch
+        | MessageKind::ClaimLost
+        | MessageKind::Resizing
+        | MessageKind::ResizeOnNode
+        | MessageKind::ResizeFailed
+        | MessageKind::ResizeRejected
+        | MessageKind::Resized => Kind::Pvc,
+        MessageKind::DeleteFailed => Kind::Pv,
+        MessageKind::Other
+        | MessageKind::NotFound
+        | MessageKind::ForceDeleted
+        | MessageKind::Forbidden => Kind::Other,
+        _ => Kind::Pod,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::parse_row;
+    use crate::observed::Kind;
+
+    #[test]
+    fn parses_columns_of_all_kubectl_versions() {
+        let lines = [
+            "  Warning  FailedMount  5s (x3 over 2m)  kubelet, node-a  it says",
+            "2m   Warning   FailedMount   pod/web-0   it says",
+            "shop  5s   Warning   FailedMount   pod/web-0   it says",
+            "2m 5s 3 kubelet, node-a Warning FailedMount it says",
+            "Warning FailedMount kubelet it says",
+        ];
+        for line in lines {
+            let (event, message) = parse_row(line, 1).expect(line);
+            assert!(
+                event.reason == "FailedMount" && message.ends_with("it says"),
+                "{line}: {message}"
+            );
+        }
+        let (event, message) = parse_row(lines[0], 1).expect("the row should parse");
+        assert_eq!(
+            (
+                event.last_seen.min_age_secs,
+                event.first_seen.min_age_secs,
+                message
+            ),
+            (Some(5), Some(120), "it says")
+        );
+        let (event, _) = parse_row(lines[2], 1).expect("the row should parse");
+        assert_eq!(
+            (event.namespace.as_str(), event.name.as_str(), event.kind),
+            ("shop", "web-0", Kind::Pod)
+        );
+        assert!(parse_row("Normal people say things", 1).is_none());
+    }
+}

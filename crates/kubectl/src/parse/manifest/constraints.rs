@@ -1,0 +1,79 @@
+//! Reads the constraints of a pod or pod template.
+
+use super::allowlist;
+use super::scheduling::SchedulingReader;
+use super::selector::labels;
+use crate::observed::{Constraints, Kind, PodResources};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::{Label, Scheduling};
+use tsunagu_model::place::Name;
+
+impl Constraints {
+    /// Reads a pod or pod template. `extra_label` is one that the controller adds to the
+    /// template's.
+    pub(super) fn read(pod: &Node<'_>, namespace: &str, extra_label: Option<Label>) -> Constraints {
+        let Some(spec) = pod.at(&["spec"]) else {
+            return Constraints::default();
+        };
+        let (resources, volumes) = (PodResources::read(spec), spec.list_at(&["volumes"]));
+        let mut unmodeled = allowlist::unmodeled_fields(Kind::Pod, pod);
+        let labels = labels(pod.at(&["metadata", "labels"]))
+            .into_iter()
+            .chain(extra_label)
+            .collect();
+        let reader = SchedulingReader {
+            namespace: Name::new(namespace).ok(),
+            labels,
+            unmodeled: &mut unmodeled,
+        };
+        Constraints {
+            from_manifest: true,
+            scheduling: Scheduling {
+                requests: resources.node_requests(),
+                ..reader.read(spec)
+            }
+            .into(),
+            resources,
+            priority: spec.parsed_at(&["priority"]).unwrap_or(0),
+            priority_class: spec.text_at(&["priorityClassName"]).map(Into::into),
+            has_runtime_class: spec.text_at(&["runtimeClassName"]).is_some(),
+            has_limit_range_defaults: pod
+                .at(&["metadata", "annotations", "kubernetes.io/limit-ranger"])
+                .is_some(),
+            edited: pod.parsed_at::<u64>(&["metadata", "generation"]) > Some(1),
+            has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
+            grace_period_seconds: spec
+                .parsed_at(&["terminationGracePeriodSeconds"])
+                .unwrap_or(30),
+            has_empty_dir: volumes
+                .iter()
+                .any(|volume| volume.at(&["emptyDir"]).is_some()),
+            depends_on_host_path: volumes
+                .iter()
+                .any(|volume| depends_on_host_path(spec, volume)),
+            inline_drivers: volumes
+                .iter()
+                .filter_map(|volume| volume.text_at(&["csi", "driver"]))
+                .map(Into::into)
+                .collect(),
+            unmodeled,
+        }
+    }
+}
+
+fn depends_on_host_path(spec: &Node<'_>, volume: &Node<'_>) -> bool {
+    let Some(host_path) = volume.at(&["hostPath"]) else {
+        return false;
+    };
+    let containers = ["initContainers", "containers"]
+        .into_iter()
+        .flat_map(|key| spec.list_at(&[key]));
+    let mut mounts = containers.flat_map(|container| container.list_at(&["volumeMounts"]));
+    host_path
+        .text_at(&["type"])
+        .is_some_and(|kind| !kind.ends_with("OrCreate"))
+        || mounts.any(|mount| {
+            mount.text_at(&["name"]) == volume.text_at(&["name"])
+                && mount.bool_at(&["readOnly"]) != Some(true)
+        })
+}

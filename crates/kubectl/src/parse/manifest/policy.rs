@@ -1,0 +1,112 @@
+//! Reads the policies that restrict eviction and admission: PodDisruptionBudgets, ResourceQuotas,
+//! LimitRanges, and the retry limit of a Job.
+
+use super::resources::resource_list;
+use super::selector::{optional_selector, requirement};
+use crate::observed::{
+    DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, Requirements, ResourceQuota,
+};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::{Operator, Requirement, ResourceList};
+
+impl JobPolicy {
+    pub(super) fn read(job: &Node<'_>) -> JobPolicy {
+        let count = |key| job.parsed_at(&["status", key]).unwrap_or(0_u32);
+        // A work queue Job creates no more pods once one has succeeded.
+        let finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
+        let limit = job.parsed_at(&["spec", "backoffLimit"]).unwrap_or(6_u32);
+        // A failure policy may ignore evictions. It is not modeled, so the verdict is "cannot
+        // tell".
+        let limit = if job.at(&["spec", "podFailurePolicy"]).is_some() {
+            u32::MAX
+        } else {
+            limit
+        };
+        JobPolicy {
+            retries_left: if finishing {
+                0
+            } else {
+                limit.saturating_sub(count("failed"))
+            },
+            waits_for_termination: job.text_at(&["spec", "podReplacementPolicy"]) == Some("Failed"),
+            deleted_when_finished: job.at(&["spec", "ttlSecondsAfterFinished"]).is_some()
+                || !job.list_at(&["metadata", "ownerReferences"]).is_empty(),
+        }
+    }
+}
+
+impl DisruptionBudget {
+    pub(super) fn read(&mut self, node: &Node<'_>) {
+        let mut conditions = node.list_at(&["status", "conditions"]).iter();
+        let sync_failed = conditions.any(|item| item.text_at(&["reason"]) == Some("SyncFailed"));
+        let desired = node.parsed_at(&["status", "desiredHealthy"]);
+        let current = desired.is_some()
+            && node.text_at(&["status", "observedGeneration"])
+                == node.text_at(&["metadata", "generation"]);
+        self.selector = optional_selector(node.at(&["spec", "selector"]));
+        self.always_evicts_unhealthy =
+            node.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
+        self.status_outdated = !current && !sync_failed;
+        self.desired_healthy = desired
+            .filter(|_| !sync_failed && node.text_at(&["status", "expectedPods"]) != Some("0"));
+    }
+}
+
+impl ResourceQuota {
+    pub(super) fn read(&mut self, node: &Node<'_>) {
+        let exists = |scope: &str| Requirement {
+            key: scope.into(),
+            operator: Operator::Exists,
+            values: Vec::new(),
+        };
+        let scopes = node
+            .list_at(&["spec", "scopes"])
+            .iter()
+            .filter_map(Node::text)
+            .map(exists);
+        let expressions = node
+            .list_at(&["spec", "scopeSelector", "matchExpressions"])
+            .iter();
+        self.scopes = scopes
+            .chain(expressions.filter_map(|item| requirement(item, "scopeName")))
+            .collect();
+        self.hard = quota_amounts(node.at(&["spec", "hard"]));
+        self.used = quota_amounts(node.at(&["status", "used"]));
+    }
+}
+
+/// Expands short names such as `cpu` to `requests.cpu`. If both are present, the lower amount
+/// applies.
+fn quota_amounts(node: Option<&Node<'_>>) -> ResourceList {
+    let mut amounts = ResourceList::default();
+    for (name, amount) in resource_list(node).iter() {
+        let short = matches!(name, "cpu" | "memory" | "ephemeral-storage")
+            || name.starts_with("hugepages-");
+        let name = if short {
+            format!("requests.{name}")
+        } else {
+            name.into()
+        };
+        amounts.set(
+            &name,
+            amounts.get(&name).map_or(amount, |other| other.min(amount)),
+        );
+    }
+    amounts
+}
+
+impl LimitRange {
+    pub(super) fn read(&mut self, node: &Node<'_>) {
+        let item = |item: &Node<'_>| {
+            let [requests, limits, min, max] = ["defaultRequest", "default", "min", "max"]
+                .map(|key| resource_list(item.at(&[key])));
+            LimitRangeItem {
+                kind: item.text_at(&["type"]).unwrap_or_default().into(),
+                defaults: Requirements { requests, limits },
+                min,
+                max,
+            }
+        };
+        self.limits = node.list_at(&["spec", "limits"]).iter().map(item).collect();
+    }
+}

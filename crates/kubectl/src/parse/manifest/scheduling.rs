@@ -1,0 +1,189 @@
+//! Reads the scheduling fields of a pod spec.
+
+use super::selector::{optional_selector, requirement};
+use crate::observed::{ObservedEffect, PER_POD_LABELS};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::{
+    HostPort, Label, NAMESPACE_NAME_LABEL, NodeSelectorTerm, Operator, PodAffinityTerm,
+    PodSelector, Requirement, Scheduling, SpreadConstraint, Toleration,
+};
+use tsunagu_model::place::Name;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+/// Resolves selectors against the pod that declares them.
+pub(super) struct SchedulingReader<'a> {
+    pub(super) namespace: Option<Name>,
+    pub(super) labels: Vec<Label>,
+    /// Receives the paths of fields whose values cannot be evaluated.
+    pub(super) unmodeled: &'a mut Vec<String>,
+}
+
+impl SchedulingReader<'_> {
+    /// Reads everything but the requests.
+    pub(super) fn read(mut self, spec: &Node<'_>) -> Scheduling {
+        let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
+        let preferred = |item: &Node<'_>| {
+            Some((
+                item.parsed_at(&["weight"])?,
+                node_term(item.at(&["preference"])?),
+            ))
+        };
+        Scheduling {
+            host_ports: host_ports(spec),
+            node_affinity: required.map(|terms| terms.list().iter().map(node_term).collect()),
+            preferred_nodes: spec
+                .list_at(&["affinity", "nodeAffinity", PREFERRED])
+                .iter()
+                .filter_map(preferred)
+                .collect(),
+            tolerations: spec
+                .list_at(&["tolerations"])
+                .iter()
+                .filter_map(toleration)
+                .collect(),
+            pod_affinity: self.affinity_terms(spec, "podAffinity"),
+            pod_anti_affinity: self.affinity_terms(spec, "podAntiAffinity"),
+            spread: spec
+                .list_at(&["topologySpreadConstraints"])
+                .iter()
+                .filter_map(|item| self.spread(item))
+                .collect(),
+            never_preempts: spec.text_at(&["preemptionPolicy"]) == Some("Never"),
+            labels: self.labels,
+            ..Scheduling::default()
+        }
+    }
+
+    fn affinity_terms(&mut self, spec: &Node<'_>, field: &str) -> Vec<PodAffinityTerm> {
+        let read = |term: &Node<'_>| {
+            let path = format!("spec.affinity.{field}");
+            let mut pods = self.pod_selector(term, &path);
+            if pods
+                .namespace_selector
+                .iter()
+                .flatten()
+                .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL)
+            {
+                self.unmodeled.push(format!("{path}.namespaceSelector"));
+                // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts
+                // certain.
+                pods.namespace_selector = (field == "podAffinity").then(Vec::new);
+            }
+            Some(PodAffinityTerm {
+                pods,
+                topology_key: term.text_at(&["topologyKey"])?.into(),
+            })
+        };
+        spec.list_at(&["affinity", field, REQUIRED])
+            .iter()
+            .filter_map(read)
+            .collect()
+    }
+
+    fn spread(&mut self, node: &Node<'_>) -> Option<SpreadConstraint> {
+        if node.text_at(&["whenUnsatisfiable"]) == Some("ScheduleAnyway") {
+            return None;
+        }
+        Some(SpreadConstraint {
+            pods: self.pod_selector(node, "spec.topologySpreadConstraints"),
+            topology_key: node.text_at(&["topologyKey"])?.into(),
+            max_skew: node.parsed_at(&["maxSkew"]).unwrap_or(1),
+            min_domains: node.parsed_at(&["minDomains"]).unwrap_or(1),
+            honor_node_affinity: node.text_at(&["nodeAffinityPolicy"]) != Some("Ignore"),
+            honor_taints: node.text_at(&["nodeTaintsPolicy"]) == Some("Honor"),
+        })
+    }
+
+    fn pod_selector(&mut self, term: &Node<'_>, path: &str) -> PodSelector {
+        let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
+        let mut labels = optional_selector(term.at(&["labelSelector"]));
+        if let Some(requirements) = &mut labels {
+            for (field, operator) in [
+                ("matchLabelKeys", Operator::In),
+                ("mismatchLabelKeys", Operator::NotIn),
+            ] {
+                let own = self
+                    .labels
+                    .iter()
+                    .filter(|label| texts(field).any(|key| *key == *label.key));
+                requirements.extend(own.map(|label| Requirement {
+                    operator,
+                    ..Requirement::from_label(label.clone())
+                }));
+            }
+            if requirements
+                .iter()
+                .any(|requirement| PER_POD_LABELS.contains(&&*requirement.key))
+            {
+                self.unmodeled.push(format!("{path}.labelSelector"));
+            }
+        }
+        let namespace_selector = optional_selector(term.at(&["namespaceSelector"]));
+        let mut namespaces: Vec<Name> = texts("namespaces")
+            .filter_map(|name| Name::new(name).ok())
+            .collect();
+        if namespaces.is_empty() && namespace_selector.is_none() {
+            namespaces.extend(self.namespace.clone());
+        }
+        PodSelector {
+            namespaces,
+            namespace_selector,
+            labels,
+        }
+    }
+}
+
+/// Parses a node selector term, treating `matchFields` as labels.
+fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
+    let all = ["matchExpressions", "matchFields"]
+        .into_iter()
+        .flat_map(|key| term.list_at(&[key]));
+    NodeSelectorTerm {
+        expressions: all
+            .filter_map(|expression| requirement(expression, "key"))
+            .collect(),
+        has_match_fields: false,
+    }
+}
+
+fn toleration(node: &Node<'_>) -> Option<Toleration> {
+    let equal = matches!(node.text_at(&["operator"]), None | Some("Equal"));
+    Some(Toleration {
+        key: node.text_at(&["key"]).map(Into::into),
+        value: equal.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
+        effect: match node.text_at(&["effect"]) {
+            Some(text) => Some(ObservedEffect::from(text).to_model()?),
+            None => None,
+        },
+        seconds: node.parsed_at(&["tolerationSeconds"]),
+    })
+}
+
+fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
+    let field = if spec.bool_at(&["hostNetwork"]) == Some(true) {
+        "containerPort"
+    } else {
+        "hostPort"
+    };
+    let sidecars = spec
+        .list_at(&["initContainers"])
+        .iter()
+        .filter(|container| container.text_at(&["restartPolicy"]) == Some("Always"));
+    let ports = spec
+        .list_at(&["containers"])
+        .iter()
+        .chain(sidecars)
+        .flat_map(|container| container.list_at(&["ports"]));
+    let read = |node: &Node<'_>| {
+        Some(HostPort {
+            port: node.parsed_at(&[field]).filter(|port| *port > 0)?,
+            protocol: node.text_at(&["protocol"]).unwrap_or("TCP").into(),
+            ip: node
+                .text_at(&["hostIP"])
+                .filter(|ip| *ip != "0.0.0.0")
+                .map(Into::into),
+        })
+    };
+    ports.filter_map(read).collect()
+}

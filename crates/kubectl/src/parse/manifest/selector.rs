@@ -1,0 +1,57 @@
+//! Reads labels, label selectors and node selector terms.
+
+use crate::syntax::tree::{Node, Value};
+use tsunagu_model::cluster::{Label, NodeSelectorTerm, Operator, Requirement};
+
+/// Parses the `nodeSelectorTerms` of a PV.
+pub(super) fn terms(node: &Node<'_>) -> Vec<NodeSelectorTerm> {
+    let term = |item| NodeSelectorTerm {
+        expressions: selector(item),
+        has_match_fields: !item.list_at(&["matchFields"]).is_empty(),
+    };
+    node.list().iter().map(term).collect()
+}
+
+/// Parses the `matchLabels` and `matchExpressions` of a selector.
+pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
+    let expressions = node
+        .list_at(&["matchExpressions"])
+        .iter()
+        .filter_map(|expression| requirement(expression, "key"));
+    labels(node.at(&["matchLabels"]))
+        .into_iter()
+        .map(Requirement::from_label)
+        .chain(expressions)
+        .collect()
+}
+
+pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
+    let pairs = node.map(Node::pairs).unwrap_or_default();
+    pairs
+        .iter()
+        .map(|(key, value)| Label::new(key, value.text().unwrap_or_default()))
+        .collect()
+}
+
+/// Reads a match expression whose key is in `key_field`.
+pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requirement> {
+    let operator = expression.text_at(&["operator"])?;
+    Some(Requirement {
+        key: expression.text_at(&[key_field])?.into(),
+        operator: Operator::ALL
+            .into_iter()
+            .find(|known| known.as_str() == operator)?,
+        values: expression
+            .list_at(&["values"])
+            .iter()
+            .filter_map(Node::text)
+            .map(Into::into)
+            .collect(),
+    })
+}
+
+/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}`
+/// (everything).
+pub(super) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
+    node.filter(|node| node.value != Value::Null).map(selector)
+}

@@ -1,0 +1,389 @@
+//! Removes credentials from free text, such as the mount command that a CSI driver echoes in its
+//! error.
+
+use std::ops::Range;
+
+const REDACTED: &str = "[REDACTED]";
+/// How far the scan looks before and after a word, in bytes. Keeps the scan linear on hostile
+/// input.
+const MAX_VALUE: usize = 8192;
+/// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
+const CREDENTIAL_SUFFIXES: &str = "password passwordin passwd passphrase pwd token signature credential \
+    clientsecret chapsecret keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey \
+    adminkey encryptionkey";
+/// How Go and JSON write a delimiter inside a quoted string, after the backslash.
+const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
+
+/// Replaces passwords, keys and tokens with `[REDACTED]`.
+///
+/// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in
+/// URLs and DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of
+/// Secrets, keys within Secrets, and taints are kept, except after an unquoted `secret=`. A
+/// credential that none of these patterns marks cannot be recognized.
+#[must_use]
+pub fn redact(text: &str) -> String {
+    let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
+    let (mut redacted, mut copied, mut position) = (String::new(), 0, 0);
+    while let Some(start) = text[position..]
+        .find(is_name)
+        .map(|offset| position + offset)
+    {
+        position = text[start..]
+            .find(|c| !is_name(c))
+            .map_or(text.len(), |length| start + length);
+        let (word, rest) = (
+            &text[start..position],
+            &text[position..text.floor_char_boundary(position + MAX_VALUE)],
+        );
+        let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_VALUE))..start];
+        let found = bare_token(&text[start..], word)
+            .map(|length| start..start + length)
+            .or_else(|| {
+                let range = unnamed_credential(before, word, rest)
+                    .or_else(|| named_credential(before, word, rest))?;
+                Some(position + range.start..position + range.end)
+            });
+        if let Some(range) =
+            found.filter(|range| !range.is_empty() && !text[range.start..].starts_with(REDACTED))
+        {
+            redacted.extend([&text[copied..range.start], REDACTED]);
+            (copied, position) = (range.end, range.end);
+        }
+    }
+    redacted + &text[copied..]
+}
+
+/// Returns the length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
+fn bare_token(text: &str, word: &str) -> Option<usize> {
+    if word.starts_with("eyJ") && word.contains('.') {
+        return Some(word.len());
+    }
+    text.get(..40)
+        .filter(|key| key.starts_with("AQ") && key.ends_with("==") && !key.contains(' '))
+        .map(str::len)
+}
+
+/// Returns the position in `rest` of a credential that only the syntax around `word` identifies.
+fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
+    let after = |delimiters: &[char], start| {
+        let range = value(rest, start, false);
+        rest[range.clone()]
+            .find(delimiters)
+            .map(|offset| range.start + offset + 1..range.end)
+    };
+    match word {
+        _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
+        "Bearer" | "bearer" | "Basic" if rest.starts_with(' ') => {
+            Some(value(rest, 1, false)).filter(|range| !is_prose(&rest[range.clone()]))
+        }
+        "-----BEGIN" => {
+            let (label, body) = rest.split_once("-----")?;
+            let start = rest.len() - body.len();
+            label
+                .ends_with("PRIVATE KEY")
+                .then(|| start..start + body.find("-----END").unwrap_or(body.len()))
+        }
+        // mount.cifs, smbclient and curl take the password together with the user name.
+        _ if ["user", "username"]
+            .iter()
+            .any(|name| word.eq_ignore_ascii_case(name))
+            && let Some(separator) = separator(word, rest) =>
+        {
+            after(&['%'], separator.len())
+        }
+        "-U" | "-u" | "--user" if rest.starts_with([' ', '=']) => {
+            after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
+        }
+        "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => {
+            Some(value(rest, 1, false))
+        }
+        // The password file of s3fs has `ACCESS_KEY_ID:SECRET`.
+        _ if word.len() == 20 && word.starts_with("AKIA") && rest.starts_with(':') => {
+            Some(value(rest, 1, false))
+        }
+        // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
+        _ => {
+            let (password, host) = rest
+                .strip_prefix(':')?
+                .split(' ')
+                .next()?
+                .rsplit_once('@')?;
+            let marked = before
+                .trim_end_matches(char::is_alphanumeric)
+                .ends_with("//")
+                || ["tcp(", "unix(", "("]
+                    .iter()
+                    .any(|prefix| host.starts_with(prefix));
+            (marked && !password.contains('/')).then(|| 1..1 + password.len())
+        }
+    }
+}
+
+/// Returns the position in `rest` of the value of the parameter `name`, if that is a credential.
+fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
+    let separator = separator(name, rest)?;
+    let unescaped = ESCAPES
+        .iter()
+        .find_map(|escape| name.strip_prefix(escape).filter(|_| before.ends_with('\\')));
+    let last_part = unescaped.unwrap_or(name).rsplit(['_', '-', '.']).next()?;
+    // A line break, which has become a space, may have split the name of a mount option.
+    let fragment = before
+        .strip_suffix(' ')
+        .and_then(|before| before.rsplit(' ').next()?.rsplit_once(','))
+        .unzip()
+        .1;
+    let plain = [fragment.unwrap_or_default(), name]
+        .concat()
+        .to_ascii_lowercase()
+        .replace(['_', '-', '.'], "");
+    let unnumbered = plain.trim_end_matches(|c: char| c.is_ascii_digit());
+    let certain = CREDENTIAL_SUFFIXES
+        .split(' ')
+        .any(|suffix| unnumbered.ends_with(suffix))
+        || ["pass", "sig"]
+            .iter()
+            .any(|part| last_part.eq_ignore_ascii_case(part));
+    // `secret` and `key` also introduce the name of a Secret and the key of a taint.
+    if !(certain || plain.ends_with("secret") || plain.ends_with("key")) {
+        return None;
+    }
+    let range = value(
+        rest,
+        separator.len(),
+        before.ends_with(',') || fragment.is_some_and(|text| !text.is_empty()),
+    );
+    let (value, quoted) = (&rest[range.clone()], range.start > separator.len());
+    let taint = value.ends_with("NoSchedule")
+        || value.ends_with("NoExecute")
+        || before.ends_with("taint {");
+    let marked = if separator.contains(':') {
+        // A colon also follows object names, image names and the clauses of a Go error.
+        let in_map = separator == ":"
+            && before
+                .rfind(['[', ']'])
+                .is_some_and(|offset| before[..=offset].ends_with("map["));
+        let may_be_field = !name.contains('-') || name.starts_with("X-") || in_map;
+        certain
+            && (quoted
+                || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
+    } else {
+        certain
+            || name.starts_with("--")
+            || unescaped.unwrap_or(name) == "secret" && !quoted
+            || before.ends_with([',', ';', '?', '&'])
+            || before.ends_with("-o ")
+    };
+    (!taint && (marked && !before.ends_with('/') || looks_random(value))).then_some(range)
+}
+
+/// Returns the separator between a parameter's name and its value at the start of `rest`.
+fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
+    let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
+    // iscsiadm takes `-n name -v value`, and a protobuf map prints as `key:"name" value:"value"`.
+    let value = (["=", " = ", " -v ", " --value "]
+        .iter()
+        .find_map(|separator| rest.strip_prefix(separator)))
+    .or_else(|| {
+        unquoted
+            .strip_prefix(':')
+            .or(unquoted.strip_prefix(" value:"))
+            .map(str::trim_start)
+    })
+    .or_else(|| {
+        let next = unquoted
+            .strip_prefix(' ')
+            .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))
+            .map(str::trim_start);
+        next.filter(|value| {
+            name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
+        })
+    })?;
+    Some(&rest[..rest.len() - value.len()])
+}
+
+/// Returns the range of the value that begins at byte `start`, without its quotation marks. In a
+/// comma-separated list of `mount_options`, it may contain spaces if another option follows.
+fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
+    let text = &text[start..];
+    for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
+        if let Some(inner) = text.strip_prefix(open) {
+            let end = inner
+                .match_indices(close)
+                .find(|(offset, _)| !inner[..*offset].ends_with('\\'));
+            // A password can begin with braces too.
+            if open == "{"
+                && end.is_some_and(|(offset, _)| {
+                    inner[offset + 1..].starts_with(char::is_alphanumeric)
+                })
+            {
+                break;
+            }
+            let start = start + open.len();
+            return start..start + end.map_or(inner.len(), |(offset, _)| offset);
+        }
+    }
+    // A password may contain a delimiter, so only one that starts another `name=` ends it.
+    let next_option = |text: &str, delimiters: &[char]| {
+        text.match_indices(delimiters)
+            .map(|(offset, _)| offset)
+            .find(|offset| {
+                text[offset + 1..]
+                    .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
+                    .starts_with('=')
+            })
+    };
+    let options = [" /", " -", ": ", "; "]
+        .iter()
+        .filter_map(|argument| text.find(argument))
+        .min()
+        .map_or(text, |end| &text[..end]);
+    let word = text.split(char::is_whitespace).next().unwrap_or_default();
+    let length = (mount_options
+        .then(|| next_option(options, &[',']))
+        .flatten())
+    .or_else(|| next_option(word, &[',', ';', '&']))
+    .unwrap_or(
+        word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':'])
+            .len(),
+    );
+    start..start + length
+}
+
+/// Returns the length of `user:password` or of a token before the `@` of a URL without its scheme.
+fn user_info(url: &str) -> Option<usize> {
+    let (info, host) = url.split([' ', '\n', '"', '\'']).next()?.rsplit_once('@')?;
+    // Unescaped secret keys contain slashes, but so does `host:port/path@revision`.
+    let in_path = info.split_once('/').is_some_and(|(authority, _)| {
+        authority
+            .split_once(':')
+            .is_none_or(|(_, port)| port.parse::<u16>().is_ok())
+    });
+    (!in_path && !host.starts_with("sha256:")).then_some(info.len())
+}
+
+/// Whether a word reads as part of a sentence, or as a status code.
+fn is_prose(word: &str) -> bool {
+    word.len() <= 3
+        || word
+            .trim_end_matches('.')
+            .chars()
+            .skip(1)
+            .all(|c| c.is_ascii_lowercase())
+}
+
+/// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment
+/// variable.
+fn looks_random(value: &str) -> bool {
+    let has = |class: fn(&u8) -> bool| value.as_bytes().iter().any(class);
+    let mixed = has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase) && !value.contains('.');
+    value.len() >= 16
+        && has(u8::is_ascii_digit)
+        && (mixed || value.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{REDACTED, redact};
+
+    #[test]
+    fn credentials_are_replaced_and_their_context_is_kept() {
+        let templates = [
+            "-t cifs -o username=bob,password=§,vers=3.0 //files/share",
+            "-o user=bob%§,vers=3.0",
+            "-o pass=§ /mnt",
+            "[-t ceph -o name=admin,secret=§]",
+            "-o secret=§,name=admin",
+            "rbd map --id admin --key=§ failed",
+            "juicefs format --secret-key § --bucket b",
+            "iscsiadm -n node.session.auth.password -v § failed",
+            "AccountName=a;AccountKey=§;EndpointSuffix=core.windows.net",
+            "AWS_SECRET_ACCESS_KEY=§ s3fs",
+            "Get \"https://a.example/c?sv=2020&sig=§\": EOF",
+            "https://s3.example/b?X-Amz-Credential=§&X-Amz-Signature=§",
+            r#"{"user":"bob","password":"§","token": "§"}"#,
+            r#"err="login password=\"§\" refused""#,
+            "map[password:§ user:bob]",
+            "PASSWORD: § was refused",
+            "Authorization: Bearer §",
+            r#"{"url":"https://a.example/c?sv=2020\u0026sig=§"}"#,
+            r"failed\nsecret=§",
+            "map[bucket:b secret-key:§ storage:minio]",
+            "X-Auth-Token: § was refused",
+            r#"["juicefs","format","--secret-key","§","--bucket","b"]"#,
+            r#"["mount" "--s3-secret-access-key" "§" "--daemon"]"#,
+            "juicefs auth --secretkey2=§",
+            "iscsiadm --name node.session.auth.password --value § failed",
+            r#"secrets:<key:"password" value:"§" >"#,
+            "smbclient //files/share -U bob%§ failed",
+            "curl -u admin:§ https://array/api",
+            "sshpass -p § sshfs",
+            "AKIAIOSFODNN7EXAMPLE:§ is invalid",
+            "-----BEGIN RSA PRIVATE KEY-----§-----END RSA PRIVATE KEY----- is invalid",
+            "-o username=bob,pass word=§,vers=3.0",
+        ];
+        for template in templates {
+            for secret in [
+                "hunter2",
+                "p@ss,,w;rd&!x",
+                "wJalr/K7MDENG+bPx==",
+                "pässwört1",
+            ] {
+                let expected = template.replace('§', REDACTED);
+                assert_eq!(redact(&template.replace('§', secret)), expected);
+                assert_eq!(redact(&expected), expected);
+            }
+        }
+        for (template, secret) in [
+            ("redis://§@cache:6379/1", ":p@ss"),
+            ("s3://§@bucket/path", "AKIA:wJalr/K7"),
+            ("password='§' refused", "two words"),
+            (
+                "-o username=bob,password=§,vers=3.0 //files/share",
+                "two words;x=1",
+            ),
+            (
+                "token = {§} expired",
+                r#""access_token": "a", "refresh_token": "b""#,
+            ),
+            ("open root:§@tcp(mysql:3306)/jfs", "p@ss"),
+            ("//józef:§@files/share", "hunter2"),
+            ("USER=bob%§ smbclient", "hunter2"),
+            ("username: bob%§", "hunter2"),
+            ("password=§,vers=3.0", "{x7}Kp9zzQ"),
+            (
+                "-o user=bob,password=§ failed: Permission denied; tried vers=3.0,sec=ntlm",
+                "hunter2",
+            ),
+            ("rejected § as expired", "eyJhbGciOiJ.eyJzdWIi.c2ln"),
+            (
+                "auth with § failed",
+                "AQBm3ldf/AAAABAAk9+7Qx0pZ1c2Vy3Rlc3Qxw==",
+            ),
+            ("using key: §", "9f86d081884c7d659a2feaa0c55ad015"),
+        ] {
+            assert_eq!(
+                redact(&template.replace('§', secret)),
+                template.replace('§', REDACTED)
+            );
+        }
+    }
+
+    #[test]
+    fn names_taints_and_error_text_are_kept() {
+        for text in [
+            r#"failed for volume "db-password" : secret "db-password" not found"#,
+            r#"couldn't get secret shop/api-token: secrets "api-token": Get "https://10.0.0.1:443/api""#,
+            "references non-existent secret key: S3_SECRET_ACCESS_KEY",
+            "imagePullSecret=regcred key1=value1,key2=value2 missing flag --token, exiting",
+            "docker run -u 1000:1000 app:1.2@sha256:9f86",
+            "couldn't find key password in Secret shop/db",
+            r#"secret="shop/ceph-1" secretName=ceph -o secretfile=/etc/ceph/key,credentials=/etc/cifs"#,
+            "had untolerated taint {key: value}, taint {token: gpu-a100}",
+            "Taints: a=b:NoSchedule,key=value:NoSchedule example.com/token=true key=CriticalAddonsOnly",
+            "failed to fetch token: serviceaccounts \"a\" not found; invalid bearer token",
+            "image \"auth-token:1.2.3\" from https://registry:5000/app@v1",
+        ] {
+            assert_eq!(redact(text), text);
+        }
+    }
+}

@@ -1,0 +1,362 @@
+//! Finds where a document starts and ends. A YAML parser cannot do that, because it rejects the
+//! surrounding text.
+
+use crate::syntax::lines::Line;
+use crate::syntax::prompt::command;
+use std::collections::HashSet;
+
+/// How many other keys may precede the first one that identifies a Kubernetes object.
+const MAX_LEADING_KEYS: usize = 16;
+
+/// How many lines of comments or of a flow mapping are searched for such a key.
+const MAX_LOOKAHEAD_LINES: usize = 64;
+
+/// The narrowest terminal or chat window whose line wrapping is recognized, in columns.
+const MIN_WRAP_WIDTH: usize = 72;
+
+/// How the root of a document is written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Style {
+    /// Nested by indentation.
+    Block,
+    /// Nested by brackets, as in JSON.
+    Flow,
+}
+
+/// The lines of a document, as indices.
+pub(super) struct Extent {
+    /// The first line, including directives and the `---` marker.
+    pub(super) start: usize,
+    /// The first line of the root node.
+    pub(super) body: usize,
+    /// One past the last line.
+    pub(super) end: usize,
+    pub(super) style: Style,
+}
+
+impl Extent {
+    /// The document at the start of `lines`, after any separators. `previous` is the style of the
+    /// one before it.
+    pub(super) fn find(lines: &[Line<'_>], previous: Option<Style>) -> Option<Extent> {
+        let body = count_separators(lines);
+        let (preamble, rest) = lines.split_at(body);
+        let first = rest.first()?;
+        // Input that starts in the middle of an object is a series of fragments with less and less
+        // indentation.
+        let continues_stream =
+            previous == Some(Style::Block) && (is_item(first.trimmed()) || field(first).is_some());
+        let (style, length) = if starts_flow(rest) {
+            (Style::Flow, flow_length(rest))
+        } else if continues_stream || starts_block(rest) {
+            (Style::Block, block_length(rest))
+        } else {
+            return None;
+        };
+        // The parser needs the directives, but not the markers of empty documents.
+        let directives = preamble.iter().position(|line| is_directive(&line.text));
+        Some(Extent {
+            start: directives.unwrap_or(body),
+            body,
+            end: body + length,
+            style,
+        })
+    }
+}
+
+/// Whether a Kubernetes object in YAML or JSON starts at the first of `lines`.
+pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
+    let separators = count_separators(&lines[..lines.len().min(MAX_LOOKAHEAD_LINES)]);
+    let rest = &lines[separators..];
+    lines.first().is_some_and(|line| !line.text.is_empty())
+        && (starts_block(rest) || starts_flow(rest))
+}
+
+/// The number of leading lines that are blank, comments, directives or document markers.
+pub(super) fn count_separators(lines: &[Line<'_>]) -> usize {
+    let is_separator = |line: &&Line<'_>| {
+        let text = line.trimmed();
+        // `#` is also the prompt of a root shell.
+        text == "..." || is_directive(text) || (is_blank(content(text)) && command(text).is_none())
+    };
+    lines.iter().take_while(is_separator).count()
+}
+
+/// Whether a line ends in a way that rules out truncation: with a closing quote or bracket, or with
+/// a binary unit.
+pub(super) fn has_complete_value(text: &str) -> bool {
+    match text.as_bytes() {
+        [.., b'"' | b'\'' | b']' | b'}'] => true,
+        [.., digit, b'K' | b'M' | b'G' | b'T' | b'P' | b'E', b'i'] => digit.is_ascii_digit(),
+        _ => false,
+    }
+}
+
+fn starts_block(lines: &[Line<'_>]) -> bool {
+    let Some(first) = lines.first() else {
+        return false;
+    };
+    if is_identifying(
+        first
+            .trimmed()
+            .strip_prefix("- ")
+            .unwrap_or(first.trimmed()),
+    ) {
+        return true;
+    }
+    // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A
+    // value of several words is more likely a log line, such as `mount: permission denied`.
+    let is_terse = |value: &str| {
+        !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\''])
+    };
+    if first.indent() > 0 || !field(first).is_some_and(|(_, value)| is_terse(value)) {
+        return false;
+    }
+    let top_level = lines
+        .iter()
+        .filter(|line| line.indent() == 0 && !is_blank(&line.text));
+    let mut keys = top_level
+        .take_while(|line| is_item(&line.text) || field(line).is_some())
+        .take(MAX_LEADING_KEYS);
+    keys.any(|line| field(line).is_some_and(|(key, _)| key == "apiVersion" || key == "kind"))
+}
+
+/// Whether a line is one of the top-level fields that Kubernetes objects share.
+fn is_identifying(text: &str) -> bool {
+    match key_value(text).map(|(key, value)| (key, without_comment(value))) {
+        // With a trailing comma it is a line from the middle of a JSON document.
+        Some(("apiVersion" | "kind", value)) => !value.is_empty() && !value.contains([' ', ',']),
+        Some(("metadata" | "spec" | "status" | "items", value)) => {
+            value.is_empty() || value == "[]"
+        }
+        _ => false,
+    }
+}
+
+fn starts_flow(lines: &[Line<'_>]) -> bool {
+    let is_bracket = |c| matches!(c, '{' | '[' | ' ');
+    let Some(first) = lines
+        .first()
+        .map(|line| content(line.trimmed()))
+        .filter(|text| text.starts_with(['{', '[']))
+    else {
+        return false;
+    };
+    let starts_with_known_key = |text: &str| {
+        let text = text
+            .trim_start_matches(is_bracket)
+            .trim_start_matches(['"', '\'']);
+        let mut rests = ["apiVersion", "kind", "items", "metadata"]
+            .into_iter()
+            .filter_map(|key| text.strip_prefix(key));
+        rests.any(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
+    };
+    // A structured log line is a whole object on one line, and may mention a kind as well.
+    if first.ends_with(['}', ']']) {
+        let is_log = ["\"level\":", "\"msg\":"]
+            .iter()
+            .any(|key| first.contains(key));
+        return starts_with_known_key(first)
+            || (!is_log && first.contains("apiVersion") && first.contains("metadata"));
+    }
+    let inner = lines[1..]
+        .iter()
+        .take(MAX_LOOKAHEAD_LINES)
+        // After anything but a lone bracket, a blank line more likely separates two outputs.
+        .take_while(|line| !line.text.is_empty() || first.chars().all(is_bracket));
+    let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
+    starts_with_known_key(first)
+        || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
+}
+
+/// The number of lines of a block mapping or sequence. A repeated key starts the next object, since
+/// the `---` is missing when several outputs are concatenated.
+fn block_length(lines: &[Line<'_>]) -> usize {
+    let indent = lines[0].indent();
+    let is_sequence = is_item(lines[0].trimmed());
+    let mut expects_items = is_sequence;
+    let mut keys = HashSet::new();
+    let mut length = 1;
+    for (index, line) in lines.iter().enumerate() {
+        let text = line.trimmed();
+        let belongs = if line.indent() > indent
+            || text.starts_with(['}', ']'])
+            || is_wrapped_remainder(lines, index)
+        {
+            true
+        } else if is_blank(text) {
+            continue;
+        } else if line.indent() < indent || text.starts_with("---") {
+            false
+        } else if is_item(text) {
+            // kubectl does not indent the items of a sequence.
+            expects_items
+        } else if let Some((key, value)) = field(line) {
+            expects_items = is_blank(value);
+            !is_sequence && keys.insert(key)
+        } else {
+            text.starts_with("? ") || text.starts_with(": ")
+        };
+        if !belongs {
+            break;
+        }
+        length = index + 1;
+    }
+    length
+}
+
+/// Whether `lines[index]` is the rest of a long line of a block document that was hard-wrapped: it
+/// is neither YAML nor a command, and the document continues after it.
+pub(super) fn is_wrapped_remainder(lines: &[Line<'_>], index: usize) -> bool {
+    let is_yaml =
+        |line: &Line<'_>| line.indent() > 0 || is_item(&line.text) || field(line).is_some();
+    let follows_long_line =
+        |index: usize| index > 0 && lines[index - 1].text.len() >= MIN_WRAP_WIDTH;
+    let is_stray = |index: &usize| {
+        let line = &lines[*index];
+        let is_other_syntax = is_blank(&line.text)
+            || line.text.starts_with(['-', '.', '?', ':', '}', ']'])
+            || line.text.ends_with(':');
+        follows_long_line(*index)
+            && !is_yaml(line)
+            && !is_other_syntax
+            && command(&line.text).is_none()
+    };
+    let strays = (index..lines.len())
+        .take(MAX_LOOKAHEAD_LINES)
+        .take_while(is_stray)
+        .count();
+    strays > 0 && lines.get(index + strays).is_some_and(is_yaml)
+}
+
+/// The number of lines up to the closing bracket or, if that is missing, up to the next output.
+fn flow_length(lines: &[Line<'_>]) -> usize {
+    let indent = lines[0].indent();
+    let second = lines[1..].iter().find(|line| !line.text.is_empty());
+    let is_indented = second.is_some_and(|line| line.indent() > indent);
+    let mut brackets = Brackets::default();
+    let mut previous = "";
+    for (index, line) in lines.iter().enumerate() {
+        let text = line.trimmed();
+        if index > 0 && line.indent() <= indent {
+            let is_other_output =
+                if is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…', '/']) {
+                    false
+                } else if is_indented || text == "---" {
+                    true
+                } else {
+                    let expects_value =
+                        previous.ends_with([',', ':', '[']) && text.starts_with(['{', '[']);
+                    lines[index - 1].text.is_empty() && !expects_value
+                };
+            if is_other_output || command(text).is_some() {
+                return index;
+            }
+        }
+        brackets.scan_line(text);
+        if brackets.closers.is_empty() {
+            return index + 1;
+        }
+        if !text.is_empty() {
+            previous = text;
+        }
+    }
+    lines.len()
+}
+
+/// Tracks the open brackets of a flow collection, ignoring those in strings and comments.
+#[derive(Default)]
+pub(super) struct Brackets {
+    /// The brackets that would close the open collections, outermost first.
+    pub(super) closers: Vec<char>,
+    quote: Option<char>,
+    /// Whether the scan is within an unquoted scalar, where a quote is an ordinary character.
+    in_plain_scalar: bool,
+}
+
+impl Brackets {
+    /// Scans one line. Returns the offset after its last bracket, comma or string, where it can be
+    /// cut safely.
+    pub(super) fn scan_line(&mut self, text: &str) -> Option<usize> {
+        let mut safe_end = None;
+        let mut chars = text.char_indices();
+        while let Some((offset, next)) = chars.next() {
+            match (self.quote, next) {
+                (Some('"'), '\\') => _ = chars.next(),
+                (Some(quote), _) if quote == next => self.quote = None,
+                (Some(_), _) | (None, ' ') => continue,
+                (None, '#') if offset == 0 || text[..offset].ends_with(' ') => break,
+                (None, '"' | '\'') if !self.in_plain_scalar => self.quote = Some(next),
+                (None, '{') => self.closers.push('}'),
+                (None, '[') => self.closers.push(']'),
+                (None, '}' | ']') => _ = self.closers.pop(),
+                (None, _) => {}
+            }
+            let ends_token =
+                self.quote.is_none() && matches!(next, '{' | '[' | '}' | ']' | ',' | '"' | '\'');
+            self.in_plain_scalar = !ends_token && next != ':';
+            if ends_token {
+                safe_end = Some(offset + 1);
+            }
+        }
+        safe_end
+    }
+}
+
+/// The key and value of a line that can be a field of an object. The keys of `kubectl describe` are
+/// capitalized, and `error:` is the prefix of kubectl's own messages.
+fn field<'l>(line: &'l Line<'_>) -> Option<(&'l str, &'l str)> {
+    let (key, value) = key_value(line.trimmed())?;
+    let is_name = key
+        .starts_with(|first: char| first.is_ascii_lowercase() || matches!(first, '.' | '_'))
+        && key
+            .bytes()
+            .skip(1)
+            .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
+    (line.indent() > 0 || key == "<<" || (is_name && key != "error")).then_some((key, value))
+}
+
+/// Splits `key: value`, dropping anchors, tags and the quotes around the key.
+pub(super) fn key_value(text: &str) -> Option<(&str, &str)> {
+    let text = content(text.trim_start());
+    let (key, value) = text
+        .split_once(": ")
+        .or_else(|| Some((text.strip_suffix(':')?, "")))?;
+    Some((
+        key.trim_end().trim_matches(['"', '\'']),
+        content(value.trim_start()),
+    ))
+}
+
+/// `text` without a leading document marker, anchor or tag.
+fn content(mut text: &str) -> &str {
+    while text.starts_with(['&', '!']) || text == "---" || text.starts_with("--- ") {
+        text = text
+            .split_once(' ')
+            .map_or("", |(_, rest)| rest.trim_start());
+    }
+    text
+}
+
+fn without_comment(value: &str) -> &str {
+    if is_blank(value) {
+        ""
+    } else {
+        value
+            .split_once(" #")
+            .map_or(value, |(value, _)| value.trim_end())
+    }
+}
+
+/// Whether unindented text is empty or a comment.
+pub(super) fn is_blank(text: &str) -> bool {
+    text.is_empty() || text.starts_with('#')
+}
+
+/// Whether unindented text starts an item of a block sequence.
+pub(super) fn is_item(text: &str) -> bool {
+    text == "-" || text.starts_with("- ")
+}
+
+fn is_directive(text: &str) -> bool {
+    text.starts_with("%YAML ") || text.starts_with("%TAG ")
+}

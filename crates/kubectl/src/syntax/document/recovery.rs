@@ -1,0 +1,257 @@
+//! Salvages the well-formed parts of a document that the parser rejects.
+
+use super::boundary::{Brackets, Style, is_blank, is_item, is_wrapped_remainder, key_value};
+use crate::syntax::lines::Line;
+use crate::syntax::tree::{Entry, Node, Value};
+use crate::syntax::yaml::Loader;
+
+/// How deep a malformed entry is subdivided. Each level parses the entry again, so this bounds the
+/// total work.
+const MAX_SPLIT_DEPTH: usize = 16;
+
+/// Joins the lines of a document, undoing edits that the parser would fold into a neighboring
+/// scalar or stop at: ellipses, `//` comments in JSON, and hard wrapping. Every line keeps its
+/// number. Returns the text and the lines that were changed.
+pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>) {
+    let mut text = String::new();
+    let mut changed = Vec::new();
+    let mut pending_breaks = 0;
+    for (index, line) in lines.iter().enumerate() {
+        let content = line.trimmed();
+        let is_omission = matches!(content.trim_end_matches(','), "..." | "…")
+            || (style == Style::Flow && content.starts_with("//"));
+        if is_omission {
+            changed.push(line.number);
+        } else if style == Style::Block && is_wrapped_remainder(lines, index) {
+            changed.push(line.number);
+            text.push_str(&line.text);
+        } else {
+            text.extend(std::iter::repeat_n(
+                '\n',
+                std::mem::take(&mut pending_breaks),
+            ));
+            text.push_str(&line.text);
+        }
+        pending_breaks += 1;
+    }
+    text.push('\n');
+    (text, changed)
+}
+
+/// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if
+/// none is open.
+pub(super) fn close_brackets(text: &str) -> Option<String> {
+    let mut brackets = Brackets::default();
+    let mut line_start = 0;
+    let mut safe_end = 0;
+    for line in text.split('\n') {
+        if let Some(offset) = brackets.scan_line(line) {
+            safe_end = line_start + offset;
+        }
+        line_start += line.len() + 1;
+    }
+    let closers = String::from_iter(brackets.closers.iter().rev());
+    (!closers.is_empty()).then(|| [&text[..safe_end], &closers].concat())
+}
+
+/// Splits a document into entries by indentation and parses each separately, subdividing those that
+/// fail. This works for indented JSON too. Returns the tree and the lines that are not in it.
+pub(super) fn salvage<'t>(
+    text: &'t str,
+    first_line: u32,
+    loader: &mut Loader,
+) -> (Node<'t>, Vec<u32>) {
+    let mut rows = Vec::new();
+    let mut offset = 0;
+    for (number, line) in (first_line..).zip(text.split('\n')) {
+        let content = line.trim_start();
+        let indent = line.len() - content.len();
+        if !is_blank(content) {
+            rows.push(Row {
+                number,
+                indent,
+                offset: offset + indent,
+                text: content,
+            });
+        }
+        offset += line.len() + 1;
+    }
+    let mut salvager = Salvager {
+        text,
+        loader,
+        skipped_lines: Vec::new(),
+    };
+    let root = match rows.first() {
+        Some(first) if first.text.starts_with(['{', '[']) => salvager.flow_collection(&rows, 0),
+        _ => salvager.block_collection(&rows, 0),
+    };
+    (Node::new(first_line, root), salvager.skipped_lines)
+}
+
+/// A line with content.
+#[derive(Clone, Copy)]
+struct Row<'t> {
+    number: u32,
+    indent: usize,
+    /// The offset of `text` in the document.
+    offset: usize,
+    /// The line without its indentation.
+    text: &'t str,
+}
+
+struct Salvager<'l, 't> {
+    text: &'t str,
+    loader: &'l mut Loader,
+    skipped_lines: Vec<u32>,
+}
+
+impl<'t> Salvager<'_, 't> {
+    fn block_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
+        match rows.first() {
+            Some(_) if depth > MAX_SPLIT_DEPTH => {
+                self.skip(rows);
+                Value::Null
+            }
+            Some(first) if is_item(first.text) => Value::List(
+                split(rows)
+                    .filter_map(|item| self.block_item(item, depth))
+                    .collect(),
+            ),
+            Some(_) => Value::Map(
+                split(rows)
+                    .flat_map(|entry| self.entry(entry, depth))
+                    .collect(),
+            ),
+            None => Value::Null,
+        }
+    }
+
+    /// Salvages a collection whose opening bracket ends the first row.
+    fn flow_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
+        let (opener, mut inner) = (rows[0], &rows[1..]);
+        if !opener.text.ends_with(['{', '[']) || depth > MAX_SPLIT_DEPTH {
+            // There is no indentation to follow, so keep what precedes the error.
+            self.skip(rows);
+            return self
+                .loader
+                .parse(self.source(rows), opener.number)
+                .root
+                .value;
+        }
+        if let [rest @ .., last] = inner
+            && last.indent <= opener.indent
+        {
+            inner = rest;
+        }
+        if opener.text.ends_with('{') {
+            return Value::Map(
+                split(inner)
+                    .flat_map(|entry| self.entry(entry, depth))
+                    .collect(),
+            );
+        }
+        let item = |rows: &[Row<'t>]| {
+            self.parse(rows)
+                .unwrap_or_else(|| Node::new(rows[0].number, self.flow_collection(rows, depth + 1)))
+        };
+        Value::List(split(inner).map(item).collect())
+    }
+
+    fn block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<Node<'t>> {
+        let first = rows[0];
+        if !is_item(first.text) {
+            self.skip(rows);
+            return None;
+        }
+        if let Some(Node {
+            value: Value::List(mut items),
+            ..
+        }) = self.parse(rows)
+        {
+            return items.pop();
+        }
+        let text = first.text[1..].trim_start();
+        let dash = first.text.len() - text.len();
+        let content = Row {
+            indent: first.indent + dash,
+            offset: first.offset + dash,
+            text,
+            ..first
+        };
+        let rows = Vec::from_iter(
+            (!is_blank(text))
+                .then_some(content)
+                .into_iter()
+                .chain(rows[1..].iter().copied()),
+        );
+        Some(Node::new(
+            first.number,
+            self.block_collection(&rows, depth + 1),
+        ))
+    }
+
+    /// Salvages one `key: value` and the rows below it.
+    fn entry(&mut self, rows: &[Row<'t>], depth: usize) -> Vec<Entry<'t>> {
+        if let Some(Node {
+            value: Value::Map(entries),
+            ..
+        }) = self.parse(rows)
+        {
+            return entries;
+        }
+        let first = rows[0];
+        let value = match key_value(first.text) {
+            Some((key, "{" | "[")) => Some((key, self.flow_collection(rows, depth + 1))),
+            Some((key, value)) if is_blank(value) => {
+                Some((key, self.block_collection(&rows[1..], depth + 1)))
+            }
+            Some(_) if rows.len() > 1 => {
+                self.skip(&rows[1..]);
+                return self.entry(&rows[..1], depth);
+            }
+            // A message that contains a colon and has lost its quotes.
+            Some((key, value)) if value.starts_with(char::is_alphanumeric) => {
+                Some((key, Value::Text(value.into())))
+            }
+            _ => {
+                self.skip(rows);
+                None
+            }
+        };
+        Vec::from_iter(value.map(|(key, value)| (key.into(), Node::new(first.number, value))))
+    }
+
+    fn parse(&mut self, rows: &[Row<'t>]) -> Option<Node<'t>> {
+        let parsed = self.loader.parse(self.source(rows), rows[0].number);
+        if parsed.error_line.is_some() {
+            return None;
+        }
+        self.skipped_lines.extend(parsed.skipped_lines);
+        Some(parsed.root)
+    }
+
+    /// The text of some rows, without the comma that follows an entry in JSON.
+    fn source(&self, rows: &[Row<'t>]) -> &'t str {
+        let last = rows[rows.len() - 1];
+        self.text[rows[0].offset..last.offset + last.text.len()].trim_end_matches(',')
+    }
+
+    fn skip(&mut self, rows: &[Row<'t>]) {
+        self.skipped_lines.extend(rows.iter().map(|row| row.number));
+    }
+}
+
+/// Splits the rows of a collection into its entries or items, none of which is empty.
+fn split<'r, 't>(mut rows: &'r [Row<'t>]) -> impl Iterator<Item = &'r [Row<'t>]> {
+    std::iter::from_fn(move || {
+        let (first, rest) = rows.split_first()?;
+        let belongs = |row: &&Row<'_>| {
+            let is_unindented_child = row.text.starts_with(['}', ']'])
+                || (is_item(row.text) && first.text.ends_with(':'));
+            row.indent > first.indent || (row.indent == first.indent && is_unindented_child)
+        };
+        let (entry, remaining) = rows.split_at(1 + rest.iter().take_while(belongs).count());
+        rows = remaining;
+        Some(entry)
+    })
+}

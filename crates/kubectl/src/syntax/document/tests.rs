@@ -1,0 +1,304 @@
+use super::{Document, read_stream, starts_document};
+use crate::syntax::lines::clean;
+use crate::syntax::yaml::Loader;
+
+/// A summary of the documents in an input.
+#[derive(Debug, Default, PartialEq)]
+struct Summary {
+    names: Vec<String>,
+    incomplete: bool,
+    skipped_lines: Vec<u32>,
+}
+
+fn visit_all(text: &str, mut visit: impl FnMut(&Document<'_>)) {
+    let lines = clean(text);
+    let mut loader = Loader::default();
+    let mut position = 0;
+    while position < lines.len() {
+        let rest = &lines[position..];
+        position += if starts_document(rest) {
+            read_stream(rest, !text.ends_with('\n'), &mut loader, &mut visit).max(1)
+        } else {
+            1
+        };
+    }
+}
+
+fn summarize(text: &str) -> Summary {
+    let mut summary = Summary::default();
+    visit_all(text, |document| {
+        let names = document
+            .objects()
+            .iter()
+            .filter_map(|object| object.text_at(&["metadata", "name"]));
+        summary.names.extend(names.map(String::from));
+        summary.incomplete |= !document.is_complete();
+        summary.skipped_lines.extend(&document.skipped_lines);
+    });
+    summary
+}
+
+fn complete(names: &[&str]) -> Summary {
+    Summary {
+        names: names.iter().map(|name| name.to_string()).collect(),
+        ..Summary::default()
+    }
+}
+
+const YAML_LIST: &str = r#"apiVersion: v1
+items:
+- apiVersion: v1
+  kind: Pod
+  metadata:
+    name: a
+    annotations:
+      big: |
+        {"x": 1}
+
+        y: 2
+  spec:
+    volumes:
+    - name: data
+      persistentVolumeClaim: {claimName: "d"}
+    modes: [ReadWriteOnce, 'it''s']
+  status:
+    message: 'one: two
+      three'
+    note: four
+      five
+- kind: Node
+  metadata:
+    name: b
+kind: List
+"#;
+
+const JSON_LIST: &str = r#"{
+    "kind": "List",
+    "items": [
+        {
+            "kind": "Pod",
+            "note": "}]",
+            "metadata": {
+                "name": "a"
+            }
+        },
+        {"kind": "Node", "metadata": {"name": "b"}}
+    ]
+}
+"#;
+
+#[test]
+fn list_items_keep_their_values_and_lines() {
+    assert_eq!(summarize(YAML_LIST), complete(&["a", "b"]));
+    visit_all(YAML_LIST, |document| {
+        let pod = &document.objects()[0];
+        let volume = &pod.list_at(&["spec", "volumes"])[0];
+        assert_eq!(
+            volume.text_at(&["persistentVolumeClaim", "claimName"]),
+            Some("d")
+        );
+        assert_eq!(
+            (volume.line, pod.list_at(&["spec", "modes"])[1].text()),
+            (14, Some("it's"))
+        );
+        assert_eq!(pod.text_at(&["status", "message"]), Some("one: two three"));
+        assert_eq!(pod.text_at(&["status", "note"]), Some("four five"));
+    });
+}
+
+#[test]
+fn documents_are_found_between_other_output() {
+    for document in [
+        "kind: Pod\nmetadata:\n  name: a",
+        "    kind: Pod\n    metadata:\n      name: a",
+        "%YAML 1.2\n%TAG !k! tag:k8s.io,2026:\n---\nkind: !k!kind Pod\nmetadata:\n  name: a\n...",
+        "--- !!map\n'kind' : &k Pod # comment\n? metadata\n: name: a",
+        "kind:\n  Pod\nmetadata: {\n  name: a\n}",
+        "x-name: &name a\nkind: Pod\nmetadata:\n  name: *name",
+        "data:\n  x: |\n    kind: Pod\n    `code`\n    metadata:\n      name: ghost\nkind: ConfigMap\nmetadata: {name: a}",
+        "kind: Pod\nnote: 'it’s'\nmetadata:\n  name: a",
+        "- kind: Pod\n  metadata:\n    name: a",
+        "--- {kind: Pod, note: it's, metadata: {name: a}}",
+        "{ # it's a pod\n  kind: Pod,\n  metadata: {name: a},\n}",
+        "{\n\"kind\": \"Pod\",\n\"metadata\": {\"name\": \"a\"}\n}",
+        "{\n\t\"kind\": \"Pod\",\n\t\"note\": \"“x”\",\n\t\"metadata\": {\"name\": \"a\"}\n}",
+        r#"[{"data":{},"apiVersion":"v1","kind":"Pod","metadata":{"name":"a"}}]"#,
+    ] {
+        for other in [
+            "Here's mine:",
+            "$ kubectl get pods",
+            "NAME   READY",
+            "Name:  c",
+            "error: a: b",
+            "---",
+        ] {
+            let text = format!("{other}\n{document}\n{other}\n{document}\n{other}\n");
+            assert_eq!(summarize(&text), complete(&["a", "a"]), "{text}");
+        }
+    }
+}
+
+#[test]
+fn concatenated_documents_need_no_separator() {
+    for list in [YAML_LIST, JSON_LIST, &(JSON_LIST.replace('\n', "") + "\n")] {
+        assert_eq!(
+            summarize(&list.repeat(2)),
+            complete(&["a", "b", "a", "b"]),
+            "{list}"
+        );
+    }
+}
+
+#[test]
+fn log_lines_are_not_documents() {
+    for line in [
+        r#"{"level":"error","kind":"Pod"}"#,
+        "mount: permission denied",
+        "[INFO] kind: Pod",
+    ] {
+        assert!(
+            !starts_document(&clean(&format!("{line}\nkind: Pod\n"))),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn a_truncated_list_is_never_complete() {
+    for list in [YAML_LIST, JSON_LIST, &JSON_LIST.replace('\n', "")] {
+        for cut in 0..list.trim_end().len() {
+            visit_all(&list[..cut], |document| {
+                assert!(!(document.is_list() && document.is_complete()), "{cut}")
+            });
+            let summary = summarize(&list[..cut]);
+            assert!(
+                summary.incomplete || summary.names.is_empty(),
+                "{}",
+                &list[..cut]
+            );
+            summarize(&list[cut..]);
+        }
+    }
+}
+
+#[test]
+fn truncated_json_keeps_what_precedes_the_cut() {
+    for list in [JSON_LIST, &JSON_LIST.replace('\n', "")] {
+        let head = &list[..list.find("Node").expect("a Node item")];
+        let summary = summarize(&format!("{head}\n$ kubectl get pods -o yaml\n{YAML_LIST}"));
+        assert_eq!(
+            summary,
+            Summary {
+                incomplete: true,
+                ..complete(&["a", "a", "b"])
+            }
+        );
+    }
+}
+
+#[test]
+fn a_malformed_line_is_skipped_and_reported() {
+    for (list, old, new, line) in [
+        (YAML_LIST, "  spec:\n", "  ...\n  spec:\n", 12),
+        (YAML_LIST, "{claimName: \"d\"}", "{claimName: \"d", 15),
+        (JSON_LIST, "\"note\": \"}]\",", "\"note\": \"x,", 6),
+    ] {
+        let expected = Summary {
+            incomplete: true,
+            skipped_lines: vec![line],
+            ..complete(&["a", "b"])
+        };
+        assert_eq!(summarize(&list.replace(old, new)), expected, "{new}");
+    }
+}
+
+#[test]
+fn an_unterminated_last_line_is_used_only_if_it_is_visibly_complete() {
+    assert_eq!(
+        summarize("kind: Pod\nmetadata:\n  name: \"a\""),
+        complete(&["a"])
+    );
+    assert_eq!(
+        summarize("kind: Pod\nmetadata:\n  name: a"),
+        Summary {
+            incomplete: true,
+            ..complete(&[])
+        }
+    );
+}
+
+#[test]
+fn excessive_nesting_is_incomplete() {
+    let block = String::from_iter((0..300).map(|depth| format!("{}spec:\n", " ".repeat(depth))));
+    for nested in [block, format!("spec: {}\n", "[".repeat(100_000))] {
+        let summary = summarize(&format!("kind: Pod\n{nested}metadata:\n  name: a\n"));
+        assert!(summary.incomplete && summary.names == ["a"] && !summary.skipped_lines.is_empty());
+    }
+}
+
+#[test]
+fn a_page_of_a_list_is_incomplete() {
+    let items = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata:\n    name: a\n";
+    let list = |token: &str| format!("{items}kind: PodList\nmetadata:\n  continue: \"{token}\"\n");
+    assert!(summarize(&list("eyJ2IjoibWV0YSJ9")).incomplete);
+    assert_eq!(summarize(&list("")), complete(&["a"]));
+}
+
+#[test]
+fn whitespace_does_not_end_a_json_document() {
+    for text in [
+        "{\n\n  \"kind\": \"Pod\",\n  \"metadata\": {\"name\": \"a\"}\n}\n",
+        "{\n\"kind\": \"Pod\",\n\n\"metadata\":\n\n{\"name\": \"a\"}\n\n}\n",
+        "{\n  \"kind\": \"Pod\",\n\"metadata\": {\"name\": \"a\"}\n}\n",
+    ] {
+        assert_eq!(summarize(text), complete(&["a"]), "{text}");
+    }
+}
+
+#[test]
+fn an_omission_does_not_swallow_the_next_key() {
+    let json = |omission| {
+        format!("{{\n  \"kind\": \"Pod\",\n  {omission}\n  \"metadata\": {{\"name\": \"a\"}}\n}}\n")
+    };
+    let yaml = "kind: Pod\nmetadata:\n  name: a\n    ...\n".to_owned();
+    for (text, line) in [(json("..."), 3), (json("// more"), 3), (yaml, 4)] {
+        let expected = Summary {
+            incomplete: true,
+            skipped_lines: vec![line],
+            ..complete(&["a"])
+        };
+        assert_eq!(summarize(&text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_hard_wrapped_line_does_not_end_the_document() {
+    let long = "x".repeat(80);
+    let text =
+        format!("kind: Pod\nmetadata:\n  annotations:\n    note: '{long}\nrest'\n  name: a\n");
+    let expected = Summary {
+        incomplete: true,
+        skipped_lines: vec![5],
+        ..complete(&["a"])
+    };
+    assert_eq!(summarize(&text), expected);
+}
+
+#[test]
+fn an_object_that_ends_before_its_name_is_incomplete() {
+    assert!(summarize("apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n").incomplete);
+}
+
+#[test]
+fn a_list_with_an_unusable_item_is_incomplete() {
+    for item in [
+        "null",
+        "{kind: Pod}",
+        "{metadata: {name: a}}",
+        "[]",
+        "{kind: Pod, metadata: {name: a}, spec: x}",
+    ] {
+        let text = format!("apiVersion: v1\nitems:\n- {item}\nkind: List\n");
+        assert!(summarize(&text).incomplete, "{item}");
+    }
+}

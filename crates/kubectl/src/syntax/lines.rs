@@ -1,0 +1,255 @@
+//! Splits the input into lines and removes the decoration that terminals, chat tools and documents
+//! add.
+
+use std::borrow::Cow;
+
+/// An inclusive range of input lines, counted from 1.
+pub type Lines = (u32, u32);
+
+/// A line as the original tool printed it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Line<'t> {
+    /// The line number in the input, starting at 1.
+    pub(crate) number: u32,
+    /// The text, with its indentation and without trailing whitespace.
+    pub(crate) text: Cow<'t, str>,
+    /// The line before cleaning, without trailing whitespace.
+    pub(crate) raw: &'t str,
+}
+
+impl Line<'_> {
+    /// Returns the text without its indentation.
+    pub(crate) fn trimmed(&self) -> &str {
+        self.text.trim_start()
+    }
+
+    /// Returns the length of the indentation in bytes.
+    pub(crate) fn indent(&self) -> usize {
+        self.text.len() - self.trimmed().len()
+    }
+}
+
+/// Splits a text into lines and removes their decoration. A code fence becomes an empty line,
+/// because the text on either side was copied separately.
+pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let mut lines: Vec<Line<'_>> = (1..)
+        .zip(text.split('\n'))
+        .map(|(number, line)| Line {
+            number,
+            text: normalize(line),
+            raw: line.trim_end(),
+        })
+        .collect();
+    let timestamped = lines
+        .iter()
+        .filter(|line| timestamp_len(&line.text) > 0)
+        .count();
+    // Log lines among other output must keep their timestamps. If over 90% of the lines have one,
+    // assume that another tool, such as a CI runner, added them.
+    if timestamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
+        for line in &mut lines {
+            let length = timestamp_len(&line.text);
+            remove_prefix(&mut line.text, length);
+        }
+    }
+    lines
+}
+
+/// Removes colors, block quote markers and code fences from a line, and normalizes its spaces and
+/// quotation marks.
+fn normalize(line: &str) -> Cow<'_, str> {
+    let mut text = Cow::Borrowed(line.trim_end());
+    let is_special = |byte: u8| byte.is_ascii_control() || byte == b'&' || byte >= 0x80;
+    if text.bytes().any(is_special) {
+        text = Cow::Owned(replace_special_chars(&text));
+    }
+    let unquoted = text.trim_start_matches("> ");
+    let quote_length = text.len() - if unquoted == ">" { 0 } else { unquoted.len() };
+    remove_prefix(&mut text, quote_length);
+    let trimmed = text.trim_start();
+    if trimmed.starts_with("```")
+        || trimmed.starts_with("~~~")
+        || (trimmed.starts_with('`') && trimmed.len() == 1)
+    {
+        return Cow::Borrowed("");
+    }
+    // Markdown inline code.
+    if let Some(code) = trimmed
+        .strip_prefix('`')
+        .and_then(|rest| rest.strip_suffix('`'))
+        .filter(|code| !code.contains('`'))
+    {
+        // The indentation is kept, because the line may be part of a block scalar in YAML.
+        return Cow::Owned([&text[..text.len() - trimmed.len()], code].concat());
+    }
+    text
+}
+
+fn remove_prefix(text: &mut Cow<'_, str>, length: usize) {
+    match text {
+        Cow::Borrowed(content) => *content = &content[length..],
+        Cow::Owned(content) => drop(content.drain(..length)),
+    }
+}
+
+/// Replaces look-alike characters and HTML entities, and removes terminal escape sequences.
+fn replace_special_chars(line: &str) -> String {
+    // The border of a k9s pane.
+    let line = line
+        .strip_prefix("│ ")
+        .unwrap_or(line)
+        .trim_end_matches('│');
+    let mut output = String::with_capacity(line.len());
+    let mut chars = line.chars();
+    while let Some(c) = chars.next() {
+        match c {
+            '\u{1b}' => skip_escape(&mut chars),
+            // A tab separates columns, as two spaces do.
+            '\t' => output.push_str("  "),
+            '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => output.push(' '),
+            '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
+            other if other.is_control() => {}
+            '“' | '”' | '„' => output.push('"'),
+            '‘' | '’' => output.push('\''),
+            other => output.push(other),
+        }
+    }
+    for (code, c) in [
+        ("&lt;", "<"),
+        ("&gt;", ">"),
+        ("&quot;", "\""),
+        ("&#39;", "'"),
+        ("&amp;", "&"),
+    ] {
+        if output.contains(code) {
+            output = output.replace(code, c);
+        }
+    }
+    output.truncate(output.trim_end().len());
+    output
+}
+
+/// Skips the rest of an ECMA-48 escape sequence, after its `ESC`.
+fn skip_escape(chars: &mut impl Iterator<Item = char>) {
+    match chars.next() {
+        // A control sequence, such as a color or a bracketed paste marker.
+        Some('[') => _ = chars.find(|c| ('@'..='~').contains(c)),
+        // An operating system command, such as a window title. It ends with BEL or `ESC \`.
+        Some(']') => {
+            let terminator = chars.find(|c| matches!(c, '\u{7}' | '\u{1b}'));
+            if terminator == Some('\u{1b}') {
+                chars.next();
+            }
+        }
+        // A character set selection, such as `ESC ( B`.
+        Some(' '..='/') => _ = chars.find(|c| !(' '..='/').contains(c)),
+        _ => {}
+    }
+}
+
+/// Returns the length of the timestamp at the start of a line, including the space after it:
+/// `2026-12-24T18:01:14.123Z `, `2026-12-24 18:01:14 `, `[18:01:14] `, `18:01:14 `.
+pub(crate) fn timestamp_len(line: &str) -> usize {
+    let bytes = line.as_bytes();
+    let mut offset = usize::from(bytes.first() == Some(&b'['));
+    let digits = |from: usize| {
+        bytes[from.min(bytes.len())..]
+            .iter()
+            .take_while(|byte| byte.is_ascii_digit())
+            .count()
+    };
+    if digits(offset) == 4
+        && bytes
+            .get(offset + 4)
+            .is_some_and(|byte| matches!(byte, b'-' | b'/'))
+    {
+        let day = digits(offset + 5) == 2 && digits(offset + 8) == 2;
+        if !day
+            || !bytes
+                .get(offset + 10)
+                .is_some_and(|byte| matches!(byte, b'T' | b' '))
+        {
+            return 0;
+        }
+        offset += 11;
+    }
+    if digits(offset) != 2
+        || bytes.get(offset + 2) != Some(&b':')
+        || digits(offset + 3) != 2
+        || bytes.get(offset + 5) != Some(&b':')
+    {
+        return 0;
+    }
+    let rest = &bytes[offset..];
+    let time = rest
+        .iter()
+        .take_while(|byte| byte.is_ascii_digit() || b":.,Z+-]".contains(byte))
+        .count();
+    match rest.get(time) {
+        Some(b' ') => offset + time + 1,
+        None => offset + time,
+        _ => 0,
+    }
+}
+
+/// Merges line numbers into ranges of adjacent lines.
+pub(crate) fn ranges(mut numbers: Vec<u32>) -> Vec<Lines> {
+    numbers.sort_unstable();
+    let mut ranges: Vec<Lines> = Vec::new();
+    for number in numbers {
+        match ranges.last_mut() {
+            Some((_, last)) if number <= *last + 1 => *last = number.max(*last),
+            _ => ranges.push((number, number)),
+        }
+    }
+    ranges
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{clean, ranges, timestamp_len};
+
+    fn texts(text: &str) -> Vec<String> {
+        clean(text)
+            .into_iter()
+            .map(|line| line.text.into_owned())
+            .collect()
+    }
+
+    #[test]
+    fn strips_fences_quotes_and_colors() {
+        assert_eq!(
+            texts("```yaml\r\n> a\u{a0}b\r\n\u{1b}[31mred\u{1b}[0m  \n“x”\ta"),
+            ["", "a b", "red", "\"x\"  a"]
+        );
+    }
+
+    #[test]
+    fn strips_every_kind_of_escape_sequence() {
+        for escape in [
+            "\u{1b}(B",
+            "\u{1b}[200~",
+            "\u{1b}]0;title\u{7}",
+            "\u{1b}]0;title\u{1b}\\",
+        ] {
+            assert_eq!(texts(&format!("{escape}NAME")), ["NAME"], "{escape:?}");
+        }
+    }
+
+    #[test]
+    fn strips_timestamps_only_if_every_line_has_one() {
+        assert_eq!(
+            texts("2026-12-24T18:01:14.12Z kind: Pod\n2026-12-24T18:01:14.12Z   name: a"),
+            ["kind: Pod", "  name: a"]
+        );
+        assert_eq!(timestamp_len("18:01:14 x"), 9);
+        assert_eq!(timestamp_len("18:01 x"), 0);
+        assert_eq!(texts("a\nb\n18:01:14 x")[2], "18:01:14 x");
+    }
+
+    #[test]
+    fn merges_adjacent_lines_into_ranges() {
+        assert_eq!(ranges(vec![4, 1, 2, 9]), [(1, 2), (4, 4), (9, 9)]);
+    }
+}

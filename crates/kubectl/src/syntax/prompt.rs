@@ -1,0 +1,24 @@
+//! Recognizes shell prompts and the commands that follow them.
+
+/// The shell prompts that show that a command has finished.
+pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
+
+/// Returns the command on a line, with or without a prompt.
+pub(crate) fn command(text: &str) -> Option<&str> {
+    let start = ["kubectl ", "oc ", "etcdctl "]
+        .iter()
+        .filter_map(|tool| text.find(tool))
+        .min();
+    let short = || {
+        text.find(" k ")
+            .filter(|start| text[..*start].ends_with(['$', '#', '%', '❯']))
+            .or_else(|| text.starts_with("k ").then_some(0))
+    };
+    let start = start.or_else(short)?;
+    let before = text[..start].trim_end();
+    let prompt = before.is_empty()
+        || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
+        || before.ends_with("ETCDCTL_API=3")
+        || before == "sudo";
+    prompt.then(|| text[start..].trim_end_matches('`'))
+}

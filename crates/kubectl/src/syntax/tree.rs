@@ -1,0 +1,97 @@
+//! The tree of a YAML or JSON document, with the input line of every node.
+//!
+//! The types of `k8s-openapi` do not fit here: they need a complete object and keep no positions,
+//! whereas pasted input may be truncated anywhere and a diagnosis cites the lines that it is based
+//! on.
+
+use std::borrow::Cow;
+
+/// A value and its position.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Node<'t> {
+    /// The 1-based input line. For a value in a mapping, the line of its key.
+    pub(crate) line: u32,
+    pub(crate) value: Value<'t>,
+}
+
+/// A YAML or JSON value. Numbers and booleans are kept as text; see [`Node::parsed_at`].
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) enum Value<'t> {
+    #[default]
+    Null,
+    Text(Cow<'t, str>),
+    List(Vec<Node<'t>>),
+    Map(Vec<Entry<'t>>),
+}
+
+/// A key of a mapping and its value.
+pub(crate) type Entry<'t> = (Cow<'t, str>, Node<'t>);
+
+impl<'t> Node<'t> {
+    pub(crate) fn new(line: u32, value: Value<'t>) -> Node<'t> {
+        Node { line, value }
+    }
+
+    /// The node at a path, such as `["metadata", "name"]`.
+    pub(crate) fn at(&self, path: &[&str]) -> Option<&Node<'t>> {
+        path.iter().try_fold(self, |node, wanted| {
+            node.pairs()
+                .iter()
+                .find(|(key, _)| key == wanted)
+                .map(|(_, value)| value)
+        })
+    }
+
+    /// The text of a non-empty scalar.
+    pub(crate) fn text(&self) -> Option<&str> {
+        match &self.value {
+            Value::Text(text) if !text.is_empty() => Some(text),
+            _ => None,
+        }
+    }
+
+    /// The text of the non-empty scalar at a path.
+    pub(crate) fn text_at(&self, path: &[&str]) -> Option<&str> {
+        self.at(path)?.text()
+    }
+
+    /// The scalar at a path, parsed as a `T`.
+    pub(crate) fn parsed_at<T: std::str::FromStr>(&self, path: &[&str]) -> Option<T> {
+        self.text_at(path)?.parse().ok()
+    }
+
+    /// The scalar as a boolean, in any of the YAML 1.1 spellings that kubectl accepts.
+    pub(crate) fn bool(&self) -> Option<bool> {
+        match self.text()?.to_ascii_lowercase().as_str() {
+            "true" | "yes" | "y" | "on" => Some(true),
+            "false" | "no" | "n" | "off" => Some(false),
+            _ => None,
+        }
+    }
+
+    /// The boolean at a path.
+    pub(crate) fn bool_at(&self, path: &[&str]) -> Option<bool> {
+        self.at(path)?.bool()
+    }
+
+    /// The items of a sequence. Empty for any other value.
+    pub(crate) fn list(&self) -> &[Node<'t>] {
+        match &self.value {
+            Value::List(items) => items,
+            _ => &[],
+        }
+    }
+
+    /// The items of the sequence at a path.
+    pub(crate) fn list_at(&self, path: &[&str]) -> &[Node<'t>] {
+        self.at(path).map_or(&[], Node::list)
+    }
+
+    /// The entries of a mapping. Empty for any other value.
+    pub(crate) fn pairs(&self) -> &[Entry<'t>] {
+        match &self.value {
+            Value::Map(entries) => entries,
+            _ => &[],
+        }
+    }
+}

@@ -1,0 +1,337 @@
+//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is a subset of YAML
+//! and takes the same path.
+//!
+//! Aliases and merge keys are resolved, and tags are ignored.
+
+use crate::syntax::tree::{Entry, Node, Value};
+use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};
+use std::borrow::Cow;
+use std::collections::{HashMap, HashSet};
+
+/// The maximum nesting of collections. Kubernetes objects have about 15 levels.
+const MAX_DEPTH: usize = 64;
+
+/// The memory that anchors and aliases may copy, which stops a "billion laughs" attack.
+const MAX_ALIAS_BYTES: usize = 4 << 20;
+
+/// The result of parsing a document.
+pub(crate) struct Parsed<'t> {
+    /// The root node. After a syntax error, the part that was parsed before it.
+    pub(crate) root: Node<'t>,
+    /// The line at which parsing stopped, because of a syntax error or [`MAX_DEPTH`].
+    pub(crate) error_line: Option<u32>,
+    /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate
+    /// keys, and keys that are not strings.
+    pub(crate) skipped_lines: Vec<u32>,
+}
+
+/// Parses the documents of one input, which share a budget for alias expansion.
+#[derive(Default)]
+pub(crate) struct Loader {
+    alias_bytes: usize,
+}
+
+impl Loader {
+    /// Parses `text`, which starts on line `first_line` of the input.
+    pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
+        let options = granit_parser::options! {
+            emit_comments: false,
+            emit_unresolved_aliases: true,
+            flow_nesting_limit: MAX_DEPTH,
+            block_nesting_limit: MAX_DEPTH,
+        };
+        let mut builder = TreeBuilder {
+            parser: Parser::new_from_str_with_options(text, options),
+            first_line,
+            anchors: HashMap::new(),
+            alias_bytes: &mut self.alias_bytes,
+            error_line: None,
+            skipped_lines: Vec::new(),
+        };
+        let root = builder
+            .next_event()
+            .and_then(|(event, line)| builder.node(event, line, 0));
+        let second_root = builder.next_event().map(|(_, line)| line);
+        Parsed {
+            root: root.unwrap_or_default(),
+            error_line: builder.error_line.or(second_root),
+            skipped_lines: builder.skipped_lines,
+        }
+    }
+}
+
+/// Parses a self-contained JSON value. The error is the line of the first problem.
+pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
+    let parsed = Loader::default().parse(text, first_line);
+    parsed
+        .error_line
+        .or(parsed.skipped_lines.first().copied())
+        .map_or(Ok(parsed.root), Err)
+}
+
+struct TreeBuilder<'l, 't> {
+    parser: Parser<'t, StrInput<'t>>,
+    first_line: u32,
+    anchors: HashMap<usize, (Node<'t>, Size)>,
+    alias_bytes: &'l mut usize,
+    error_line: Option<u32>,
+    skipped_lines: Vec<u32>,
+}
+
+impl<'t> TreeBuilder<'_, 't> {
+    /// The next event that starts or ends a node, and its line. `None` at the end of the text or
+    /// after an error.
+    fn next_event(&mut self) -> Option<(Event<'t>, u32)> {
+        loop {
+            match self.parser.next()? {
+                Ok((event, span))
+                    if event.is_node()
+                        || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
+                {
+                    return Some((event, self.input_line(&span.start)));
+                }
+                Ok(_) => {}
+                Err(error) => {
+                    self.error_line = Some(self.input_line(error.marker()));
+                    return None;
+                }
+            }
+        }
+    }
+
+    fn input_line(&self, marker: &Marker) -> u32 {
+        let offset = u32::try_from(marker.line().saturating_sub(1)).unwrap_or(u32::MAX);
+        self.first_line.saturating_add(offset)
+    }
+
+    /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be
+    /// expanded.
+    fn node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
+        let anchor = event.anchor_id();
+        let value = match event {
+            Event::Scalar(text, style, _, tag) => {
+                scalar(text, style == ScalarStyle::Plain && tag.is_none())
+            }
+            Event::SequenceStart(..) => self.sequence(depth + 1),
+            Event::MappingStart(..) => self.mapping(depth + 1),
+            _ => {
+                let Some(value) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
+                    self.skipped_lines.push(line);
+                    return None;
+                };
+                value
+            }
+        };
+        let node = Node::new(line, value);
+        if let Some(id) = anchor {
+            let size = Size::of(&node);
+            if self.reserve(size) {
+                self.anchors.insert(id, (node.clone(), size));
+            }
+        }
+        Some(node)
+    }
+
+    fn sequence(&mut self, depth: usize) -> Value<'t> {
+        let mut items = Vec::new();
+        while let Some((event, line)) = self.next_event()
+            && !matches!(event, Event::SequenceEnd)
+        {
+            items.extend(self.node(event, line, depth));
+        }
+        Value::List(items)
+    }
+
+    fn mapping(&mut self, depth: usize) -> Value<'t> {
+        let mut entries = Vec::new();
+        let mut merged = Vec::new();
+        while let Some((event, line)) = self.next_event()
+            && !matches!(event, Event::MappingEnd)
+        {
+            let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
+            let key = self.node(event, line, depth);
+            // A value is cited by the line of its key.
+            let value = self
+                .next_event()
+                .and_then(|(event, _)| self.node(event, line, depth));
+            match (key.map(|key| key.value), value) {
+                (_, Some(value)) if is_merge_key => self.merge(value, &mut merged),
+                (Some(Value::Text(key)), Some(value)) => entries.push((key, value)),
+                _ => self.skipped_lines.push(line),
+            }
+        }
+        // kubectl sorts keys, so this check usually avoids the hashing.
+        if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
+            self.remove_duplicates(&mut entries);
+        }
+        if !merged.is_empty() {
+            let mut keys: HashSet<_> = entries.iter().map(|(key, _)| key.clone()).collect();
+            entries.extend(
+                merged
+                    .into_iter()
+                    .filter(|(key, _)| keys.insert(key.clone())),
+            );
+        }
+        Value::Map(entries)
+    }
+
+    /// Keeps the last value of each key, as kubectl does.
+    fn remove_duplicates(&mut self, entries: &mut Vec<Entry<'t>>) {
+        let last_index: HashMap<_, _> = entries
+            .iter()
+            .map(|(key, _)| key.clone())
+            .zip(0_usize..)
+            .collect();
+        let mut indices = 0..;
+        entries.retain(|(key, value)| {
+            let is_last = last_index.get(key).copied() == indices.next();
+            if !is_last {
+                self.skipped_lines.push(value.line);
+            }
+            is_last
+        });
+    }
+
+    /// Collects the entries under a merge key (<https://yaml.org/type/merge.html>), in order of
+    /// precedence.
+    fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
+        match source.value {
+            Value::Map(entries) => merged.extend(entries),
+            Value::List(sources) => sources
+                .into_iter()
+                .for_each(|source| self.merge(source, merged)),
+            Value::Null | Value::Text(_) => self.skipped_lines.push(source.line),
+        }
+    }
+
+    /// Copies an anchored value, unless that would exceed a limit.
+    fn expand(&mut self, id: usize, depth: usize) -> Option<Value<'t>> {
+        let size = self.anchors.get(&id)?.1;
+        let allowed = depth + size.depth <= MAX_DEPTH && self.reserve(size);
+        allowed.then(|| self.anchors[&id].0.value.clone())
+    }
+
+    /// Charges a copy to the budget. Returns `false` if it does not fit.
+    fn reserve(&mut self, size: Size) -> bool {
+        let fits = size.bytes <= MAX_ALIAS_BYTES - *self.alias_bytes;
+        if fits {
+            *self.alias_bytes += size.bytes;
+        }
+        fits
+    }
+}
+
+/// Converts a scalar. Only one that is `untyped` (neither quoted nor tagged) can be null.
+///
+/// Line breaks and other control characters become spaces, because values are printed on one line
+/// of a terminal.
+fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
+    if untyped && matches!(&*text, "" | "~" | "null" | "Null" | "NULL") {
+        Value::Null
+    } else if text.contains(char::is_control) {
+        let parts = text
+            .split(char::is_control)
+            .map(str::trim)
+            .filter(|part| !part.is_empty());
+        Value::Text(Vec::from_iter(parts).join(" ").into())
+    } else {
+        Value::Text(text)
+    }
+}
+
+/// The cost of copying a node.
+#[derive(Clone, Copy)]
+struct Size {
+    bytes: usize,
+    depth: usize,
+}
+
+impl Size {
+    fn of(node: &Node<'_>) -> Size {
+        let mut size = Size {
+            bytes: size_of::<Entry<'_>>() + node.text().map_or(0, str::len),
+            depth: 0,
+        };
+        let items = node.list().iter().map(|item| (0, item));
+        let entries = node.pairs().iter().map(|(key, value)| (key.len(), value));
+        for (key_bytes, child) in items.chain(entries) {
+            let child = Size::of(child);
+            size.bytes += key_bytes + child.bytes;
+            size.depth = size.depth.max(child.depth + 1);
+        }
+        size
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Loader, parse_json};
+
+    #[test]
+    fn json_values_keep_their_lines_and_are_unescaped() {
+        let root = parse_json(
+            "{\"a\":1,\n\"b\": [null,\n\"x\\\"\\u0041\\/\\ud83d\\ude00\\n\\u001by\"]}",
+            7,
+        )
+        .expect("valid YAML");
+        let items = root.list_at(&["b"]);
+        assert_eq!(root.parsed_at(&["a"]), Some(1));
+        assert_eq!((items[0].text(), items[0].line), (None, 8));
+        assert_eq!((items[1].text(), items[1].line), (Some("x\"A/😀 y"), 9));
+    }
+
+    #[test]
+    fn explicit_keys_and_earlier_merges_take_precedence() {
+        let text = "a: &a {x: 1, y: 1}\nb: &b {y: 2, z: 2}\nc:\n  x: 3\n  <<: [*a, *b]\n";
+        let root = Loader::default().parse(text, 1).root;
+        assert_eq!(
+            ["x", "y", "z"].map(|key| root.parsed_at(&["c", key])),
+            [Some(3), Some(1), Some(2)]
+        );
+        assert_eq!(root.at(&["c", "z"]).expect("the key").line, 2);
+    }
+
+    #[test]
+    fn duplicate_keys_and_unknown_or_recursive_aliases_are_reported() {
+        let mut parsed = Loader::default().parse("a: 1\na: 2\nb: *missing\nc: &c [*c]\n", 1);
+        parsed.skipped_lines.sort_unstable();
+        parsed.skipped_lines.dedup();
+        assert_eq!(parsed.root.parsed_at(&["a"]), Some(2));
+        assert_eq!(parsed.skipped_lines, [1, 3, 4]);
+    }
+
+    #[test]
+    fn alias_expansion_is_limited_in_size_and_depth() {
+        for (copies, levels) in [(9, 30), (1, 5000)] {
+            let level =
+                |n: usize| format!("a{n}: &a{n} [{}]\n", format!("*a{},", n - 1).repeat(copies));
+            let text = format!(
+                "a0: &a0 lol\n{}name: kept\n",
+                String::from_iter((1..levels).map(level))
+            );
+            let parsed = Loader::default().parse(&text, 1);
+            assert!(!parsed.skipped_lines.is_empty());
+            assert_eq!(parsed.root.text_at(&["name"]), Some("kept"));
+        }
+    }
+
+    #[test]
+    fn booleans_have_the_spellings_of_yaml_1_1() {
+        let root = Loader::default().parse("[true, Yes, OFF, maybe]", 1).root;
+        let values = Vec::from_iter(root.list().iter().map(|item| item.bool()));
+        assert_eq!(values, [Some(true), Some(true), Some(false), None]);
+    }
+
+    #[test]
+    fn nesting_is_limited() {
+        for opener in ["[", "{\"a\":", "- "] {
+            assert!(
+                Loader::default()
+                    .parse(&opener.repeat(100_000), 1)
+                    .error_line
+                    .is_some(),
+                "{opener}"
+            );
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
+
+use super::{Call, Fakes, Job, Power, has_access_mode, locked, rpc_error};
+use crate::api::{JsonExt, Kind, now};
+use crate::cache::Object;
+use anyhow::{Context, Result, ensure};
+use futures::FutureExt;
+use serde_json::json;
+use std::sync::Arc;
+use tsunagu_model::cluster::CsiDriver;
+
+pub(crate) fn finalizer(driver: &str) -> String {
+    format!("external-attacher/{}", driver.replace('.', "-"))
+}
+
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
+    let mut jobs = Vec::new();
+    for attachment in fakes.cache.all(Kind::Attachment) {
+        let needs_sync = attachment.terminating() || attachment.status["attached"] != true;
+        if let Some(driver) = fakes
+            .driver(&attachment.spec["attacher"])
+            .filter(|_| needs_sync)
+        {
+            let name = format!(
+                "{} {}",
+                if attachment.terminating() {
+                    "detach"
+                } else {
+                    "attach"
+                },
+                attachment.uid
+            );
+            jobs.push((name, sync(fakes.clone(), driver, attachment).boxed()));
+        }
+    }
+    for volume in fakes
+        .cache
+        .all(Kind::Volume)
+        .filter(|volume| volume.terminating())
+    {
+        let (own_finalizer, api) = (
+            finalizer(volume.spec["csi"]["driver"].text()),
+            fakes.api.clone(),
+        );
+        if volume.has_finalizer(&own_finalizer)
+            && fakes.cache.attachments_of(volume.name()).next().is_none()
+        {
+            let name = format!("release {}", volume.uid);
+            jobs.push((
+                name,
+                async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) }.boxed(),
+            ));
+        }
+    }
+    jobs
+}
+
+/// Attaches or detaches a volume. Errors go into the status of the VolumeAttachment; no event is
+/// recorded.
+async fn sync(fakes: Arc<Fakes>, driver: CsiDriver, attachment: Arc<Object>) -> Result<()> {
+    let (field, result) = match attachment.terminating() {
+        true => ("detachError", detach(&fakes, &driver, &attachment).await),
+        false => ("attachError", attach(&fakes, &driver, &attachment).await),
+    };
+    if let Err(error) = &result {
+        let status = json!({"status": {field: {"message": error.to_string(), "time": now()}}});
+        fakes.api.patch_status(&attachment.key, status).await?;
+    }
+    result
+}
+
+fn volume_of(fakes: &Fakes, attachment: &Object) -> Result<Arc<Object>> {
+    let name = attachment.spec["source"]["persistentVolumeName"].text();
+    fakes
+        .cache
+        .get(&Kind::Volume.named(name))
+        .with_context(|| format!("persistentvolume {name:?} not found"))
+}
+
+async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
+    let (volume, node) = (
+        volume_of(fakes, attachment)?,
+        attachment.spec["nodeName"].text(),
+    );
+    ensure!(
+        !volume.terminating(),
+        "PersistentVolume {:?} is marked for deletion",
+        volume.name()
+    );
+    let own_finalizer = finalizer(driver.name.as_str());
+    fakes.api.add_finalizer(&volume.key, &own_finalizer).await?;
+    let [rwo, rox, rwx] = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"]
+        .map(|mode| has_access_mode(&volume, mode));
+    ensure!(
+        rwx || !(rwo && rox),
+        "CSI does not support ReadOnlyMany and ReadWriteOnce on the same PersistentVolume"
+    );
+    let machine = fakes
+        .cache
+        .get(&Kind::Node.named(node))
+        .and(fakes.machine(node));
+    let machine = machine.with_context(|| format!("csinode.storage.k8s.io {node:?} not found"))?;
+    ensure!(
+        machine.has_driver(driver.name.as_str()),
+        "CSINode {node} does not contain driver {}",
+        driver.name
+    );
+    fakes
+        .api
+        .add_finalizer(&attachment.key, &own_finalizer)
+        .await?;
+
+    fakes.call_latency().await;
+    fakes.check_fault(Call::Attach, &volume, node)?;
+    {
+        let disks = &mut fakes.backend().disks;
+        disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
+        if let Some((_, other)) = disks
+            .iter()
+            .find(|(disk, _)| disk == volume.name() && !rox && !rwx)
+        {
+            return Err(rpc_error(
+                "FailedPrecondition",
+                &format!("volume is already attached to {}", other.name()),
+            ));
+        }
+        let max_volumes = machine
+            .spec
+            .limits
+            .iter()
+            .find(|limit| limit.driver == driver.name)
+            .and_then(|limit| limit.actual);
+        let attached = disks
+            .iter()
+            .filter(|(_, holder)| Arc::ptr_eq(holder, &machine))
+            .count();
+        ensure!(
+            max_volumes.is_none_or(|max_volumes| attached < max_volumes as usize),
+            rpc_error("ResourceExhausted", "attachment limit exceeded")
+        );
+        disks.push((volume.name().to_owned(), machine));
+    }
+    let status = json!({"status": {"attached": true, "attachError": null}});
+    Ok(fakes.api.patch_status(&attachment.key, status).await?)
+}
+
+async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
+    let (volume, node) = (
+        volume_of(fakes, attachment)?,
+        attachment.spec["nodeName"].text(),
+    );
+    fakes.call_latency().await;
+    fakes.check_fault(Call::Detach, &volume, node)?;
+    if let Some(machine) = fakes
+        .attached_machines(volume.name())
+        .iter()
+        .find(|machine| machine.name() == node)
+    {
+        let decommissioned = locked(&machine.power).0 == Power::Off
+            && fakes.cache.get(&Kind::Node.named(node)).is_none();
+        let gone = decommissioned || fakes.is_replaced(machine);
+        ensure!(
+            !gone || driver.detaches_from_missing_node,
+            rpc_error("NotFound", &format!("instance {node} not found"))
+        );
+    }
+    fakes.detach_disk(volume.name(), node);
+    Ok(fakes
+        .api
+        .remove_finalizer(&attachment.key, &finalizer(driver.name.as_str()))
+        .await?)
+}

@@ -1,0 +1,248 @@
+//! A fake kubelet, as seen from the API server: its Node, its Lease, and a worker for each pod.
+
+use super::faults::POWER;
+use super::pod_worker::PodWorker;
+use super::{Fakes, Machine, Power, locked};
+use crate::api::{JsonExt, Kind, ignore_status, now};
+use crate::control_plane::Speed;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tokio::time::timeout;
+use tsunagu_model::cluster::{CsiDriver, HOSTNAME, ZONE};
+
+/// The interval between lease renewals, and `nodeStatusUpdateFrequency`.
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
+/// `nodeStatusReportFrequency`: how often the status is written even if nothing has changed.
+const STATUS_REPORT_INTERVAL: Duration = Duration::from_secs(300);
+const BOOT_TIME: Duration = Duration::from_secs(10);
+
+/// The type, status, reason and message of each condition of a healthy node.
+const HEALTHY_CONDITIONS: [[&str; 4]; 4] = [
+    [
+        "MemoryPressure",
+        "False",
+        "KubeletHasSufficientMemory",
+        "kubelet has sufficient memory available",
+    ],
+    [
+        "DiskPressure",
+        "False",
+        "KubeletHasNoDiskPressure",
+        "kubelet has no disk pressure",
+    ],
+    [
+        "PIDPressure",
+        "False",
+        "KubeletHasSufficientPID",
+        "kubelet has sufficient PID available",
+    ],
+    [
+        "Ready",
+        "True",
+        "KubeletReady",
+        "kubelet is posting ready status",
+    ],
+];
+
+/// Creates the Node and its CSINode. Each unit of `capacity` is one core and one GiB of memory.
+pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<()> {
+    let (spec, name) = (&machine.spec, machine.name());
+    let mut labels = json!({HOSTNAME: name, "kubernetes.io/os": "linux"});
+    if let Some(zone) = &spec.zone {
+        labels[ZONE] = zone.as_str().into();
+    }
+    for label in &spec.labels {
+        labels[&*label.key] = (*label.value).into();
+    }
+    let plugin = |driver: &CsiDriver| {
+        let limit = spec
+            .limits
+            .iter()
+            .find(|limit| limit.driver == driver.name)
+            .and_then(|limit| limit.advertised);
+        json!({
+            "name": driver.name.as_str(),
+            "nodeID": name,
+            "topologyKeys": driver.topology_key.as_deref().filter(|key| labels.get(key).is_some()).map(|key| [key]),
+            "allocatable": limit.map(|count| json!({"count": count})),
+        })
+    };
+    let plugins: Vec<Value> = machine.drivers.iter().map(plugin).collect();
+    fakes
+        .api
+        .ensure(
+            &Kind::CsiNode.named(name),
+            json!({"spec": {"drivers": plugins}}),
+        )
+        .await?;
+    let node = json!({
+        "metadata": {"labels": labels, "annotations": {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}},
+        "status": {
+            "capacity": {"cpu": spec.capacity.to_string(), "memory": format!("{}Gi", spec.capacity), "pods": "110"},
+            "conditions": conditions(&now()),
+            "nodeInfo": {"kubeletVersion": fakes.api.0.apiserver_version().await?.git_version},
+        },
+    });
+    fakes.api.create(&Kind::Node.named(name), node).await
+}
+
+fn conditions(since: &str) -> [Value; 4] {
+    HEALTHY_CONDITIONS.map(|[kind, status, reason, message]| {
+        json!({
+            "type": kind, "status": status, "reason": reason, "message": message,
+            "lastHeartbeatTime": now(), "lastTransitionTime": since,
+        })
+    })
+}
+
+pub(super) async fn run(fakes: Arc<Fakes>, machine: Arc<Machine>) {
+    let (mut cache, start) = (fakes.cache.clone(), Instant::now());
+    let mut kubelet = Kubelet {
+        fakes,
+        machine,
+        workers: Vec::new(),
+        power_annotation: None,
+        outages: 0,
+        boot_done_at: None,
+        next_heartbeat: start,
+        last_report: start,
+    };
+    while !kubelet.fakes.is_replaced(&kubelet.machine) {
+        // Work that fails, or hangs because the API server has lost etcd, is retried in the next
+        // sync.
+        let _ = timeout(HEARTBEAT_INTERVAL, kubelet.sync()).await;
+        cache.tick().await;
+    }
+}
+
+struct Kubelet {
+    fakes: Arc<Fakes>,
+    machine: Arc<Machine>,
+    workers: Vec<PodWorker>,
+    /// The last observed value of the power annotation.
+    power_annotation: Option<String>,
+    outages: u32,
+    /// When the machine finishes booting.
+    boot_done_at: Option<Instant>,
+    /// When the next heartbeat is due.
+    next_heartbeat: Instant,
+    last_report: Instant,
+}
+
+impl Kubelet {
+    async fn sync(&mut self) -> kube::Result<()> {
+        self.apply_power_annotation().await;
+        let (power, outages) = *locked(&self.machine.power);
+        if power == Power::Off || outages != self.outages {
+            self.workers.clear();
+            (self.outages, self.boot_done_at) = (
+                outages,
+                Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500)),
+            );
+        }
+        if power != Power::On
+            || self
+                .boot_done_at
+                .is_some_and(|done_at| Instant::now() < done_at)
+        {
+            return Ok(());
+        }
+        if self.boot_done_at.is_some() {
+            ignore_status(409, register(&self.fakes, &self.machine).await)?;
+            self.boot_done_at = None;
+        }
+        self.sync_pods().await;
+        if self.next_heartbeat <= Instant::now() {
+            self.heartbeat().await?;
+            // A sync may start up to one second late.
+            self.next_heartbeat = Instant::now()
+                + self
+                    .fakes
+                    .speed
+                    .limit(HEARTBEAT_INTERVAL - Duration::from_secs(1), 3000);
+        } else if self.fakes.speed == Speed::Accelerated {
+            self.report_status().await?;
+        }
+        Ok(())
+    }
+
+    async fn apply_power_annotation(&mut self) {
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
+            return;
+        };
+        let requested = node.annotation(POWER);
+        if requested != self.power_annotation.as_deref() {
+            self.power_annotation = requested.map(str::to_owned);
+            match Power::parse(requested.unwrap_or("on")) {
+                Some(power) => self.machine.set_power(power),
+                None => {
+                    self.fakes
+                        .record_event(
+                            &node,
+                            "lab",
+                            "FailedSetPower",
+                            "lab/power must be on, off or disconnected",
+                        )
+                        .await
+                }
+            }
+        }
+    }
+
+    async fn sync_pods(&mut self) {
+        let Kubelet {
+            fakes,
+            machine,
+            workers,
+            ..
+        } = self;
+        for pod in fakes
+            .cache
+            .all(Kind::Pod)
+            .filter(|pod| pod.spec["nodeName"] == machine.name())
+        {
+            if workers.iter().all(|worker| worker.uid() != pod.uid) {
+                workers.push(PodWorker::new(fakes.clone(), machine.clone(), pod));
+            }
+        }
+        for index in 0..workers.len() {
+            let published: Vec<String> = workers.iter().flat_map(PodWorker::published).collect();
+            // An error in one pod must not block the others.
+            let _ = workers[index].sync(&published).await;
+        }
+        workers.retain(|worker| !worker.is_done());
+    }
+
+    async fn heartbeat(&mut self) -> kube::Result<()> {
+        let (api, name) = (&self.fakes.api, self.machine.name());
+        let lease = json!({"spec": {"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": now()}});
+        api.upsert(&Kind::Lease.namespaced("kube-node-lease", name), lease)
+            .await?;
+        self.report_status().await
+    }
+
+    async fn report_status(&mut self) -> kube::Result<()> {
+        let (api, name) = (&self.fakes.api, self.machine.name());
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(name)) else {
+            return Ok(());
+        };
+        let in_use: BTreeSet<String> = self.workers.iter().flat_map(PodWorker::in_use).collect();
+        let unchanged =
+            node.has_condition("Ready") && node.status["volumesInUse"].items().eq(&in_use);
+        if !unchanged || self.last_report.elapsed() >= STATUS_REPORT_INTERVAL {
+            let since = node.condition("Ready")["lastTransitionTime"]
+                .as_str()
+                .filter(|_| node.has_condition("Ready"));
+            let conditions = conditions(since.unwrap_or(&now()));
+            api.patch_status(
+                &node.key,
+                json!({"status": {"conditions": conditions, "volumesInUse": in_use}}),
+            )
+            .await?;
+            self.last_report = Instant::now();
+        }
+        Ok(())
+    }
+}

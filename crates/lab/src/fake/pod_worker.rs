@@ -1,0 +1,454 @@
+//! The fake kubelet's worker for one pod: it mounts, starts, stops, unmounts, and reports the pod
+//! status.
+//!
+//! Not implemented: volumes other than PVCs, init containers, probes, restarts and image pull
+//! failures.
+
+use super::faults::EXIT_CODE;
+use super::{Backoff, Call, Fakes, Machine, has_access_mode, resizer, rpc_error};
+use crate::api::{JsonExt, Kind, now};
+use crate::cache::Object;
+use anyhow::{Context, Result, anyhow, ensure};
+use kube::api::{DeleteParams, Preconditions};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tsunagu_model::cluster::ExpansionSupport;
+
+/// How long containers take to start or stop.
+const CONTAINER_DELAY: Duration = Duration::from_secs(1);
+/// `syncFrequency`: how often the volumes of a running pod are checked.
+const SYNC_FREQUENCY: Duration = Duration::from_secs(60);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    Waiting,
+    Starting,
+    Running,
+    Stopping,
+    Stopped,
+    Unmounted,
+}
+
+pub(super) struct PodWorker {
+    fakes: Arc<Fakes>,
+    machine: Arc<Machine>,
+    /// The pod as last observed. A force-deleted pod still has to be stopped.
+    pod: Arc<Object>,
+    deleted: bool,
+    stage: Stage,
+    since: Instant,
+    /// The PVs that the pod needs or has mounted.
+    volumes: Vec<Arc<Object>>,
+    mounted: bool,
+    exit_code: i32,
+    backoff: Backoff,
+}
+
+impl PodWorker {
+    pub(super) fn new(fakes: Arc<Fakes>, machine: Arc<Machine>, pod: Arc<Object>) -> PodWorker {
+        PodWorker {
+            stage: if pod.finished() {
+                Stage::Unmounted
+            } else {
+                Stage::Waiting
+            },
+            fakes,
+            machine,
+            pod,
+            deleted: false,
+            since: Instant::now(),
+            volumes: Vec::new(),
+            mounted: false,
+            // The exit code that the kubelet reports for a container that it cannot find.
+            exit_code: 137,
+            backoff: Backoff::up_to(Duration::from_secs(122)),
+        }
+    }
+
+    pub(super) fn uid(&self) -> &str {
+        &self.pod.uid
+    }
+
+    pub(super) fn is_done(&self) -> bool {
+        self.deleted && self.stage == Stage::Unmounted
+    }
+
+    /// Returns the names of the PVs that are mounted into the pod.
+    pub(super) fn published(&self) -> impl Iterator<Item = String> {
+        self.volumes
+            .iter()
+            .filter(|_| self.mounted)
+            .map(|volume| volume.name().to_owned())
+    }
+
+    /// Returns this pod's entries in the node's `volumesInUse`.
+    pub(super) fn in_use(&self) -> impl Iterator<Item = String> {
+        self.attachable().map(|volume| volume.unique_name())
+    }
+
+    fn attachable(&self) -> impl Iterator<Item = &Arc<Object>> {
+        self.volumes.iter().filter(|volume| {
+            let driver = &volume.spec["csi"]["driver"];
+            !driver.is_null()
+                && self
+                    .fakes
+                    .driver(driver)
+                    .is_none_or(|driver| driver.attach_required)
+        })
+    }
+
+    /// Advances the pod by one step, if one is due. `published` lists the PVs mounted into any pod
+    /// on the node.
+    pub(super) async fn sync(&mut self, published: &[String]) -> kube::Result<()> {
+        match self
+            .fakes
+            .cache
+            .get(&self.pod.key)
+            .filter(|pod| pod.uid == self.pod.uid)
+        {
+            Some(pod) => self.pod = pod,
+            None => self.deleted = true,
+        }
+        if let Some(next) = self.step(published).await? {
+            (self.stage, self.since) = (next, Instant::now());
+        }
+        if self.deleted {
+            return Ok(());
+        }
+        self.report_status().await?;
+        if self.stage == Stage::Unmounted && self.pod.terminating() {
+            let preconditions = Preconditions {
+                uid: Some(self.pod.uid.clone()),
+                resource_version: None,
+            };
+            self.fakes
+                .api
+                .delete(
+                    &self.pod.key,
+                    &DeleteParams::default()
+                        .grace_period(0)
+                        .preconditions(preconditions),
+                )
+                .await?;
+        }
+        Ok(())
+    }
+
+    async fn step(&mut self, published: &[String]) -> kube::Result<Option<Stage>> {
+        let should_stop = self.deleted || self.pod.terminating();
+        let requested_exit = self
+            .pod
+            .annotation(EXIT_CODE)
+            .filter(|_| self.pod.spec["restartPolicy"] == "Never");
+        Ok(match self.stage {
+            Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
+            Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
+            Stage::Starting
+                if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) =>
+            {
+                self.record_container_events("Pulled", |container| {
+                    format!(
+                        "Container image {} already present on machine",
+                        container["image"]
+                    )
+                })
+                .await;
+                self.record_container_events("Created", |container| {
+                    format!("Created container: {}", container["name"].text())
+                })
+                .await;
+                self.record_container_events("Started", |container| {
+                    format!("Started container {}", container["name"].text())
+                })
+                .await;
+                Some(Stage::Running)
+            }
+            Stage::Running if should_stop => {
+                // A server shuts down cleanly on SIGTERM, but an interrupted Job has not succeeded.
+                self.exit_code = if self.pod.owned_by("Job") { 143 } else { 0 };
+                self.record_container_events("Killing", |container| {
+                    format!("Stopping container {}", container["name"].text())
+                })
+                .await;
+                Some(Stage::Stopping)
+            }
+            Stage::Running if requested_exit.is_some() => {
+                self.exit_code = requested_exit
+                    .and_then(|code| code.parse().ok())
+                    .unwrap_or(1);
+                Some(Stage::Stopped)
+            }
+            Stage::Running if self.since.elapsed() >= SYNC_FREQUENCY => {
+                self.expand_file_systems().await?;
+                Some(Stage::Running)
+            }
+            Stage::Stopping
+                if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) =>
+            {
+                Some(Stage::Stopped)
+            }
+            Stage::Stopped => self.unmount().then_some(Stage::Unmounted),
+            _ => None,
+        })
+    }
+
+    async fn record_container_events(&self, reason: &str, message: fn(&Value) -> String) {
+        for container in self.pod.spec["containers"].items() {
+            self.fakes
+                .record_event(&self.pod, "kubelet", reason, &message(container))
+                .await;
+        }
+    }
+
+    fn claims(&self) -> impl Iterator<Item = &Value> {
+        self.pod.spec["volumes"]
+            .items()
+            .filter_map(|volume| volume.get("persistentVolumeClaim"))
+    }
+
+    /// Returns the PVC that a pod volume references and the PV that it is bound to.
+    fn resolve_claim(&self, source: &Value) -> Result<(Arc<Object>, Arc<Object>)> {
+        let (namespace, name) = (&self.pod.key.namespace, source["claimName"].text());
+        let error_message = |reason| {
+            format!(
+                "Unable to attach or mount volumes: error processing PVC {namespace}/{name}: {reason}"
+            )
+        };
+        let claim = self
+            .fakes
+            .cache
+            .get(&Kind::Claim.namespaced(namespace, name));
+        let claim = claim.with_context(|| error_message("failed to fetch PVC from API server"))?;
+        let volume = self
+            .fakes
+            .cache
+            .get(&Kind::Volume.named(claim.spec["volumeName"].text()));
+        let volume = volume
+            .filter(|_| claim.status["phase"] == "Bound")
+            .with_context(|| error_message("PVC is not bound"))?;
+        Ok((claim, volume))
+    }
+
+    async fn mount(&mut self, published: &[String]) -> kube::Result<bool> {
+        match self.mountable(published) {
+            Ok(true) => {
+                self.expand_file_systems().await?;
+                self.mounted = true;
+            }
+            Err(error) if self.backoff.is_due() => {
+                self.backoff.advance();
+                self.fakes
+                    .record_event(&self.pod, "kubelet", "FailedMount", &format!("{error:#}"))
+                    .await;
+            }
+            _ => {}
+        }
+        Ok(self.mounted)
+    }
+
+    /// Returns whether all volumes can be mounted. Like the real kubelet, it waits for an
+    /// attachment without recording an event.
+    fn mountable(&mut self, published: &[String]) -> Result<bool> {
+        self.volumes = self
+            .claims()
+            .map(|source| Ok(self.resolve_claim(source)?.1))
+            .collect::<Result<_>>()?;
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
+            return Ok(false);
+        };
+        let attached = |name: String| {
+            node.status["volumesInUse"]
+                .items()
+                .any(|entry| *entry == name)
+                && node.status["volumesAttached"]
+                    .items()
+                    .any(|entry| entry["name"] == name)
+        };
+        if !self.in_use().all(attached) {
+            return Ok(false);
+        }
+        for volume in &self.volumes {
+            let failed =
+                |step| format!("MountVolume.{step} failed for volume {:?} ", volume.name());
+            ensure!(
+                matches_node_affinity(volume, &node),
+                anyhow!("no matching NodeSelectorTerms").context(failed("NodeAffinity check"))
+            );
+            self.stage_volume(volume)
+                .with_context(|| failed("MountDevice"))?;
+            let shared = published.iter().any(|other| other == volume.name());
+            self.publish_volume(volume, shared)
+                .with_context(|| failed("SetUp"))?;
+        }
+        Ok(true)
+    }
+
+    fn stage_volume(&self, volume: &Arc<Object>) -> Result<()> {
+        let Some(driver) = volume.spec["csi"]["driver"].as_str() else {
+            return Ok(());
+        };
+        ensure!(
+            self.machine.has_driver(driver),
+            "driver name {driver} not found in the list of registered CSI drivers"
+        );
+        let attached_here = self
+            .fakes
+            .attached_machines(volume.name())
+            .iter()
+            .any(|machine| Arc::ptr_eq(machine, &self.machine));
+        ensure!(
+            attached_here || !self.attachable().any(|other| Arc::ptr_eq(other, volume)),
+            rpc_error("NotFound", "failed to find device path")
+        );
+        self.fakes
+            .check_fault(Call::Stage, volume, self.machine.name())
+    }
+
+    fn publish_volume(&self, volume: &Object, shared: bool) -> Result<()> {
+        if shared {
+            ensure!(
+                !has_access_mode(volume, "ReadWriteOncePod"),
+                "volume uses the ReadWriteOncePod access mode and is already in use by another pod"
+            );
+            let driver = self.fakes.driver(&volume.spec["csi"]["driver"]);
+            let strict =
+                driver.is_some_and(|driver| driver.strict_single_writer && !driver.multi_writer);
+            ensure!(
+                !(strict && has_access_mode(volume, "ReadWriteOnce")),
+                rpc_error("FailedPrecondition", "volume is published at another path")
+            );
+        }
+        self.fakes
+            .check_fault(Call::Mount, volume, self.machine.name())
+    }
+
+    /// Unmounts the volumes and returns whether that succeeded. No event is recorded, because the
+    /// real kubelet only logs a failure.
+    fn unmount(&mut self) -> bool {
+        let fails = |volume: &Arc<Object>| {
+            self.fakes
+                .check_fault(Call::Unmount, volume, self.machine.name())
+                .is_err()
+        };
+        self.mounted &= self.volumes.iter().any(fails);
+        if !self.mounted {
+            self.volumes.clear();
+        }
+        !self.mounted
+    }
+
+    async fn expand_file_systems(&self) -> kube::Result<()> {
+        let writable = self.claims().filter(|source| source["readOnly"] != true);
+        let resolved: Vec<_> = writable
+            .filter_map(|source| self.resolve_claim(source).ok())
+            .collect();
+        for (claim, volume) in resolved {
+            let online = self
+                .fakes
+                .driver(&volume.spec["csi"]["driver"])
+                .is_some_and(|driver| driver.expansion == ExpansionSupport::Online);
+            if claim.has_condition(resizer::FS_RESIZE_PENDING) && (online || !self.mounted) {
+                self.fakes
+                    .api
+                    .patch_status(
+                        &claim.key,
+                        resizer::resize_finished_patch(&volume.spec["capacity"]),
+                    )
+                    .await?;
+                let message = format!(
+                    "MountVolume.NodeExpandVolume succeeded for volume {:?} {}",
+                    volume.name(),
+                    self.machine.name()
+                );
+                self.fakes
+                    .record_event(&claim, "kubelet", "FileSystemResizeSuccessful", &message)
+                    .await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes the pod status if it differs from the one in the API server, even if the node
+    /// lifecycle controller set that.
+    async fn report_status(&self) -> kube::Result<()> {
+        let (pod, code) = (&self.pod, self.exit_code);
+        let (phase, ready) = match self.stage {
+            Stage::Running | Stage::Stopping => ("Running", true),
+            // The node has rebooted.
+            Stage::Waiting | Stage::Starting if pod.status["phase"] == "Running" => {
+                ("Running", false)
+            }
+            Stage::Waiting | Stage::Starting => ("Pending", false),
+            Stage::Stopped | Stage::Unmounted => {
+                (if code == 0 { "Succeeded" } else { "Failed" }, false)
+            }
+        };
+        let started = pod.status["startTime"].as_str();
+        if pod.finished()
+            || started.is_some()
+                && pod.status["phase"] == phase
+                && pod.has_condition("Ready") == ready
+        {
+            return Ok(());
+        }
+        let terminated = |reason| json!({"terminated": {"exitCode": code, "reason": reason, "finishedAt": now()}});
+        let (state, reason) = match phase {
+            "Succeeded" => (terminated("Completed"), Some("PodCompleted")),
+            "Failed" => (terminated("Error"), Some("PodFailed")),
+            _ if ready => (json!({"running": {"startedAt": now()}}), None),
+            _ => (
+                json!({"waiting": {"reason": "ContainerCreating"}}),
+                Some("ContainersNotReady"),
+            ),
+        };
+        let container = |spec: &Value| json!({"name": spec["name"], "image": spec["image"], "ready": ready, "started": ready, "state": state});
+        let condition = |kind, is_true, reason: Option<&str>| json!({"type": kind, "status": if is_true { "True" } else { "False" }, "reason": reason, "lastTransitionTime": now()});
+        let status = json!({
+            "phase": phase,
+            "startTime": started.map_or_else(now, str::to_owned),
+            "conditions": [
+                condition("PodReadyToStartContainers", ready, None),
+                {"type": "Initialized", "status": "True"},
+                condition("Ready", ready, reason),
+                condition("ContainersReady", ready, reason),
+                {"type": "PodScheduled", "status": "True"},
+            ],
+            "containerStatuses": pod.spec["containers"].items().map(container).collect::<Value>(),
+        });
+        // Including the UID prevents a write to a replacement pod with the same name.
+        self.fakes
+            .api
+            .patch_status(
+                &pod.key,
+                json!({"metadata": {"uid": pod.uid}, "status": status}),
+            )
+            .await
+    }
+}
+
+/// Returns whether the node's labels satisfy the PV's node affinity.
+fn matches_node_affinity(volume: &Object, node: &Object) -> bool {
+    let satisfies = |requirement: &Value| {
+        let actual = node.label(requirement["key"].text());
+        let listed = requirement["values"]
+            .items()
+            .any(|value| value.as_str() == actual);
+        let numbers = actual
+            .and_then(|actual| actual.parse::<i64>().ok())
+            .zip(requirement["values"][0].text().parse().ok());
+        match requirement["operator"].text() {
+            "In" => listed,
+            "NotIn" => !listed,
+            "Exists" => actual.is_some(),
+            "Gt" => numbers.is_some_and(|(actual, bound)| actual > bound),
+            "Lt" => numbers.is_some_and(|(actual, bound)| actual < bound),
+            _ => actual.is_none(),
+        }
+    };
+    let terms = &volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"];
+    terms.is_null()
+        || terms
+            .items()
+            .any(|term| term["matchExpressions"].items().all(satisfies))
+}

@@ -1,0 +1,383 @@
+//! A fake external-provisioner (`pkg/controller`), including the driver's responses.
+//!
+//! Not implemented: snapshots as a data source, and the finalizer on the source of a clone.
+
+use super::{Call, Fakes, Job, has_access_mode, rpc_error, storage_size};
+use crate::api::{JsonExt, Kind, ignore_status};
+use crate::cache::Object;
+use anyhow::{Context, Result, bail, ensure};
+use futures::FutureExt;
+use kube::api::DeleteParams;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use tsunagu_model::cluster::{CsiDriver, HOSTNAME, MultiNodeSupport};
+
+pub(crate) const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+const PROVISIONER: &str = "volume.kubernetes.io/storage-provisioner";
+const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
+
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
+    let provisioner = |name: &Value| fakes.driver(name).filter(|driver| driver.has_provisioner);
+    let claims = fakes
+        .cache
+        .all(Kind::Claim)
+        .filter(|claim| claim.spec["volumeName"].is_null());
+    let claims = claims.filter_map(|claim| {
+        claim.annotation(PROVISIONER)?;
+        let class = fakes
+            .cache
+            .get(&Kind::StorageClass.named(claim.spec["storageClassName"].text()))?;
+        let driver = provisioner(&class.other_fields["provisioner"])?;
+        let node = claim.annotation(SELECTED_NODE);
+        let provisioned = fakes
+            .cache
+            .get(&Kind::Volume.named(&volume_name(&claim)))
+            .is_some();
+        let due = !provisioned
+            && (node.is_some() || class.other_fields["volumeBindingMode"] == "Immediate");
+        let name = format!("provision {} {node:?}", claim.uid);
+        due.then(|| {
+            (
+                name,
+                Request {
+                    fakes: fakes.clone(),
+                    driver,
+                    class,
+                    claim,
+                }
+                .provision()
+                .boxed(),
+            )
+        })
+    });
+    let volumes = fakes.cache.all(Kind::Volume).filter_map(|volume| {
+        let driver = provisioner(&volume.spec["csi"]["driver"])?;
+        let (reclaim_delete, has_finalizer) = (
+            volume.spec["persistentVolumeReclaimPolicy"] == "Delete",
+            volume.has_finalizer(FINALIZER),
+        );
+        let (fakes, phase) = (fakes.clone(), volume.status["phase"].text());
+        let name = format!("reclaim {} {reclaim_delete}", volume.uid);
+        let job =
+            if reclaim_delete && phase == "Released" && (has_finalizer || !volume.terminating()) {
+                delete(fakes, driver, volume).boxed()
+            } else if reclaim_delete && phase == "Bound" && !has_finalizer && !volume.terminating()
+            {
+                async move { Ok(fakes.api.add_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+            } else if !reclaim_delete && has_finalizer {
+                async move { Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+            } else {
+                return None;
+            };
+        Some((name, job))
+    });
+    claims.chain(volumes).collect()
+}
+
+fn volume_name(claim: &Object) -> String {
+    format!("pvc-{}", claim.uid)
+}
+
+fn source(driver: &CsiDriver) -> String {
+    format!("{}_csi-controller-0_lab", driver.name)
+}
+
+/// Returns the first value in a PV's node affinity.
+fn topology_value(volume: &Object) -> Option<&str> {
+    volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"]
+        [0]
+    .as_str()
+}
+
+/// Returns the values of the label `key` on the nodes that have the driver, or on `only_node` if it
+/// is given.
+fn topology_values(
+    fakes: &Fakes,
+    driver: &CsiDriver,
+    key: &str,
+    only_node: Option<&str>,
+) -> BTreeSet<String> {
+    let nodes = fakes
+        .cache
+        .all(Kind::Node)
+        .filter(|node| only_node.is_none_or(|only_node| only_node == node.name()));
+    let nodes = nodes.filter(|node| {
+        fakes
+            .machine(node.name())
+            .is_some_and(|machine| machine.has_driver(driver.name.as_str()))
+    });
+    nodes
+        .filter_map(|node| node.label(key).map(str::to_owned))
+        .collect()
+}
+
+struct Request {
+    fakes: Arc<Fakes>,
+    driver: CsiDriver,
+    class: Arc<Object>,
+    claim: Arc<Object>,
+}
+
+impl Request {
+    async fn provision(self) -> Result<()> {
+        let Request {
+            fakes,
+            driver,
+            class,
+            claim,
+        } = &self;
+        let (source, name) = (source(driver), volume_name(claim));
+        let claim_key = format!("{}/{}", claim.key.namespace, claim.name());
+        let message =
+            format!("External provisioner is provisioning volume for claim {claim_key:?}");
+        fakes
+            .record_event(claim, &source, "Provisioning", &message)
+            .await;
+        fakes.call_latency().await;
+        let error = match self.volume() {
+            Ok(volume) => {
+                fakes.api.ensure(&Kind::Volume.named(&name), volume).await?;
+                let message = format!("Successfully provisioned volume {name}");
+                fakes
+                    .record_event(claim, &source, "ProvisioningSucceeded", &message)
+                    .await;
+                return Ok(());
+            }
+            Err(error) => error,
+        };
+        let message = format!(
+            "failed to provision volume with StorageClass {:?}: {error}",
+            class.name()
+        );
+        fakes
+            .record_event(claim, &source, "ProvisioningFailed", &message)
+            .await;
+        if claim.annotation(SELECTED_NODE).is_some()
+            && (self.missing_selected_node().is_some()
+                || message.contains("code = ResourceExhausted"))
+        {
+            // End this attempt and let the scheduler select a node again.
+            return Ok(fakes
+                .api
+                .patch(
+                    &claim.key,
+                    json!({"metadata": {"annotations": {SELECTED_NODE: null}}}),
+                )
+                .await?);
+        }
+        Err(error)
+    }
+
+    fn missing_selected_node(&self) -> Option<&str> {
+        self.claim
+            .annotation(SELECTED_NODE)
+            .filter(|node| self.fakes.cache.get(&Kind::Node.named(node)).is_none())
+    }
+
+    fn volume(&self) -> Result<Value> {
+        let Request {
+            fakes,
+            driver,
+            class,
+            claim,
+        } = self;
+        if let Some(node) = self.missing_selected_node() {
+            bail!("failed to get target node: node {node:?} not found");
+        }
+        ensure!(
+            claim.spec["selector"].is_null(),
+            "claim Selector is not supported"
+        );
+        let source_volume = self.clone_source()?;
+        let affinity = self.affinity(source_volume.as_deref().and_then(topology_value))?;
+        fakes.check_fault(
+            Call::Provision,
+            claim,
+            claim.annotation(SELECTED_NODE).unwrap_or_default(),
+        )?;
+        let requested = &claim.spec["resources"]["requests"];
+        ensure!(
+            driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
+            rpc_error("OutOfRange", "requested size exceeds the maximum")
+        );
+        let supports_multi_node = match driver.multi_node {
+            MultiNodeSupport::Never => false,
+            MultiNodeSupport::Block => claim.spec["volumeMode"] == "Block",
+            MultiNodeSupport::Always => true,
+        };
+        let needs_multi_node = has_access_mode(claim, "ReadWriteMany")
+            || has_access_mode(claim, "ReadOnlyMany") && source_volume.is_none();
+        ensure!(
+            supports_multi_node || !needs_multi_node,
+            rpc_error("InvalidArgument", "Volume capabilities not supported")
+        );
+        Ok(json!({
+            "metadata": {
+                "annotations": {"pv.kubernetes.io/provisioned-by": driver.name.as_str()},
+                "finalizers": (class.other_fields["reclaimPolicy"] == "Delete").then_some([FINALIZER]),
+            },
+            "spec": {
+                "capacity": requested,
+                "accessModes": claim.spec["accessModes"],
+                "volumeMode": claim.spec["volumeMode"],
+                "storageClassName": class.name(),
+                "persistentVolumeReclaimPolicy": class.other_fields["reclaimPolicy"],
+                "claimRef": {
+                    "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+                    "namespace": claim.key.namespace, "name": claim.name(), "uid": claim.uid,
+                },
+                "csi": {"driver": driver.name.as_str(), "volumeHandle": format!("vol-{:.8}", claim.uid)},
+                "nodeAffinity": affinity,
+            },
+        }))
+    }
+
+    /// Returns the PV to clone, if the PVC has a data source.
+    fn clone_source(&self) -> Result<Option<Arc<Object>>> {
+        let Request {
+            fakes,
+            driver,
+            claim,
+            ..
+        } = self;
+        let Some(name) = claim.spec["dataSource"]["name"].as_str() else {
+            return Ok(None);
+        };
+        ensure!(
+            claim.spec["dataSource"]["kind"] == "PersistentVolumeClaim",
+            "CSI driver does not support snapshot restore"
+        );
+        ensure!(
+            driver.clones,
+            "CSI driver does not support clone operations"
+        );
+        let source_claim = fakes
+            .cache
+            .get(&Kind::Claim.namespaced(&claim.key.namespace, name));
+        let source_claim =
+            source_claim.with_context(|| format!("persistentvolumeclaim {name:?} not found"))?;
+        let volume = fakes
+            .cache
+            .get(&Kind::Volume.named(source_claim.spec["volumeName"].text()))
+            .filter(|_| !source_claim.terminating());
+        let volume = volume
+            .with_context(|| format!("the PVC DataSource {name} must have a status of Bound"))?;
+        ensure!(
+            volume.spec["csi"]["driver"] == driver.name.as_str(),
+            "claim in dataSource not bound or invalid"
+        );
+        let fits = storage_size(&source_claim.spec["resources"]["requests"])
+            <= storage_size(&claim.spec["resources"]["requests"]);
+        ensure!(
+            fits,
+            "new PVC request must be greater than or equal in size to the specified PVC data source"
+        );
+        let same_mode = source_claim.spec["volumeMode"] == claim.spec["volumeMode"];
+        ensure!(
+            same_mode,
+            "the source PVC and destination PVCs must have the same volume mode for cloning"
+        );
+        Ok(Some(volume))
+    }
+
+    /// Chooses the node affinity of the new volume. A clone can only be provisioned in
+    /// `source_topology`, the location of its source.
+    fn affinity(&self, source_topology: Option<&str>) -> Result<Value> {
+        let Request {
+            fakes,
+            driver,
+            class,
+            claim,
+        } = self;
+        let Some(key) = driver.topology_key.as_deref() else {
+            return Ok(Value::Null);
+        };
+        let mut values = topology_values(fakes, driver, key, claim.annotation(SELECTED_NODE));
+        let allowed = &class.other_fields["allowedTopologies"][0]["matchLabelExpressions"][0];
+        if !allowed.is_null() {
+            values.retain(|value| {
+                allowed["key"] == key && allowed["values"].items().any(|item| item == value)
+            });
+            ensure!(
+                !values.is_empty(),
+                "error generating accessibility requirements: topology is not in requisite"
+            );
+        }
+        if let Some(source_topology) = source_topology {
+            values.retain(|value| value == source_topology);
+            ensure!(
+                !values.is_empty(),
+                rpc_error(
+                    "ResourceExhausted",
+                    &format!("the source volume is in {source_topology}")
+                )
+            );
+        }
+        let value = values
+            .iter()
+            .nth(hash_claim_name(claim.name()) as usize % values.len().max(1));
+        let term = value
+            .map(|value| json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}));
+        Ok(term.map_or(
+            Value::Null,
+            |term| json!({"required": {"nodeSelectorTerms": [term]}}),
+        ))
+    }
+}
+
+/// Returns the FNV-1 hash of the PVC name or, for a StatefulSet's PVC, the hash of the StatefulSet
+/// name plus the ordinal, as `getPVCNameHashAndIndexOffset` does.
+fn hash_claim_name(claim: &str) -> u32 {
+    let mut parts = claim.rsplit('-');
+    let numbered = parts
+        .next()
+        .and_then(|last| last.parse().ok())
+        .zip(parts.next());
+    let (ordinal, stem) = numbered.unwrap_or((0, claim));
+    let hash = stem.bytes().fold(0x811c_9dc5_u32, |hash, byte| {
+        hash.wrapping_mul(0x0100_0193) ^ u32::from(byte)
+    });
+    hash.wrapping_add(ordinal)
+}
+
+async fn delete(fakes: Arc<Fakes>, driver: CsiDriver, volume: Arc<Object>) -> Result<()> {
+    if let Err(error) = check_deletable(&fakes, &driver, &volume) {
+        fakes
+            .record_event(
+                &volume,
+                &source(&driver),
+                "VolumeFailedDelete",
+                &error.to_string(),
+            )
+            .await;
+        return Err(error);
+    }
+    ignore_status(
+        404,
+        fakes
+            .api
+            .delete(&volume.key, &DeleteParams::default())
+            .await,
+    )?;
+    Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?)
+}
+
+fn check_deletable(fakes: &Fakes, driver: &CsiDriver, volume: &Object) -> Result<()> {
+    if let Some(attachment) = fakes.cache.attachments_of(volume.name()).next() {
+        bail!(
+            "persistentvolume {} is still attached to node {}",
+            volume.name(),
+            attachment.spec["nodeName"].text()
+        );
+    }
+    if let Some(host) =
+        topology_value(volume).filter(|_| driver.topology_key.as_deref() == Some(HOSTNAME))
+    {
+        ensure!(
+            topology_values(fakes, driver, HOSTNAME, None).contains(host),
+            rpc_error("Unavailable", &format!("node {host} not found"))
+        );
+    }
+    fakes.check_fault(Call::Delete, volume, "")
+}

@@ -1,0 +1,146 @@
+//! A fake external-resizer (`pkg/controller`), including the driver's responses.
+
+use super::{Call, Fakes, Job, rpc_error, storage_size};
+use crate::api::{JsonExt, Kind, now};
+use crate::cache::Object;
+use anyhow::{Result, ensure};
+use futures::FutureExt;
+use serde_json::{Value, json};
+use std::sync::Arc;
+use tsunagu_model::cluster::{CsiDriver, ExpansionSupport};
+
+pub(super) const FS_RESIZE_PENDING: &str = "FileSystemResizePending";
+
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
+    let job = |claim: Arc<Object>| {
+        let requested = &claim.spec["resources"]["requests"];
+        let differs = claim.status["phase"] == "Bound" && claim.status["capacity"] != *requested;
+        let volume = differs.then(|| {
+            fakes
+                .cache
+                .get(&Kind::Volume.named(claim.spec["volumeName"].text()))
+        })??;
+        let driver = fakes.driver(&volume.spec["csi"]["driver"])?;
+        let due = driver.expansion != ExpansionSupport::Never
+            && storage_size(&volume.spec["capacity"]) < storage_size(requested);
+        // The key includes the attachment count, so an expansion that was rejected while the volume
+        // was in use is retried right after the detach.
+        let name = format!(
+            "resize {} {requested} {}",
+            claim.uid,
+            fakes.attached_machines(volume.name()).len()
+        );
+        due.then(|| (name, resize(fakes.clone(), driver, claim, volume).boxed()))
+    };
+    fakes.cache.all(Kind::Claim).filter_map(job).collect()
+}
+
+async fn resize(
+    fakes: Arc<Fakes>,
+    driver: CsiDriver,
+    claim: Arc<Object>,
+    volume: Arc<Object>,
+) -> Result<()> {
+    let (source, requested) = (
+        format!("external-resizer {}", driver.name),
+        &claim.spec["resources"]["requests"],
+    );
+    let progress = |stage: &str, conditions: Value| {
+        let status = json!({"allocatedResources": requested, "allocatedResourceStatuses": {"storage": stage}, "conditions": conditions});
+        fakes
+            .api
+            .patch_status(&claim.key, json!({"status": status}))
+    };
+    progress(
+        "ControllerResizeInProgress",
+        json!([condition("Resizing", "")]),
+    )
+    .await?;
+    let event_message = format!("External resizer is resizing volume {}", volume.name());
+    fakes
+        .record_event(&claim, &source, "Resizing", &event_message)
+        .await;
+    if let Err(error) = expand(&fakes, &driver, &volume, requested).await {
+        let failed = condition(
+            "ControllerResizeError",
+            &format!("failed to expand pvc with {error}"),
+        );
+        progress("ControllerResizeInProgress", json!([failed])).await?;
+        let event_message = format!(
+            "resize volume {:?} by resizer \"{}\" failed: {error}",
+            volume.name(),
+            driver.name
+        );
+        fakes
+            .record_event(&claim, &source, "VolumeResizeFailed", &event_message)
+            .await;
+        return Err(error);
+    }
+    fakes
+        .api
+        .patch(&volume.key, json!({"spec": {"capacity": requested}}))
+        .await?;
+    if driver.node_expand {
+        let message =
+            "Waiting for user to (re-)start a pod to finish file system resize of volume on node.";
+        progress(
+            "NodeResizePending",
+            json!([condition(FS_RESIZE_PENDING, message), {"$patch": "replace"}]),
+        )
+        .await?;
+        fakes
+            .record_event(
+                &claim,
+                &source,
+                "FileSystemResizeRequired",
+                "Require file system resize of volume on node",
+            )
+            .await;
+    } else {
+        fakes
+            .api
+            .patch_status(&claim.key, resize_finished_patch(requested))
+            .await?;
+        fakes
+            .record_event(
+                &claim,
+                &source,
+                "VolumeResizeSuccessful",
+                "Resize volume succeeded",
+            )
+            .await;
+    }
+    Ok(())
+}
+
+async fn expand(
+    fakes: &Fakes,
+    driver: &CsiDriver,
+    volume: &Object,
+    requested: &Value,
+) -> Result<()> {
+    if driver.controller_expand {
+        fakes.check_fault(Call::Expand, volume, "")?;
+        ensure!(
+            driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
+            rpc_error("OutOfRange", "requested size exceeds the maximum")
+        );
+        let can_expand = driver.expansion == ExpansionSupport::Online
+            || fakes.attached_machines(volume.name()).is_empty();
+        ensure!(
+            can_expand,
+            rpc_error("FailedPrecondition", "volume is in use")
+        );
+        fakes.call_latency().await;
+    }
+    Ok(())
+}
+
+/// Returns the status patch that completes the expansion of a PVC.
+pub(super) fn resize_finished_patch(capacity: &Value) -> Value {
+    json!({"status": {"capacity": capacity, "conditions": null, "allocatedResourceStatuses": null}})
+}
+
+fn condition(kind: &str, message: &str) -> Value {
+    json!({"type": kind, "status": "True", "lastTransitionTime": now(), "message": message})
+}

@@ -1,0 +1,333 @@
+//! Runs one story on a cluster: its actions as API requests and lab operations, and its waits in
+//! real time.
+
+use super::actions::Action;
+use super::manifest;
+use super::names::Names;
+use super::observe;
+use super::recording::{Recording, field};
+use super::script::{QUIET, QUIET_NODE_DOWN, Script, wait_duration};
+use crate::api::{JsonExt, Kind};
+use crate::cache::Cache;
+use crate::control_plane::CONTROLLER_MANAGER;
+use crate::fake::attacher_finalizer;
+use crate::lab::{Lab, parse_name};
+use anyhow::Result;
+use kube::api::DeleteParams;
+use serde_json::json;
+use std::time::{Duration, Instant};
+use tokio::time::{sleep, timeout};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{Command, CsiDriver, HOSTNAME, Label, NodeSpec, Rule, World};
+use tsunagu_model::time::Millis;
+
+/// Substrings of API server errors and the corresponding rules.
+const REJECTIONS: [(&str, Rule); 8] = [
+    ("already exists", Rule::AlreadyExists),
+    ("updates to statefulset spec", Rule::ClaimTemplateImmutable),
+    ("must support resize", Rule::ExpansionNotAllowed),
+    ("spec is immutable after creation", Rule::ClaimNotBound),
+    ("only bound persistent volume claims", Rule::ClaimNotBound),
+    ("can not be less than", Rule::ShrinkForbidden),
+    ("must be greater than zero", Rule::InvalidSize),
+    ("spec.accessModes", Rule::InvalidAccessModes),
+];
+
+/// Runs a script. `number` distinguishes it from the others on the same control plane.
+pub(super) fn run(lab: &Lab, number: usize, script: &Script) -> Result<Recording> {
+    let runner = Runner {
+        lab,
+        script,
+        cache: lab.fakes().cache.clone(),
+        names: Names::new(number, script),
+        world: script.timelines[0].start().clone(),
+        start: Instant::now(),
+        recording: Recording::default(),
+    };
+    lab.block_on(runner.set_up())?;
+    for (_, node) in runner.world.nodes() {
+        lab.wait_until_untainted(&runner.names.cluster_name(&node.spec.name))?;
+    }
+    lab.block_on(runner.run_steps())
+}
+
+struct Runner<'s> {
+    lab: &'s Lab,
+    script: &'s Script,
+    cache: Cache,
+    names: Names,
+    /// The model state after the current step, used to resolve the IDs in a command.
+    world: World,
+    start: Instant,
+    recording: Recording,
+}
+
+impl Runner<'_> {
+    /// Creates the objects that exist before the first action.
+    async fn set_up(&self) -> Result<()> {
+        let (fakes, end) = (self.lab.fakes(), self.script.timelines[0].now());
+        let templates = end.workloads().map(|(_, workload)| &workload.template);
+        let pods: Vec<_> = end
+            .pods()
+            .map(|(_, pod)| &pod.spec)
+            .chain(templates)
+            .collect();
+        let namespaces = pods
+            .iter()
+            .map(|pod| &pod.namespace)
+            .chain(end.claims().map(|(_, claim)| &claim.spec.namespace));
+        for namespace in namespaces.chain([&parse_name("default")?]) {
+            fakes
+                .api
+                .ensure(
+                    &self.names.global_key(Kind::Namespace, namespace),
+                    json!({}),
+                )
+                .await?;
+        }
+        for (class, value) in pods
+            .iter()
+            .filter_map(|pod| Some((manifest::priority_class(pod)?, pod.priority)))
+        {
+            fakes
+                .api
+                .ensure(&Kind::PriorityClass.named(&class), json!({"value": value}))
+                .await?;
+        }
+        for driver in self.drivers()? {
+            fakes.add_driver(&driver).await?;
+        }
+        let classes = self
+            .world
+            .classes()
+            .iter()
+            .cloned()
+            .map(Command::CreateStorageClass);
+        let volumes = self
+            .world
+            .volumes()
+            .map(|(_, volume)| Command::CreateVolume(volume.spec.clone()));
+        let nodes = self
+            .world
+            .nodes()
+            .map(|(_, node)| Command::RegisterNode(node.spec.clone()));
+        for action in classes
+            .chain(volumes)
+            .chain(nodes)
+            .filter_map(|command| self.translate(&command))
+        {
+            self.execute(action).await?;
+        }
+        // Give the PVs time to become Available and the controllers time to sync their caches.
+        sleep(Duration::from_secs(2)).await;
+        Ok(())
+    }
+
+    async fn run_steps(mut self) -> Result<Recording> {
+        self.recording
+            .facts
+            .record(0, observe::facts(&self.cache, &mut self.names));
+        self.start = Instant::now();
+
+        for (step, min_wait) in self.script.timelines[0]
+            .past()
+            .iter()
+            .zip(&self.script.waits)
+        {
+            let _ = self.world.apply(&step.command);
+            let mut outcome = None;
+            if let Some(max_wait) = wait_duration(&step.command) {
+                let now = Millis(self.now());
+                self.watch(now + *min_wait, now + max_wait).await?;
+            } else if let Some(action) = self.translate(&step.command) {
+                outcome = self.execute_with_outcome(action).await?;
+            }
+            self.recording.steps.push((self.now(), outcome));
+        }
+        // The effect that a short final wait is meant to show may take a little longer.
+        let end = Millis(self.now()) + Millis::secs(3);
+        self.watch(end, end).await?;
+        Ok(self.recording)
+    }
+
+    fn now(&self) -> u64 {
+        self.start.elapsed().as_millis() as u64
+    }
+
+    /// Records all changes until `earliest_end`, then continues until the cluster has settled or
+    /// `latest_end` is reached.
+    async fn watch(&mut self, earliest_end: Millis, latest_end: Millis) -> Result<()> {
+        let mut expected = tsunagu_story::cluster::facts(&self.world);
+        expected.retain(|path, _| matches!(field(path), "status" | "phase"));
+        let mut changed = true;
+        loop {
+            if changed {
+                self.recording
+                    .facts
+                    .record(self.now(), observe::facts(&self.cache, &mut self.names));
+            }
+            // A cluster that differs from the model may just be slow, so give it more time.
+            let facts = &self.recording.facts;
+            let matches_model = expected
+                .iter()
+                .all(|(path, value)| facts.before(path, u64::MAX).1 == value);
+            let end = (facts.last_change()
+                + if matches_model {
+                    QUIET.0
+                } else {
+                    QUIET_NODE_DOWN.0
+                })
+            .clamp(earliest_end.0, latest_end.0);
+            let Some(remaining) = end
+                .checked_sub(self.now())
+                .filter(|remaining| *remaining > 0)
+            else {
+                // Make sure that the last recorded change falls within this step.
+                sleep(Duration::from_millis(1)).await;
+                return Ok(());
+            };
+            changed = timeout(Duration::from_millis(remaining), self.cache.tick())
+                .await
+                .unwrap_or(true);
+            let mut control_plane = self.lab.control_plane();
+            match control_plane.exited_process() {
+                // A component that loses its leader lease exits. Restart it, as a kubelet would.
+                Some(binary) if self.script.flags.leader_elect => control_plane.start(binary)?,
+                _ => control_plane.check()?,
+            }
+        }
+    }
+
+    /// Executes an action. For an API request, returns the response as a rule slug, or verbatim if
+    /// no rule matches.
+    async fn execute_with_outcome(&self, action: Action) -> Result<Option<String>> {
+        if matches!(
+            action,
+            Action::SetPower(..) | Action::RestartControllers | Action::FreezeEtcd(_)
+        ) {
+            return self.execute(action).await.map(|()| None);
+        }
+        let request_timeout = Duration::from_secs(if self.world.api_outage_since().is_some() {
+            2
+        } else {
+            60
+        });
+        let status = match timeout(request_timeout, self.execute(action)).await {
+            Err(_) => return Ok(Some(Rule::ApiNotWritable.as_str().into())),
+            Ok(Ok(())) => return Ok(Some("ok".into())),
+            Ok(Err(error)) => match error.downcast()? {
+                kube::Error::Api(status) => status,
+                other => return Err(other.into()),
+            },
+        };
+        let rule = match status
+            .message
+            .split(['.', ' '])
+            .next()
+            .filter(|_| status.code == 404)
+        {
+            Some("nodes") => Some(Rule::NodeNotFound),
+            Some("pods") => Some(Rule::PodNotFound),
+            Some("persistentvolumeclaims") => Some(Rule::ClaimNotFound),
+            Some("persistentvolumes") => Some(Rule::VolumeNotFound),
+            Some("volumeattachments") => Some(Rule::AttachmentNotFound),
+            Some("deployments" | "statefulsets") => Some(Rule::WorkloadNotFound),
+            _ => REJECTIONS
+                .iter()
+                .find(|(part, _)| status.message.contains(part))
+                .map(|(_, rule)| *rule),
+        };
+        Ok(Some(
+            rule.map_or(status.message.as_str(), |rule| rule.as_str())
+                .into(),
+        ))
+    }
+
+    fn translate(&self, command: &Command) -> Option<Action> {
+        Action::from_command(command, &self.world, &self.names, &self.cache)
+    }
+
+    async fn execute(&self, action: Action) -> Result<()> {
+        let fakes = self.lab.fakes();
+        // Admission observes a StorageClass with a delay. Also, the newer of two default
+        // StorageClasses wins, and timestamps have a resolution of one second.
+        let pause = match &action {
+            Action::Create(key, _) | Action::Patch(key, _) if key.kind == Kind::StorageClass => {
+                Duration::from_secs(1)
+            }
+            _ => Duration::ZERO,
+        };
+        match action {
+            Action::Create(key, body) => fakes.api.create(&key, body).await?,
+            Action::Patch(key, patch) => fakes.api.patch(&key, patch).await?,
+            Action::Delete(key, params) => {
+                fakes.api.delete(&key, &params).await?;
+                // Wait as kubectl does: the name stays taken until the garbage collector has
+                // orphaned the pods.
+                while params == DeleteParams::orphan() && self.cache.get(&key).is_some() {
+                    sleep(Duration::from_millis(20)).await;
+                }
+            }
+            Action::AddNode(spec) => {
+                fakes
+                    .add_node(self.node_spec(spec)?, self.drivers()?)
+                    .await?
+            }
+            Action::RemoveAttachment { volume, node } => {
+                let found = self
+                    .cache
+                    .attachments_of(&volume)
+                    .find(|attachment| attachment.spec["nodeName"] == node);
+                let key = Kind::Attachment.named(
+                    found
+                        .as_ref()
+                        .map_or("none", |attachment| attachment.name()),
+                );
+                fakes.detach_disk(&volume, &node);
+                fakes.api.delete(&key, &DeleteParams::default()).await?;
+                let driver = found
+                    .as_ref()
+                    .map_or("", |attachment| attachment.spec["attacher"].text());
+                fakes
+                    .api
+                    .remove_finalizer(&key, &attacher_finalizer(driver))
+                    .await?;
+            }
+            Action::SetPower(node, power) => fakes.set_power(&node, power)?,
+            Action::RestartControllers => self.lab.control_plane().start(CONTROLLER_MANAGER)?,
+            Action::FreezeEtcd(frozen) => self.lab.control_plane().freeze_etcd(frozen)?,
+        }
+        sleep(pause).await;
+        Ok(())
+    }
+
+    fn drivers(&self) -> Result<Vec<CsiDriver>> {
+        let rename = |driver: &CsiDriver| {
+            Ok(CsiDriver {
+                name: parse_name(&self.names.cluster_name(&driver.name))?,
+                ..driver.clone()
+            })
+        };
+        self.world.drivers().iter().map(rename).collect()
+    }
+
+    /// Returns the node spec with cluster names. A separate region gives the story its own zones,
+    /// which the node lifecycle controller uses for counting and rate limiting.
+    fn node_spec(&self, mut spec: NodeSpec) -> Result<NodeSpec> {
+        let region = Label::new(
+            "topology.kubernetes.io/region",
+            &self.names.cluster_name("region"),
+        );
+        spec.labels
+            .splice(..0, [Label::new(HOSTNAME, spec.name.as_str()), region]);
+        for name in spec
+            .limits
+            .iter_mut()
+            .map(|limit| &mut limit.driver)
+            .chain([&mut spec.name])
+        {
+            *name = parse_name(&self.names.cluster_name(&name))?;
+        }
+        Ok(spec)
+    }
+}

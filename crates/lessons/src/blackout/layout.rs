@@ -1,0 +1,290 @@
+//! The physical layout of a cluster: its machines, their dependencies and its workloads.
+
+use alloc::vec::Vec;
+use strum::{VariantArray, VariantNames};
+use tsunagu_model::cluster::{self, VolumeSpec};
+use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::quorum::{
+    Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
+    Members, Numbered, Placement, Reachability,
+};
+use tsunagu_model::variants;
+
+/// The role of a machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
+pub enum MachineRole {
+    /// A control plane node in kubeadm's stacked topology: an etcd voting member, an API server
+    /// that uses only that member, and the controllers.
+    #[strum(serialize = "control")]
+    ControlPlane,
+    /// A worker node.
+    #[strum(serialize = "node")]
+    Node,
+    /// A load balancer. It receives user traffic, and kubelets reach the API servers through it.
+    #[strum(serialize = "balancer")]
+    LoadBalancer,
+    /// The storage backend of a site. The first one in the layout is also the file server of the
+    /// sessions.
+    #[strum(serialize = "store")]
+    Storage,
+}
+
+impl MachineRole {
+    /// All roles.
+    pub const ALL: [MachineRole; 4] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+
+    const fn kind(self) -> DomainKind {
+        match self {
+            MachineRole::ControlPlane | MachineRole::Node => DomainKind::Host,
+            MachineRole::LoadBalancer => DomainKind::Switch,
+            MachineRole::Storage => DomainKind::Storage,
+        }
+    }
+}
+
+/// A physical or virtual machine.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Machine {
+    /// The name of the machine, which is also the name of its own failure domain.
+    pub name: Name,
+    /// The role of the machine.
+    pub role: MachineRole,
+    /// The other failure domains that the machine depends on.
+    pub dependencies: Dependencies,
+}
+
+/// A workload in a layout.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct AppSpec {
+    /// The name of the workload.
+    pub name: Name,
+    /// `true` for a StatefulSet, `false` for a Deployment.
+    pub stateful: bool,
+    /// The desired number of pods.
+    pub replicas: u32,
+    /// Whether the workload uses ReadWriteOnce volumes: one per pod for a StatefulSet, or a shared
+    /// one for a Deployment.
+    pub has_volume: bool,
+}
+
+/// A cluster and the infrastructure that it runs on. Each site is a zone.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Layout {
+    machines: Vec<Machine>,
+    workloads: Vec<AppSpec>,
+    sessions: usize,
+    /// A placement with every machine as a member, used to compute reachability. Only control plane
+    /// nodes vote.
+    network: Placement,
+    /// A placement with only the etcd voting members.
+    etcd_placement: Placement,
+}
+
+/// The reason why a layout is invalid.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum InvalidLayout {
+    /// The domains, members or links are invalid.
+    Placement(InvalidPlacement),
+    /// A node, load balancer or storage backend does not belong to a single site.
+    NoSite(Name),
+    /// Two workloads have the same name.
+    DuplicateName(Name),
+}
+
+impl Layout {
+    /// Creates a layout. Each machine becomes its own failure domain, appended to `domains`.
+    ///
+    /// # Errors
+    /// See [`InvalidLayout`].
+    pub fn new(
+        mut domains: Vec<Domain>,
+        mut machines: Vec<Machine>,
+        links: Vec<Link>,
+        workloads: Vec<AppSpec>,
+        sessions: usize,
+    ) -> Result<Layout, InvalidLayout> {
+        let mut network = Vec::new();
+        for machine in &mut machines {
+            let own_domain = DomainId::numbered(u8::try_from(domains.len()).unwrap_or(u8::MAX));
+            let name = machine.name.as_str();
+            domains.push(Domain {
+                name: name.into(),
+                kind: machine.role.kind(),
+            });
+            machine.dependencies.0.push(Domains::singleton(own_domain));
+            network.push(match machine.role {
+                MachineRole::ControlPlane => Member::voter(name, machine.dependencies.clone()),
+                _ => Member::learner(name, machine.dependencies.clone()),
+            });
+        }
+        let voters = machines
+            .iter()
+            .zip(&network)
+            .filter(|(machine, _)| machine.role == MachineRole::ControlPlane);
+        let voters = voters.map(|(_, member)| member.clone()).collect();
+        let etcd_placement = Placement::new(domains.clone(), voters, links.clone())
+            .map_err(InvalidLayout::Placement)?;
+        let network = Placement::new(domains, network, links).map_err(InvalidLayout::Placement)?;
+        for (index, workload) in workloads.iter().enumerate() {
+            if workloads[..index]
+                .iter()
+                .any(|other| other.name == workload.name)
+            {
+                return Err(InvalidLayout::DuplicateName(workload.name.clone()));
+            }
+        }
+        let layout = Layout {
+            machines,
+            workloads,
+            sessions,
+            network,
+            etcd_placement,
+        };
+        let has_site = |index: &usize| {
+            let machine = &layout.machines[*index];
+            machine.role == MachineRole::ControlPlane || layout.site(*index).is_some()
+        };
+        match (0..layout.machines.len()).find(|index| !has_site(index)) {
+            Some(index) => Err(InvalidLayout::NoSite(layout.machines[index].name.clone())),
+            None => Ok(layout),
+        }
+    }
+
+    /// Returns the machines in order.
+    #[must_use]
+    pub fn machines(&self) -> &[Machine] {
+        &self.machines
+    }
+
+    /// Returns the workloads in order.
+    #[must_use]
+    pub fn workloads(&self) -> &[AppSpec] {
+        &self.workloads
+    }
+
+    /// Returns the number of active sessions in warm sandboxes.
+    #[must_use]
+    pub fn sessions(&self) -> usize {
+        self.sessions
+    }
+
+    /// Returns the failure domains: the configured ones, followed by one for each machine.
+    #[must_use]
+    pub fn domains(&self) -> &[Domain] {
+        self.network.domains()
+    }
+
+    /// Returns the IDs of all failure domains.
+    #[must_use]
+    pub fn domain_ids(&self) -> Domains {
+        self.network.domain_ids()
+    }
+
+    /// Returns the failure domain with the given name.
+    #[must_use]
+    pub fn domain_named(&self, name: &str) -> Option<DomainId> {
+        self.network.domain_named(name)
+    }
+
+    /// Returns the placement of the etcd voting members.
+    #[must_use]
+    pub fn etcd_placement(&self) -> &Placement {
+        &self.etcd_placement
+    }
+
+    /// Returns the indices of the machines with the given role.
+    pub fn machines_with_role(
+        &self,
+        role: MachineRole,
+    ) -> impl Iterator<Item = usize> + Clone + '_ {
+        (0..self.machines.len()).filter(move |&index| self.machines[index].role == role)
+    }
+
+    /// Returns the site that a machine depends on.
+    #[must_use]
+    pub fn site(&self, machine: usize) -> Option<&str> {
+        let sites = self.network.of_kind(DomainKind::Site).iter();
+        let mut bound = sites.filter(|&site| self.machines[machine].dependencies.requires(site));
+        bound
+            .next()
+            .and_then(|site| self.network.domain(site))
+            .map(|domain| &*domain.name)
+    }
+
+    pub(super) fn zone(&self, machine: usize) -> Option<Zone> {
+        self.site(machine).map(Zone::new_unchecked)
+    }
+
+    /// Returns the failure domain that consists of the machine itself.
+    pub(super) fn machine_domain(&self, machine: usize) -> DomainId {
+        DomainId::numbered((self.domains().len() - self.machines.len() + machine) as u8)
+    }
+
+    /// Computes which machines can reach each other while `failed` is down.
+    pub(super) fn connectivity(&self, failed: Domains) -> Connectivity {
+        Connectivity(self.network.reachability(failed))
+    }
+
+    /// Returns the storage backend that holds a volume: the first one in a site where some node can
+    /// use the volume.
+    pub(super) fn storage_of(&self, world: &cluster::World, volume: &VolumeSpec) -> Option<usize> {
+        let is_usable_in = |site: Option<&str>| {
+            let site_nodes = self
+                .machines_with_role(MachineRole::Node)
+                .zip(world.nodes())
+                .filter(|(index, _)| self.site(*index) == site);
+            site_nodes
+                .map(|(_, (_, node))| node)
+                .any(|node| volume.is_accessible_from(&node.labels))
+        };
+        self.machines_with_role(MachineRole::Storage)
+            .find(|&store| is_usable_in(self.site(store)))
+    }
+}
+
+impl Layout {
+    /// Returns `true` if the pod's node can reach the storage backends of all its volumes.
+    pub(super) fn reaches_storage(
+        &self,
+        connectivity: &Connectivity,
+        world: &cluster::World,
+        pod: &cluster::Pod,
+    ) -> bool {
+        let machine = pod
+            .node_id()
+            .and_then(|node| self.machines_with_role(MachineRole::Node).nth(node.index()));
+        pod.volumes.iter().flatten().all(|&volume| {
+            let store = world
+                .volume(volume)
+                .and_then(|volume| self.storage_of(world, &volume.spec));
+            machine
+                .zip(store)
+                .is_none_or(|(machine, store)| connectivity.can_reach(machine, store))
+        })
+    }
+}
+
+/// Which machines are up and can reach each other at one instant.
+pub(super) struct Connectivity(Reachability);
+
+impl Connectivity {
+    pub(super) fn is_up(&self, machine: usize) -> bool {
+        self.0.up.contains(member(machine))
+    }
+
+    /// Returns `true` if both machines are up and have a network path between them.
+    pub(super) fn can_reach(&self, from: usize, to: usize) -> bool {
+        let reached: Members = self.0.reachable_from(member(from));
+        self.is_up(from) && self.is_up(to) && reached.contains(member(to))
+    }
+}
+
+fn member(machine: usize) -> MemberId {
+    MemberId::numbered(machine as u8)
+}

@@ -1,0 +1,137 @@
+//! The nesting of failure domains, which determines what fails together.
+
+use super::layout::Layout;
+use alloc::vec::Vec;
+use tsunagu_model::quorum::{DomainId, DomainKind, Domains};
+
+impl Layout {
+    /// Returns the index of the machine if `domain` is a machine's own failure domain.
+    #[must_use]
+    pub fn machine_of(&self, domain: DomainId) -> Option<usize> {
+        domain
+            .index()
+            .checked_sub(self.domains().len() - self.machines().len())
+    }
+
+    /// Returns the direct children of a domain, or the top-level domains for `None`. Larger domains
+    /// come first, and network links and power feeds last.
+    #[must_use]
+    pub fn children(&self, parent: Option<DomainId>) -> Vec<DomainId> {
+        let mut children: Vec<DomainId> = self
+            .domain_ids()
+            .iter()
+            .filter(|&id| self.parent(id) == parent)
+            .collect();
+        children.sort_by_key(|&id| (self.is_power_or_link(id), self.depth(id)));
+        children
+    }
+
+    /// Returns `true` if every machine that depends on `inner` also depends on `parent`, alone or
+    /// as one of several alternatives.
+    #[must_use]
+    pub fn contains(&self, parent: DomainId, inner: DomainId) -> bool {
+        let depends_on = |domain: DomainId, machine: usize| {
+            self.machines()[machine]
+                .dependencies
+                .0
+                .iter()
+                .any(|group| group.contains(domain))
+        };
+        (0..self.machines().len())
+            .all(|machine| !depends_on(inner, machine) || depends_on(parent, machine))
+    }
+
+    /// Returns the failed domains, their descendants, and the machines that cannot run without
+    /// them.
+    #[must_use]
+    pub fn affected_by(&self, failed: Domains) -> Domains {
+        let is_affected = |&id: &DomainId| {
+            let mut ancestors = core::iter::successors(Some(id), |&id| self.parent(id));
+            let machine = self.machine_of(id);
+            ancestors.any(|id| failed.contains(id))
+                || machine
+                    .is_some_and(|index| !self.machines()[index].dependencies.is_satisfied(failed))
+        };
+        self.domain_ids().iter().filter(is_affected).collect()
+    }
+
+    fn kind(&self, id: DomainId) -> DomainKind {
+        self.domains()[id.index()].kind
+    }
+
+    /// Power feeds and network links never contain other domains.
+    fn is_power_or_link(&self, id: DomainId) -> bool {
+        matches!(self.kind(id), DomainKind::Power | DomainKind::Link)
+    }
+
+    /// Returns the nesting depth for the kind of this domain.
+    fn depth(&self, id: DomainId) -> usize {
+        match self.kind(id) {
+            DomainKind::Site | DomainKind::Link => 0,
+            DomainKind::Power => 1,
+            DomainKind::Rack => 2,
+            _ if self.machine_of(id).is_none() => 3,
+            _ => 4,
+        }
+    }
+
+    fn parent(&self, id: DomainId) -> Option<DomainId> {
+        let encloses = |&other: &DomainId| {
+            !self.is_power_or_link(other)
+                && self.depth(other) < self.depth(id)
+                && self.contains(other, id)
+        };
+        self.domain_ids()
+            .iter()
+            .filter(encloses)
+            .max_by_key(|&other| self.depth(other))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::Example;
+    use super::*;
+
+    fn names(layout: &Layout, ids: impl IntoIterator<Item = DomainId>) -> Vec<&str> {
+        ids.into_iter()
+            .map(|id| &*layout.domains()[id.index()].name)
+            .collect()
+    }
+
+    #[test]
+    fn parent_is_the_smallest_enclosing_domain() {
+        let layout = Example::TwoSites.layout();
+        let inside = |name| names(&layout, layout.children(layout.domain_named(name)));
+        assert_eq!(
+            names(&layout, layout.children(None)),
+            ["site-a", "site-b", "vpn"]
+        );
+        assert_eq!(
+            inside("site-a"),
+            ["rack-a1", "rack-a2", "power-a", "power-b"]
+        );
+        assert_eq!(inside("rack-a1"), ["hv-a", "node-a1"]);
+        assert_eq!(inside("hv-a"), ["cp-1", "cp-2"]);
+        assert_eq!(inside("node-a1"), [""; 0]);
+    }
+
+    #[test]
+    fn redundant_power_survives_one_feed_failure() {
+        let layout = Example::TwoSites.layout();
+        let affected_by = |name| {
+            names(
+                &layout,
+                layout
+                    .affected_by(layout.domain_named(name).into_iter().collect())
+                    .iter(),
+            )
+        };
+        assert_eq!(
+            affected_by("power-a"),
+            ["power-a", "cp-1", "cp-2", "node-a1"]
+        );
+        assert_eq!(affected_by("power-b"), ["power-b"]);
+        assert_eq!(affected_by("hv-a"), ["hv-a", "cp-1", "cp-2"]);
+    }
+}

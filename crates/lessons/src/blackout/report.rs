@@ -1,0 +1,447 @@
+//! Combines the results of the three models into one report.
+
+use super::advice::{self, RunbookStep};
+use super::layout::{AppSpec, Layout, MachineRole};
+use super::service::Availability;
+use super::sessions::{SessionStatus, session_status};
+use super::simulation::{SimulationResult, TimeSeries, simulate};
+use super::world::Outage;
+use alloc::vec::Vec;
+use strum::VariantNames;
+use tsunagu_model::cluster::{self, Blocker, Damage, VolumeId, WorkloadId};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::quorum::{self, Domains};
+use tsunagu_model::sandbox;
+use tsunagu_model::time::{Millis, Pace};
+
+/// The result of simulating one outage. Times are relative to the start of the outage. Values that
+/// are not ranges use typical timing.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct OutageReport {
+    /// The outage that was simulated.
+    pub outage: Outage,
+    /// When the API becomes writable again.
+    pub write_recovery: Recovery,
+    /// Whether each API server is serving, in machine order.
+    pub api_servers: Vec<AtCheckpoints<bool>>,
+    /// The result for each load balancer, in machine order.
+    pub balancers: Vec<LoadBalancerReport>,
+    /// The result for each workload, in layout order.
+    pub apps: Vec<WorkloadReport>,
+    /// The result for each volume of the workloads.
+    pub volumes: Vec<VolumeReport>,
+    /// The result for each session.
+    pub sessions: Vec<SessionReport>,
+    /// The recommended actions as of the end of the outage.
+    pub steps: Vec<RunbookStep>,
+    /// The events of all models, in chronological order.
+    pub events: Vec<TimedEvent>,
+    /// The healthy state just before the outage.
+    pub before: Checkpoint,
+    /// The state at the end of the outage.
+    pub during_outage: Checkpoint,
+    /// The state an hour after the outage ends, or a day after it starts if it is permanent.
+    pub end: Checkpoint,
+}
+
+/// A value sampled at the end of the outage and at the end of the simulation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct AtCheckpoints<T> {
+    /// The value just before anything is restored.
+    pub during_outage: T,
+    /// The value at the end of the simulation.
+    pub end: T,
+}
+
+/// When something returns to normal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Recovery {
+    /// It was never interrupted.
+    Unaffected,
+    /// It recovers between these earliest and latest times.
+    Between(Millis, Millis),
+    /// It recovers at this time at the earliest, but never with unfavorable timing.
+    Uncertain(Millis),
+    /// It will not recover without action.
+    Never,
+}
+
+/// The effect of an outage on a load balancer.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct LoadBalancerReport {
+    /// The index of the load balancer among the machines.
+    pub machine: usize,
+    /// The availability of each workload over time.
+    pub served: Vec<TimeSeries<Availability>>,
+}
+
+/// The effect of an outage on a workload.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct WorkloadReport {
+    /// The workload's ID in the cluster model of the checkpoints.
+    pub workload: WorkloadId,
+    /// The number of working pods over time.
+    pub working: TimeSeries<u32>,
+    /// When at least one pod is working again.
+    pub first_pod_recovery: Recovery,
+    /// When all pods are working again.
+    pub all_pods_recovery: Recovery,
+    /// When all pods are working and all requests are served again.
+    pub service_recovery: Recovery,
+    /// The nodes on which the pods run.
+    pub nodes: AtCheckpoints<Vec<NodeId>>,
+    /// Why the workload does not have all of its pods.
+    pub blockers: AtCheckpoints<Vec<Blocker>>,
+}
+
+/// The effect of an outage on a volume.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VolumeReport {
+    /// The volume's ID in the cluster model of the checkpoints.
+    pub volume: VolumeId,
+    /// The index of the storage backend that holds the volume.
+    pub store: Option<usize>,
+    /// The nodes to which the cluster considers the volume attached.
+    pub attached: AtCheckpoints<Vec<NodeId>>,
+    /// The risk to the volume's data.
+    pub risk: AtCheckpoints<Risk>,
+}
+
+/// The risk to a volume's data, from least to most severe.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
+pub enum Risk {
+    /// There is no risk.
+    #[strum(serialize = "none")]
+    None,
+    /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
+    #[strum(serialize = "held")]
+    OnUnreachableNode,
+    /// The storage backend is down, so the volume cannot be read or written.
+    #[strum(serialize = "store-down")]
+    StorageDown,
+    /// The volume was detached from a writer, and unflushed writes are lost.
+    #[strum(serialize = "cut")]
+    UnflushedWritesLost,
+    /// Two writers wrote to the volume at the same time.
+    #[strum(serialize = "two-writers")]
+    ConcurrentWriters,
+}
+
+impl Risk {
+    /// Returns the stable slug.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The effect of an outage on a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct SessionReport {
+    /// The session's claim in the sandbox model of the checkpoints.
+    pub claim: sandbox::ClaimId,
+    /// The session's volume in the same model.
+    pub volume: sandbox::VolumeId,
+    /// The node on which the session ran when the outage started.
+    pub node: Option<NodeId>,
+    /// The status of the session.
+    pub status: AtCheckpoints<SessionStatus>,
+}
+
+/// An event and the time at which it occurred.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct TimedEvent {
+    /// The time since the start of the outage.
+    pub at: Millis,
+    /// The event.
+    pub event: ModelEvent,
+}
+
+/// An event from one of the three models.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(
+    missing_docs,
+    reason = "each variant wraps the event type of the model that it names"
+)]
+pub enum ModelEvent {
+    Quorum(quorum::Event),
+    Cluster(cluster::Event),
+    Sandbox(sandbox::Event),
+}
+
+/// The state of the three models at one instant.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Checkpoint {
+    /// The time since the start of the outage.
+    pub at: Millis,
+    /// The failure domains that are down at that time.
+    pub failed: Domains,
+    /// The state of etcd membership and leadership.
+    pub quorum: quorum::World,
+    /// The state of the cluster.
+    pub cluster: cluster::World,
+    /// The state of the sessions.
+    pub sandbox: sandbox::World,
+}
+
+impl Recovery {
+    /// Returns `true` if it was never interrupted or is certain to recover without action.
+    #[must_use]
+    pub const fn is_guaranteed(self) -> bool {
+        matches!(self, Recovery::Unaffected | Recovery::Between(..))
+    }
+}
+
+/// Returns the time from which `holds` stays true until the end of the series, if there is one.
+fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
+    let from = series
+        .iter()
+        .rposition(|(_, value)| !holds(value))
+        .map_or(0, |index| index + 1);
+    series.get(from).map(|(index, _)| *index)
+}
+
+/// Returns the time from which all pods of a workload stay working.
+fn all_pods_working_since(
+    run: &SimulationResult,
+    index: usize,
+    workload_spec: &AppSpec,
+) -> Option<Millis> {
+    holds_since(&run.working[index], |&working| {
+        working >= workload_spec.replicas
+    })
+}
+
+/// Returns the time from which all requests are served, using the best load balancer at each
+/// instant.
+fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
+    let all_series = || run.served.iter().map(|workloads| &workloads[index]);
+    let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
+    times.sort_unstable();
+    let best = |from: Millis| {
+        all_series()
+            .filter_map(|series| value_at(series, from))
+            .min()
+    };
+    let best: TimeSeries<Availability> = times
+        .into_iter()
+        .filter_map(|from| Some((from, best(from)?)))
+        .collect();
+    // Without load balancers, there are no requests to fail.
+    if best.is_empty() {
+        Some(Millis::ZERO)
+    } else {
+        holds_since(&best, |&availability| availability == Availability::All)
+    }
+}
+
+/// Returns the value of a time series at the given time.
+pub(super) fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
+    series
+        .iter()
+        .rfind(|(from, _)| *from <= time)
+        .map(|(_, value)| *value)
+}
+
+/// Combines the recovery times of the runs with different timings.
+fn recovery_range(
+    runs: &[SimulationResult],
+    recovery_time: impl Fn(&SimulationResult) -> Option<Millis>,
+) -> Recovery {
+    let all: Vec<Option<Millis>> = runs.iter().map(recovery_time).collect();
+    let recovery_times = || all.iter().flatten().copied();
+    match (recovery_times().min(), recovery_times().max()) {
+        (Some(earliest), _) if recovery_times().count() < all.len() => {
+            Recovery::Uncertain(earliest)
+        }
+        (Some(_), Some(Millis::ZERO)) => Recovery::Unaffected,
+        (Some(earliest), Some(latest)) => Recovery::Between(earliest, latest),
+        _ => Recovery::Never,
+    }
+}
+
+/// Simulates the outage in all three models with early, typical and late timing.
+pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
+    let runs =
+        [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
+    let workloads = layout.workloads().iter().enumerate();
+    let apps = workloads.filter_map(|(index, workload_spec)| {
+        let workload = runs[0].checkpoints[1].cluster.workloads().nth(index)?.0;
+        Some(WorkloadReport {
+            workload,
+            working: runs[0].working[index].clone(),
+            first_pod_recovery: recovery_range(&runs, |run| {
+                holds_since(&run.working[index], |&working| working > 0)
+            }),
+            all_pods_recovery: recovery_range(&runs, |run| {
+                all_pods_working_since(run, index, workload_spec)
+            }),
+            service_recovery: recovery_range(&runs, |run| {
+                all_pods_working_since(run, index, workload_spec)
+                    .zip(all_served_since(run, index))
+                    .map(|(all_pods_time, served)| all_pods_time.max(served))
+            }),
+            nodes: at_checkpoints(&runs[0], |checkpoint| checkpoint.running_nodes(workload)),
+            blockers: at_checkpoints(&runs[0], |checkpoint| {
+                missing_pod_blockers(&checkpoint.cluster, workload)
+            }),
+        })
+    });
+    let balancers = layout
+        .machines_with_role(MachineRole::LoadBalancer)
+        .zip(&runs[0].served);
+    let balancers = balancers
+        .map(|(machine, served)| LoadBalancerReport {
+            machine,
+            served: served.clone(),
+        })
+        .collect();
+    let api_servers =
+        (0..layout.machines_with_role(MachineRole::ControlPlane).count()).map(|index| {
+            at_checkpoints(&runs[0], |checkpoint| {
+                checkpoint.quorum.api_server_status(index).serving
+            })
+        });
+    let volumes = runs[0].checkpoints[2]
+        .cluster
+        .volumes()
+        .map(|(id, volume)| {
+            let store = layout.storage_of(&runs[0].checkpoints[1].cluster, &volume.spec);
+            VolumeReport {
+                volume: id,
+                store,
+                attached: at_checkpoints(&runs[0], |checkpoint| checkpoint.attached(id)),
+                risk: at_checkpoints(&runs[0], |checkpoint| checkpoint.risk(layout, id, store)),
+            }
+        });
+    let sandbox = &runs[0].checkpoints[1].sandbox;
+    let sessions = sandbox
+        .claim_ids()
+        .zip(sandbox.volume_ids())
+        .take(layout.sessions());
+    let sessions = sessions.map(|(claim, volume)| SessionReport {
+        claim,
+        volume,
+        node: sandbox
+            .pod_of(claim)
+            .and_then(|pod| sandbox.pods()[pod.index()].node),
+        status: at_checkpoints(&runs[0], |checkpoint| {
+            match session_status(
+                &checkpoint.sandbox,
+                claim,
+                volume,
+                checkpoint.quorum.leader().is_some(),
+            ) {
+                // The sandbox model has a single file server and does not model the network path to
+                // it.
+                SessionStatus::Working if !checkpoint.reaches_storage(layout, claim) => {
+                    SessionStatus::Hung
+                }
+                status => status,
+            }
+        }),
+    });
+    let (apps, api_servers) = (apps.collect(), api_servers.collect());
+    let (volumes, sessions) = (volumes.collect(), sessions.collect());
+    let writes = recovery_range(&runs, |run| holds_since(&run.writable, |&writes| writes));
+    let [mut typical, ..] = runs;
+    typical.events.sort_by_key(|event| event.at);
+    let [before, during_outage, end] = typical.checkpoints;
+    let mut report = OutageReport {
+        outage,
+        write_recovery: writes,
+        api_servers,
+        balancers,
+        apps,
+        volumes,
+        sessions,
+        steps: Vec::new(),
+        events: typical.events,
+        before,
+        during_outage,
+        end,
+    };
+    report.steps = advice::runbook_steps(layout, &report);
+    report
+}
+
+fn at_checkpoints<T>(
+    run: &SimulationResult,
+    observe: impl Fn(&Checkpoint) -> T,
+) -> AtCheckpoints<T> {
+    let [_, during_outage, end] = &run.checkpoints;
+    AtCheckpoints {
+        during_outage: observe(during_outage),
+        end: observe(end),
+    }
+}
+
+/// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
+/// of them.
+fn missing_pod_blockers(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
+    let blockers = world.workload_blockers(workload);
+    let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
+    let mut stopped = world
+        .pods()
+        .filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
+    match stopped.next() {
+        Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
+        _ => blockers,
+    }
+}
+
+impl Checkpoint {
+    /// Returns the nodes of the workload's pods whose processes are running.
+    #[must_use]
+    pub fn running_nodes(&self, workload: WorkloadId) -> Vec<NodeId> {
+        let is_owned =
+            |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
+        let pods = self
+            .cluster
+            .pods()
+            .filter(|(_, pod)| pod.process_running && is_owned(pod));
+        pods.filter_map(|(_, pod)| pod.node_id()).collect()
+    }
+
+    /// Returns `true` if the session's node can reach the file server.
+    fn reaches_storage(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
+        let pod = self.sandbox.pod_of(claim);
+        let node = pod.and_then(|pod| self.sandbox.pods()[pod.index()].node);
+        let machine = node.and_then(|node| {
+            layout
+                .machines_with_role(MachineRole::Node)
+                .nth(node.index())
+        });
+        let store = layout.machines_with_role(MachineRole::Storage).next();
+        let endpoints = machine.zip(store);
+        endpoints.is_none_or(|(machine, store)| {
+            layout.connectivity(self.failed).can_reach(machine, store)
+        })
+    }
+
+    fn attached(&self, volume: VolumeId) -> Vec<NodeId> {
+        let entries = self.cluster.attach_detach().entries(volume);
+        entries
+            .filter(|entry| entry.confirmed)
+            .map(|entry| entry.node)
+            .collect()
+    }
+
+    fn risk(&self, layout: &Layout, id: VolumeId, store: Option<usize>) -> Risk {
+        let volume = self.cluster.volume(id);
+        let is_unreachable = |node: &NodeId| {
+            self.cluster
+                .node(*node)
+                .is_some_and(|node| !(node.powered && node.connected))
+        };
+        match volume.and_then(cluster::Volume::damage) {
+            Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
+            Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
+            None if store.is_some_and(|store| !layout.connectivity(self.failed).is_up(store)) => {
+                Risk::StorageDown
+            }
+            None if self.attached(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
+            None => Risk::None,
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! The rules that reject a command or explain failed requests. The three underlying models have
+//! their own rules.
+
+use alloc::sync::Arc;
+use tsunagu_model::rules;
+
+rules! {
+    /// A rule of the combined model, in order of precedence.
+    pub enum Rule;
+
+    /// The failure domain does not exist.
+    UnknownDomain "unknown-domain" "Tsunagu" "an outage must refer to failure domains of the layout";
+    /// The outage has no failed domains.
+    NoFailedDomains "nothing-lost" "Tsunagu" "an outage must include at least one failure domain";
+
+    /// The load balancer itself is down.
+    LoadBalancerDown "balancer-down" "kubernetes.io/docs" "setup/production-environment/tools/kubeadm/high-availability: create load balancer for kube-apiserver";
+    /// No endpoint responds, because no pod is running or its dependencies are down.
+    NoWorkingEndpoints "nobody-answers" "kubernetes" "pkg/proxy: traffic goes to the ready endpoints of EndpointSlices";
+    /// Pods are running, but the load balancer has no network path to them.
+    NoRoute "no-way" "kubernetes.io/docs" "concepts/cluster-administration/networking: the cluster must provide the network between nodes";
+    /// Some endpoints do not respond and have not been removed yet.
+    StaleEndpoints "stale-endpoints" "kubernetes" "pkg/controller/endpointslice: endpoints follow the pods' Ready condition, which requires an API write";
+    /// A volume's storage backend is down, so the pods that use it hang.
+    StorageDown "store-down" "Linux" "block and NFS I/O blocks until the server returns; a blocked pod stays Running";
+}
+
+/// The reason why a command was rejected.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Rejection {
+    /// See [`Rule::UnknownDomain`].
+    UnknownDomain {
+        /// The name of the domain, if it was specified by name.
+        name: Option<Arc<str>>,
+    },
+    /// See [`Rule::NoFailedDomains`].
+    NoFailedDomains,
+}
+
+impl Rejection {
+    /// Returns the rule that caused the rejection.
+    #[must_use]
+    pub const fn rule(&self) -> Rule {
+        match self {
+            Rejection::UnknownDomain { .. } => Rule::UnknownDomain,
+            Rejection::NoFailedDomains => Rule::NoFailedDomains,
+        }
+    }
+}

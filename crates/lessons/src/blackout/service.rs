@@ -1,0 +1,145 @@
+//! Request availability. A load balancer forwards requests to the endpoints listed in the API.
+
+use super::report::{LoadBalancerReport, OutageReport, value_at};
+use super::rule::Rule;
+use super::simulation::Endpoint;
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
+
+/// The availability of one workload through one load balancer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+pub enum Availability {
+    /// All requests succeed.
+    #[strum(serialize = "all")]
+    All,
+    /// Some requests succeed.
+    #[strum(serialize = "some")]
+    Some(Rule),
+    /// No request succeeds.
+    #[strum(serialize = "none")]
+    None(Rule),
+}
+
+impl Availability {
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the reason why requests fail, if any do.
+    #[must_use]
+    pub const fn rule(self) -> Option<Rule> {
+        match self {
+            Availability::All => None,
+            Availability::Some(rule) | Availability::None(rule) => Some(rule),
+        }
+    }
+
+    pub(super) fn from_endpoints(
+        balancer_up: bool,
+        pods: &[Endpoint],
+        reaches: impl Fn(&Endpoint) -> bool,
+    ) -> Availability {
+        if !balancer_up {
+            return Availability::None(Rule::LoadBalancerDown);
+        }
+        let ready = || pods.iter().filter(|pod| pod.ready);
+        let responding = ready().filter(|pod| pod.working && reaches(pod)).count();
+        let any_hung = ready().any(|pod| pod.hung && reaches(pod));
+        match ready().count() {
+            total if total == responding && total > 0 => Availability::All,
+            _ if responding > 0 && any_hung => Availability::Some(Rule::StorageDown),
+            _ if responding > 0 => Availability::Some(Rule::StaleEndpoints),
+            _ if any_hung => Availability::None(Rule::StorageDown),
+            _ if pods.iter().any(|pod| pod.working && !reaches(pod)) => {
+                Availability::None(Rule::NoRoute)
+            }
+            _ => Availability::None(Rule::NoWorkingEndpoints),
+        }
+    }
+}
+
+/// Whether the API is writable, and whether requests are served. The two are independent: a cluster
+/// can have quorum and serve no requests, or serve all requests without quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
+pub enum Outcome {
+    #[strum(serialize = "ok")]
+    QuorumAndService,
+    #[strum(serialize = "service-in-part")]
+    QuorumAndPartialService,
+    #[strum(serialize = "no-service")]
+    QuorumOnly,
+    #[strum(serialize = "no-quorum")]
+    ServiceOnly,
+    #[strum(serialize = "no-quorum-service-in-part")]
+    PartialServiceOnly,
+    #[strum(serialize = "neither")]
+    Neither,
+}
+
+impl Outcome {
+    /// All outcomes.
+    pub const ALL: [Outcome; 6] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl OutageReport {
+    /// Returns the availability of the workload with the given index through `balancer`, at the end
+    /// of the outage.
+    #[must_use]
+    pub fn served(&self, balancer: &LoadBalancerReport, workload: usize) -> Availability {
+        let series = balancer.served.get(workload);
+        series
+            .and_then(|series| value_at(series, self.just_before_recovery()))
+            .unwrap_or(Availability::All)
+    }
+
+    /// Returns the availability of a workload through the best load balancer. If none can serve it,
+    /// the reason comes from a load balancer that is up, if there is one.
+    #[must_use]
+    pub fn service(&self, workload: usize) -> Availability {
+        let all = self
+            .balancers
+            .iter()
+            .map(|balancer| self.served(balancer, workload));
+        all.min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served))
+            .unwrap_or(Availability::All)
+    }
+
+    /// Returns the number of working pods of a workload at the end of the outage.
+    #[must_use]
+    pub fn working(&self, workload: usize) -> u32 {
+        let app = self.apps.get(workload);
+        app.and_then(|app| value_at(&app.working, self.just_before_recovery()))
+            .unwrap_or_default()
+    }
+
+    /// Returns the last instant at which the failed domains are still down.
+    fn just_before_recovery(&self) -> Millis {
+        Millis(self.during_outage.at.0.saturating_sub(1))
+    }
+
+    /// Returns whether the API was writable and requests were served at the end of the outage.
+    #[must_use]
+    pub fn outcome(&self) -> Outcome {
+        let (mut all, mut none) = (true, true);
+        for served in (0..self.apps.len()).map(|workload| self.service(workload)) {
+            all &= served == Availability::All;
+            none &= matches!(served, Availability::None(_));
+        }
+        let service = if all { 0 } else { 1 + usize::from(none) };
+        Outcome::ALL[if self.during_outage.quorum.leader().is_some() {
+            service
+        } else {
+            3 + service
+        }]
+    }
+}

@@ -1,0 +1,183 @@
+//! Sets up the sandbox sessions before an outage, and checks afterwards whether they can resume.
+
+use super::layout::{Layout, MachineRole};
+use strum::IntoStaticStr;
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::sandbox::{
+    Agent, ClaimId, Command, ContainerState, Cwd, NodeHealth, Rule, Setup, VolumeId, World, presets,
+};
+
+/// The status of a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+pub enum SessionStatus {
+    /// The agent is working on its volume, whether or not it is reachable.
+    #[strum(serialize = "works")]
+    Working,
+    /// The agent is running but blocked on the file server.
+    #[strum(serialize = "hangs")]
+    Hung,
+    /// The session has stopped, and nothing can be done because the API is not writable.
+    #[strum(serialize = "unwritten")]
+    ApiUnavailable,
+    /// The session has stopped, and a careful orchestrator can resume it in the same sandbox or
+    /// another one.
+    #[strum(serialize = "resumable")]
+    Resumable,
+    /// The session can resume once its unreachable node is fenced. Until then, this rule blocks it.
+    #[strum(serialize = "after-fencing")]
+    ResumableAfterFencing(Rule),
+    /// The session has stopped, and this rule blocks it.
+    #[strum(serialize = "blocked")]
+    Blocked(Rule),
+    /// Nothing blocks the session, but what it needs is still being created.
+    #[strum(serialize = "waits")]
+    Pending,
+}
+
+impl SessionStatus {
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the rule that blocks the session, if any.
+    #[must_use]
+    pub const fn rule(self) -> Option<Rule> {
+        match self {
+            SessionStatus::ResumableAfterFencing(rule) | SessionStatus::Blocked(rule) => Some(rule),
+            _ => None,
+        }
+    }
+}
+
+/// An upper bound on the number of steps needed to start or pause a session.
+const MAX_STEPS: usize = 16;
+
+/// Returns a sandbox model with the layout's number of active sessions. Each uses the volume with
+/// the same index.
+pub(super) fn with_active_sessions(layout: &Layout) -> World {
+    let defaults = presets::setup();
+    let node =
+        |index: usize| tsunagu_model::sandbox::Node::new(layout.machines()[index].name.clone());
+    let mut pool = defaults.pool.clone();
+    pool.replicas = layout.sessions() as u32;
+    let mut world = World::new(Setup {
+        nodes: layout
+            .machines_with_role(MachineRole::Node)
+            .map(node)
+            .collect(),
+        pool,
+        ..defaults
+    });
+    world.run_until_stable();
+    for session in 1..=layout.sessions() {
+        for command in [presets::claim(session), presets::volume(session)] {
+            let _ = world.apply(&command);
+        }
+        world.run_until_stable();
+        if let (Some(claim), Some(volume)) = (world.claim_ids().last(), world.volume_ids().last()) {
+            let _ = start_session(&mut world, claim, volume);
+        }
+    }
+    world
+}
+
+/// Runs the steps of a careful orchestrator until the session is working. Returns the rule that
+/// rejected a step, if any.
+fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<(), Rule> {
+    for _ in 0..MAX_STEPS {
+        let Some(next) = world.next_start_step(claim, volume) else {
+            break;
+        };
+        world.apply(&next).map_err(|rejection| rejection.rule)?;
+        world.run_until_stable();
+    }
+    Ok(())
+}
+
+/// Runs the steps of a careful orchestrator until the session is paused.
+fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
+    for _ in 0..MAX_STEPS {
+        let Some(next) = world.next_pause_step(claim) else {
+            break;
+        };
+        world.apply(&next).map_err(|rejection| rejection.rule)?;
+        world.run_until_stable();
+    }
+    Ok(())
+}
+
+fn is_working(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
+    world.pod_of(claim).is_some_and(|pod| {
+        let pod = &world.pods()[pod.index()];
+        let inside =
+            matches!(pod.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume);
+        inside && world.is_running(pod) && !pod.write_blocked
+    })
+}
+
+/// Returns the node of the session's pod if that node is not healthy.
+fn unreachable_node(world: &World, claim: ClaimId) -> Option<NodeId> {
+    let node = world.pods()[world.pod_of(claim)?.index()].node?;
+    (world.nodes()[node.index()].health != NodeHealth::Up).then_some(node)
+}
+
+/// Determines the status of a session by trying to resume it on copies of the state.
+pub(super) fn session_status(
+    world: &World,
+    claim: ClaimId,
+    volume: VolumeId,
+    writable: bool,
+) -> SessionStatus {
+    if is_working(world, claim, volume) {
+        return if world.storage().up {
+            SessionStatus::Working
+        } else {
+            SessionStatus::Hung
+        };
+    }
+    if !writable {
+        return SessionStatus::ApiUnavailable;
+    }
+    let mut in_place = world.clone();
+    if start_session(&mut in_place, claim, volume).is_ok() && is_working(&in_place, claim, volume) {
+        return SessionStatus::Resumable;
+    }
+    match resume_elsewhere(world, claim, volume) {
+        Ok(true) => SessionStatus::Resumable,
+        Ok(false) => SessionStatus::Pending,
+        Err(rule) => {
+            let mut fenced = world.clone();
+            let node = unreachable_node(world, claim)
+                .filter(|&node| fenced.apply(&Command::Fence { node }).is_ok());
+            fenced.run_until_stable();
+            match node.map(|_| resume_elsewhere(&fenced, claim, volume)) {
+                Some(Ok(true)) => SessionStatus::ResumableAfterFencing(rule),
+                Some(Err(other)) => SessionStatus::Blocked(other),
+                _ => SessionStatus::Blocked(rule),
+            }
+        }
+    }
+}
+
+/// Pauses the session and moves its volume to a new one. Returns whether the new session works.
+fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Rule> {
+    let mut world = world.clone();
+    pause_session(&mut world, claim)?;
+    let name = Name::numbered("again-", claim.index() + 1);
+    let spec = tsunagu_model::sandbox::ClaimSpec::new(name);
+    world
+        .apply(&Command::CreateClaim { spec })
+        .map_err(|rejection| rejection.rule)?;
+    world.run_until_stable();
+    let Some(new_claim) = world.claim_ids().last() else {
+        return Ok(false);
+    };
+    start_session(&mut world, new_claim, volume)?;
+    let is_running = |pod: tsunagu_model::sandbox::PodId| {
+        world.pods()[pod.index()].containers == ContainerState::Running
+    };
+    Ok(world.pod_of(new_claim).is_some_and(is_running) && is_working(&world, new_claim, volume))
+}

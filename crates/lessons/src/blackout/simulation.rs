@@ -1,0 +1,494 @@
+//! Simulates one outage with one timing. Failures are applied to each model, and the state is
+//! sampled after every change.
+
+use super::layout::{Connectivity, Layout, MachineRole};
+use super::report::{Checkpoint, ModelEvent, TimedEvent};
+use super::service::Availability;
+use super::sessions;
+use super::world::Outage;
+use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
+use tsunagu_model::cluster::{
+    self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::quorum::{self, Domains, Event, Settings};
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_model::{Model, sandbox};
+
+/// How long to keep simulating after the failed domains are restored.
+const POST_RECOVERY_PERIOD: Millis = Millis::hours(1);
+/// How long to simulate a permanent outage.
+const PERMANENT_OUTAGE_PERIOD: Millis = Millis::hours(24);
+/// The maximum number of wakeups per stage. More would mean that time is not advancing.
+const MAX_WAKEUPS: usize = 100_000;
+
+/// The values of a quantity, each with the time at which it took effect.
+pub(super) type TimeSeries<T> = Vec<(Millis, T)>;
+
+/// The result of one simulation.
+pub(super) struct SimulationResult {
+    /// Whether the API is writable.
+    pub(super) writable: TimeSeries<bool>,
+    /// The number of working pods of each workload.
+    pub(super) working: Vec<TimeSeries<u32>>,
+    /// Availability, indexed by load balancer and then by workload.
+    pub(super) served: Vec<Vec<TimeSeries<Availability>>>,
+    pub(super) events: Vec<TimedEvent>,
+    /// The state before the outage, at the end of the outage, and at the end of the simulation.
+    pub(super) checkpoints: [Checkpoint; 3],
+}
+
+/// A period during which the same domains are down.
+struct Stage {
+    at: Millis,
+    failed: Domains,
+}
+
+pub(super) struct Simulation<'l> {
+    layout: &'l Layout,
+    nodes: Vec<usize>,
+    connectivity: Connectivity,
+    failed: Domains,
+    start_time: Millis,
+    pace: Pace,
+    quorum: quorum::World,
+    cluster: cluster::World,
+    sandbox: sandbox::World,
+    run: SimulationResult,
+}
+
+/// Simulates an outage.
+pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> SimulationResult {
+    let mut simulation = Simulation::new(layout, pace);
+    let stages = stages(layout, outage, pace);
+    let end_time = outage.duration.map_or(PERMANENT_OUTAGE_PERIOD, |duration| {
+        duration + POST_RECOVERY_PERIOD
+    });
+    for (index, stage) in stages.iter().enumerate() {
+        simulation.begin_stage(stage);
+        simulation.advance_to(stages.get(index + 1).map_or(end_time, |next| next.at));
+        if index == 0 {
+            simulation.run.checkpoints[1] = simulation.checkpoint();
+        }
+    }
+    simulation.run.checkpoints[2] = simulation.checkpoint();
+    simulation.run
+}
+
+/// Splits an outage into stages. A machine starts booting when power returns, and stays down until
+/// it has booted. The cluster model handles the boot time of worker nodes.
+fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
+    let connectivity = layout.connectivity(outage.failed);
+    let booting = (0..layout.machines().len())
+        .filter(|&at| layout.machines()[at].role != MachineRole::Node && !connectivity.is_up(at));
+    let booting: Domains = booting.map(|at| layout.machine_domain(at)).collect();
+    let mut stages = vec![Stage {
+        at: Millis::ZERO,
+        failed: outage.failed.union(booting),
+    }];
+    if let Some(at) = outage.duration {
+        stages.push(Stage {
+            at,
+            failed: booting,
+        });
+        if !booting.is_empty() {
+            let boot = cluster::Timings::default().boot.at(pace);
+            stages.push(Stage {
+                at: at + boot,
+                failed: Domains::EMPTY,
+            });
+        }
+    }
+    stages
+}
+
+impl<'l> Simulation<'l> {
+    /// Creates a simulation of the healthy cluster.
+    pub(super) fn new(layout: &'l Layout, pace: Pace) -> Simulation<'l> {
+        // A layout has at least one voting member, and without failures either all members reach a
+        // quorum or none does.
+        let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None);
+        let quorum = quorum.unwrap_or_else(|_| unreachable!());
+        let (cluster, sandbox) = (
+            steady_state(layout, pace),
+            sessions::with_active_sessions(layout),
+        );
+        let checkpoint = Checkpoint {
+            at: Millis::ZERO,
+            failed: Domains::EMPTY,
+            quorum: quorum.clone(),
+            cluster: cluster.clone(),
+            sandbox: sandbox.clone(),
+        };
+        let mut simulation = Simulation {
+            layout,
+            nodes: layout.machines_with_role(MachineRole::Node).collect(),
+            connectivity: layout.connectivity(Domains::EMPTY),
+            failed: Domains::EMPTY,
+            start_time: cluster.now(),
+            pace,
+            quorum,
+            cluster,
+            sandbox,
+            run: SimulationResult {
+                writable: vec![(Millis::ZERO, true)],
+                working: vec![Vec::new(); layout.workloads().len()],
+                served: vec![
+                    vec![Vec::new(); layout.workloads().len()];
+                    layout.machines_with_role(MachineRole::LoadBalancer).count()
+                ],
+                events: Vec::new(),
+                checkpoints: [checkpoint.clone(), checkpoint.clone(), checkpoint],
+            },
+        };
+        simulation.sample();
+        simulation
+    }
+
+    pub(super) fn checkpoint(&self) -> Checkpoint {
+        Checkpoint {
+            at: self.now(),
+            failed: self.failed,
+            quorum: self.quorum.clone(),
+            cluster: self.cluster.clone(),
+            sandbox: self.sandbox.clone(),
+        }
+    }
+
+    fn now(&self) -> Millis {
+        self.cluster.now() - self.start_time
+    }
+
+    fn record_event(&mut self, at: Millis, event: ModelEvent) {
+        self.run.events.push(TimedEvent { at, event });
+    }
+
+    /// Switches to the stage's set of failed domains.
+    fn begin_stage(&mut self, stage: &Stage) {
+        let (newly_failed, restored) = (
+            stage.failed.difference(self.failed),
+            self.failed.difference(stage.failed),
+        );
+        self.failed = stage.failed;
+        self.connectivity = self.layout.connectivity(stage.failed);
+        let commands = [
+            quorum::Command::Fail(newly_failed),
+            quorum::Command::Repair(restored),
+        ];
+        for (domains, command) in [newly_failed, restored].into_iter().zip(commands) {
+            if !domains.is_empty() {
+                self.apply_to_quorum(&command, stage.at);
+            }
+        }
+        for index in 0..self.nodes.len() {
+            let (id, is_up) = (
+                NodeId::from_index(index as u32),
+                self.connectivity.is_up(self.nodes[index]),
+            );
+            if self
+                .cluster
+                .node(id)
+                .is_some_and(|node| node.powered != is_up)
+            {
+                self.apply_to_cluster(&if is_up {
+                    Command::PowerOn(id)
+                } else {
+                    Command::PowerOff(id)
+                });
+            }
+        }
+        let pause = self
+            .quorum
+            .pause()
+            .duration(self.quorum.settings().timers)
+            .at(self.pace);
+        // The write pause caused by the last command. There is none if nothing changed for the
+        // voting members.
+        let pause = if newly_failed.is_empty() && restored.is_empty() {
+            Millis::ZERO
+        } else {
+            pause
+        };
+        let writable_at = stage.at + pause;
+        match (self.quorum.leader(), self.cluster.api_outage_since()) {
+            (None, None) => {
+                self.apply_to_cluster(&Command::StartApiOutage);
+                self.run.writable.push((stage.at, false));
+            }
+            (None, Some(_)) => {}
+            (Some(_), None) => {
+                self.update_connectivity();
+                if pause > Millis::ZERO {
+                    self.run
+                        .writable
+                        .extend([(stage.at, false), (writable_at, true)]);
+                }
+            }
+            (Some(_), Some(_)) => {
+                self.advance_to(writable_at);
+                self.update_connectivity();
+                self.apply_to_cluster(&Command::EndApiOutage);
+                self.run.writable.push((writable_at, true));
+            }
+        }
+        self.update_sandbox();
+        self.sample();
+    }
+
+    fn apply_to_quorum(&mut self, command: &quorum::Command, at: Millis) {
+        // This cannot fail, because the domains come from the layout.
+        for event in self.quorum.apply(command).unwrap_or_default() {
+            let after = match event {
+                Event::Elected { pause, .. } => {
+                    pause.duration(self.quorum.settings().timers).at(self.pace)
+                }
+                _ => Millis::ZERO,
+            };
+            self.record_event(at + after, ModelEvent::Quorum(event));
+        }
+    }
+
+    /// Updates which nodes can reach a serving API server. Only called while one is serving.
+    fn update_connectivity(&mut self) {
+        for index in 0..self.nodes.len() {
+            let (id, machine) = (NodeId::from_index(index as u32), self.nodes[index]);
+            let reached = self.reaches_api(machine);
+            let changed = |node: &cluster::Node| node.powered && node.connected != reached;
+            if self.cluster.node(id).is_some_and(changed) {
+                self.apply_to_cluster(&if reached {
+                    Command::Connect(id)
+                } else {
+                    Command::Disconnect(id)
+                });
+            }
+        }
+    }
+
+    /// Returns `true` if the node can reach a serving API server, through a load balancer if the
+    /// layout has any.
+    fn reaches_api(&self, node: usize) -> bool {
+        let control_planes = || {
+            self.layout
+                .machines_with_role(MachineRole::ControlPlane)
+                .enumerate()
+        };
+        let reaches_api_from = |machine: usize| {
+            control_planes().any(|(index, control)| {
+                self.quorum.api_server_status(index).serving
+                    && self.connectivity.can_reach(machine, control)
+            })
+        };
+        let mut balancers = self
+            .layout
+            .machines_with_role(MachineRole::LoadBalancer)
+            .peekable();
+        if balancers.peek().is_none() {
+            return reaches_api_from(node);
+        }
+        balancers.any(|balancer| {
+            self.connectivity.can_reach(node, balancer) && reaches_api_from(balancer)
+        })
+    }
+
+    fn apply_to_cluster(&mut self, command: &Command) {
+        // Commands from the environment are never rejected.
+        for event in self.cluster.apply(command).unwrap_or_default() {
+            let at = event.at - self.start_time;
+            if !matches!(
+                event.kind,
+                EventKind::TimePassed | EventKind::NothingToDo | EventKind::ReportedInUse
+            ) {
+                self.record_event(at, ModelEvent::Cluster(event));
+            }
+        }
+    }
+
+    /// Applies the current failures to the sandbox model. It has no clock, so its controllers react
+    /// immediately.
+    fn update_sandbox(&mut self) {
+        use sandbox::{Command as SandboxCommand, NodeHealth};
+        let writable = self.quorum.leader().is_some();
+        let mut commands = Vec::new();
+        for (index, &machine) in self.nodes.iter().enumerate() {
+            let (node, health) = (
+                NodeId::from_index(index as u32),
+                self.sandbox.nodes()[index].health,
+            );
+            let is_up = self.connectivity.is_up(machine);
+            commands.push(match (is_up, writable && self.reaches_api(machine)) {
+                (false, _) => SandboxCommand::PowerOff { node },
+                (true, true) if health != NodeHealth::Up => SandboxCommand::RestoreNode { node },
+                (true, false) if writable && health == NodeHealth::Up => {
+                    SandboxCommand::Disconnect { node }
+                }
+                _ => continue,
+            });
+        }
+        let up = self
+            .layout
+            .machines_with_role(MachineRole::Storage)
+            .next()
+            .is_none_or(|store| self.connectivity.is_up(store));
+        commands.push(if up {
+            SandboxCommand::StorageUp
+        } else {
+            SandboxCommand::StorageDown
+        });
+        commands.extend(writable.then_some(SandboxCommand::Settle));
+        for command in commands {
+            for event in self.sandbox.apply(&command).unwrap_or_default() {
+                if event != sandbox::Event::NothingToDo {
+                    self.record_event(self.now(), ModelEvent::Sandbox(event));
+                }
+            }
+        }
+    }
+
+    /// Advances the cluster to `end`, and samples the state at every wakeup.
+    fn advance_to(&mut self, end: Millis) {
+        let end = self.start_time + end;
+        self.apply_to_cluster(&Command::Advance(Millis::ZERO));
+        self.sample();
+        for _ in 0..MAX_WAKEUPS {
+            let next = self.cluster.next_wakeup().unwrap_or(end).min(end);
+            let now = self.cluster.now();
+            if next <= now {
+                break;
+            }
+            self.apply_to_cluster(&Command::Advance(next - now));
+            self.sample();
+        }
+    }
+
+    fn sample(&mut self) {
+        let now = self.now();
+        let balancers: Vec<usize> = self
+            .layout
+            .machines_with_role(MachineRole::LoadBalancer)
+            .collect();
+        for index in 0..self.layout.workloads().len() {
+            let pods: Vec<Endpoint> = self.endpoints(index);
+            let working = pods.iter().filter(|pod| pod.working).count() as u32;
+            record_change(&mut self.run.working[index], now, working);
+            for (number, &balancer) in balancers.iter().enumerate() {
+                let is_up = self.connectivity.is_up(balancer);
+                let reaches = |pod: &Endpoint| {
+                    self.connectivity
+                        .can_reach(balancer, self.nodes[pod.node.index()])
+                };
+                let served = Availability::from_endpoints(is_up, &pods, reaches);
+                record_change(&mut self.run.served[number][index], now, served);
+            }
+        }
+    }
+
+    /// Returns the workload's scheduled pods that still exist in the API or whose process is still
+    /// running.
+    fn endpoints(&self, workload_index: usize) -> Vec<Endpoint> {
+        let workload = self
+            .cluster
+            .workloads()
+            .nth(workload_index)
+            .map(|(id, _)| id);
+        let owned = self
+            .cluster
+            .pods()
+            .filter(|(_, pod)| pod.owner.map(|owner| owner.workload) == workload);
+        let endpoints = owned.filter_map(|(_, pod)| {
+            let node = pod
+                .node_id()
+                .filter(|_| pod.process_running || !pod.removed)?;
+            let reaches_storage =
+                self.layout
+                    .reaches_storage(&self.connectivity, &self.cluster, pod);
+            Some(Endpoint {
+                node,
+                ready: pod.ready && !pod.removed,
+                working: pod.process_running && reaches_storage,
+                hung: pod.process_running && !reaches_storage,
+            })
+        });
+        endpoints.collect()
+    }
+}
+
+/// A pod from the point of view of a load balancer.
+pub(super) struct Endpoint {
+    node: NodeId,
+    /// The pod is a ready endpoint.
+    pub(super) ready: bool,
+    /// The pod's process is running and can reach its volumes.
+    pub(super) working: bool,
+    /// The pod's process is running but blocked on volume I/O.
+    pub(super) hung: bool,
+}
+
+fn record_change<T: PartialEq>(series: &mut TimeSeries<T>, now: Millis, value: T) {
+    match series.last_mut() {
+        Some((_, last)) if *last == value => {}
+        // Keep only the last value of each instant.
+        Some((at, last)) if *at == now => *last = value,
+        _ => series.push((now, value)),
+    }
+}
+
+/// Returns the cluster with all workloads running.
+fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
+    let node = |index: usize| NodeSpec {
+        zone: layout.zone(index),
+        capacity: u32::MAX / 2,
+        ..NodeSpec::new(layout.machines()[index].name.clone())
+    };
+    let initial_state = InitialState {
+        drivers: [cluster::CsiDriver::disk(Name::new_unchecked("disk"))].into(),
+        classes: [examples::storage_class()].into(),
+        nodes: layout
+            .machines_with_role(MachineRole::Node)
+            .map(node)
+            .collect(),
+        pace,
+        ..InitialState::default()
+    };
+    // Machine names are unique.
+    let mut world = cluster::World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    for workload in layout.workloads() {
+        let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
+        let mounted = if workload.has_volume && !workload.stateful {
+            vec![claim.name.clone()]
+        } else {
+            Vec::new()
+        };
+        if !mounted.is_empty() {
+            let _ = world.apply(&Command::CreateClaim(claim));
+        }
+        let rolling = WorkloadKind::RollingUpdate {
+            max_surge: 1,
+            max_unavailable: 0,
+        };
+        let spec = WorkloadSpec {
+            kind: if workload.stateful {
+                WorkloadKind::StatefulSet
+            } else {
+                rolling
+            },
+            replicas: workload.replicas,
+            template: PodSpec::new(workload.name.clone(), mounted),
+            claim_templates: if workload.stateful && workload.has_volume {
+                vec![examples::claim("data")]
+            } else {
+                Vec::new()
+            },
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: Default::default(),
+            when_scaled: ReclaimPolicy::Retain,
+        };
+        let _ = world.apply(&Command::CreateWorkload(spec));
+        // Create the workloads one at a time, so that each is scheduled into the capacity that the
+        // earlier ones left.
+        let _ = world.apply(&Command::Settle(Millis::minutes(5)));
+    }
+    world
+}

@@ -1,0 +1,222 @@
+//! The reader's choices in the `blackout` lesson, and their permalink.
+
+use super::example::Example;
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Deserializer, Serialize, de};
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
+
+/// The lesson's name in permalinks.
+pub const LESSON: &str = "blackout";
+
+/// The duration of an outage.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
+pub enum OutageDuration {
+    /// Longer than the node monitor grace period.
+    #[strum(serialize = "1m")]
+    OneMinute,
+    /// Longer than the grace period plus the default toleration, so pods are evicted.
+    #[strum(serialize = "15m")]
+    FifteenMinutes,
+    /// The domain never recovers.
+    #[strum(serialize = "good")]
+    Permanent,
+}
+
+impl OutageDuration {
+    /// All durations.
+    pub const ALL: [OutageDuration; 3] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the duration, or `None` if the outage is permanent.
+    #[must_use]
+    pub const fn to_millis(self) -> Option<Millis> {
+        match self {
+            OutageDuration::OneMinute => Some(Millis::minutes(1)),
+            OutageDuration::FifteenMinutes => Some(Millis::minutes(15)),
+            OutageDuration::Permanent => None,
+        }
+    }
+}
+
+/// The name of a failure domain in one of the examples.
+pub type DomainName = &'static str;
+
+/// Deserializes a domain name, rejecting names that no example has.
+fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName, D::Error> {
+    let name = String::deserialize(deserializer)?;
+    let mut known = Example::ALL.into_iter().flat_map(Example::domains);
+    known
+        .find(|known| *known == name)
+        .ok_or_else(|| de::Error::custom("unknown failure domain"))
+}
+
+/// An action that the reader can take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UserAction {
+    /// Switches to another cluster, keeping the same outage.
+    SelectExample(Example),
+    /// Fails the named domain instead of the current one, or restores it if it is already down.
+    ToggleFailure(#[serde(deserialize_with = "known_domain")] DomainName),
+    /// Sets the duration of the outage.
+    SetDuration(OutageDuration),
+}
+
+/// The outage that the reader has selected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Scenario {
+    /// The cluster.
+    pub example: Example,
+    /// The index of the failed domain in [`Example::domains`], or `None` if nothing has failed.
+    pub failed_domain: Option<usize>,
+    /// The duration of the outage.
+    pub duration: OutageDuration,
+}
+
+/// The state of the lesson, as stored in a permalink.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LessonState {
+    /// The initial cluster.
+    pub example: Example,
+    /// The reader's actions, in order.
+    pub actions: Vec<UserAction>,
+}
+
+impl LessonState {
+    /// Returns the scenario after the first `count` actions.
+    #[must_use]
+    pub fn scenario(&self, count: usize) -> Scenario {
+        let mut scenario = Scenario {
+            example: self.example,
+            failed_domain: None,
+            duration: OutageDuration::FifteenMinutes,
+        };
+        // Track the domain by name, so that the failure carries over to another cluster.
+        let mut name = "";
+        for action in self.actions.iter().take(count) {
+            match *action {
+                UserAction::SelectExample(example) => scenario.example = example,
+                UserAction::ToggleFailure(other) => name = if name == other { "" } else { other },
+                UserAction::SetDuration(duration) => scenario.duration = duration,
+            }
+        }
+        scenario.failed_domain = scenario.example.domains().position(|domain| domain == name);
+        scenario
+    }
+
+    /// Returns a link to the state after the first `count` actions.
+    #[must_use]
+    pub fn permalink(&self, count: usize) -> String {
+        let actions = self.actions.iter().copied().take(count).collect();
+        permalink::create(
+            LESSON,
+            &LessonState {
+                example: self.example,
+                actions,
+            },
+        )
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed or names an unknown domain.
+    pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
+        permalink::read(body)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use alloc::vec;
+
+    fn read(link: &str) -> Result<LessonState, LinkError> {
+        permalink::decode(link).and_then(|(lesson, body)| {
+            assert_eq!(lesson, LESSON);
+            LessonState::parse_permalink(body)
+        })
+    }
+
+    fn name(scenario: Scenario) -> Option<&'static str> {
+        scenario
+            .failed_domain
+            .and_then(|index| scenario.example.domains().nth(index))
+    }
+
+    #[test]
+    fn every_action_round_trips() {
+        let named = Example::ALL
+            .into_iter()
+            .flat_map(Example::domains)
+            .map(UserAction::ToggleFailure);
+        let actions = named
+            .chain(Example::ALL.map(UserAction::SelectExample))
+            .chain(OutageDuration::ALL.map(UserAction::SetDuration));
+        let state = LessonState {
+            example: Example::ThreeSites,
+            actions: actions.collect(),
+        };
+        assert_eq!(read(&state.permalink(usize::MAX)), Ok(state));
+    }
+
+    #[test]
+    fn failure_carries_over_to_the_other_cluster() {
+        let actions = [
+            UserAction::ToggleFailure("hv-a"),
+            UserAction::SelectExample(Example::ThreeSites),
+            UserAction::SetDuration(OutageDuration::Permanent),
+            UserAction::ToggleFailure("hv-a"),
+        ];
+        let state = LessonState {
+            example: Example::TwoSites,
+            actions: actions.into(),
+        };
+        let scenario = state.scenario(3);
+        assert_eq!(
+            (name(scenario), scenario.example, scenario.duration),
+            (Some("hv-a"), Example::ThreeSites, OutageDuration::Permanent)
+        );
+        assert_eq!(
+            name(state.scenario(4)),
+            None,
+            "a second click restores the domain"
+        );
+    }
+
+    #[test]
+    fn failure_is_ignored_in_a_cluster_without_that_domain() {
+        let actions = vec![
+            UserAction::ToggleFailure("site-c"),
+            UserAction::SelectExample(Example::TwoSites),
+            UserAction::SelectExample(Example::ThreeSites),
+        ];
+        let state = LessonState {
+            example: Example::ThreeSites,
+            actions,
+        };
+        assert_eq!(
+            [0, 1, 2, 3].map(|count| name(state.scenario(count))),
+            [None, Some("site-c"), None, Some("site-c")]
+        );
+    }
+
+    #[test]
+    fn an_unknown_domain_is_rejected() {
+        let state = LessonState {
+            example: Example::TwoSites,
+            actions: vec![UserAction::ToggleFailure("nowhere")],
+        };
+        assert_eq!(read(&state.permalink(1)), Err(LinkError::InvalidState));
+    }
+}

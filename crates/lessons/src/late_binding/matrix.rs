@@ -1,0 +1,249 @@
+//! Which finalizer helps on each path that terminates a pod. The table is computed by simulating
+//! the article's example.
+
+use strum::VariantArray;
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::sandbox::{
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, MountMode, MountTarget, PodId,
+    ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeId, VolumeSpec, Wiped, World, presets,
+};
+use tsunagu_model::variants;
+
+/// A way in which a pod can be terminated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+pub enum TerminationPath {
+    /// The claim is deleted in the background, which is the default.
+    DeleteClaim,
+    /// The claim expires and is deleted.
+    ExpireDelete,
+    /// The claim is deleted in the foreground.
+    DeleteForeground,
+    /// The claim expires and is deleted in the foreground.
+    ExpireForeground,
+    /// The claim expires and is retained, but its sandbox is deleted.
+    ExpireRetain,
+    /// The sandbox expires.
+    ExpireSandbox,
+    /// The sandbox is suspended.
+    Suspend,
+    /// The sandbox is deleted.
+    DeleteSandbox,
+    /// The pod is deleted.
+    DeletePod,
+    /// The node is drained, which evicts the pod through the API.
+    Drain,
+    /// The kubelet evicts the pod under node pressure, or its process exits and is not restarted.
+    Evict,
+    /// The node fails and is fenced.
+    NodeFailure,
+    /// The container crashes and restarts.
+    Restart,
+}
+
+/// The effect of a finalizer on a termination path.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum FinalizerEffect {
+    /// The pod keeps running.
+    KeepsRunning,
+    /// The pod still stops, but its object remains and records where the mount was.
+    KeepsObject,
+    /// The finalizer has no effect.
+    NoEffect,
+    /// The finalizer is not needed, because the pod does not stop on this path.
+    NotNeeded,
+}
+
+/// A row of the table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct MatrixRow {
+    /// The termination path.
+    pub path: TerminationPath,
+    /// The effect of the claim's finalizer.
+    pub claim: FinalizerEffect,
+    /// The effect of the pod's finalizer, given that the claim has one.
+    pub pod: FinalizerEffect,
+    /// Whether the files are wiped with both finalizers in place and the volume mounted.
+    pub wiped: bool,
+    /// Whether the files are wiped if the volume was unmounted first.
+    pub wiped_unmounted: bool,
+}
+
+/// The state of a session after a termination path.
+#[derive(Clone, Copy)]
+struct SessionState {
+    running: bool,
+    object_exists: bool,
+    wiped: bool,
+}
+
+impl TerminationPath {
+    /// All paths, in table order.
+    pub const ALL: [TerminationPath; 13] = variants();
+
+    /// Computes the table row for this path.
+    #[must_use]
+    pub fn row(self) -> MatrixRow {
+        let no_finalizer = self.simulate(false, false, false);
+        let claim = self.simulate(true, false, false);
+        let both = self.simulate(true, true, false);
+        // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
+        // unmounted runs.
+        let [unprotected, protected] =
+            [false, true].map(|finalizer| self.simulate(true, finalizer, true));
+        MatrixRow {
+            path: self,
+            claim: match () {
+                () if no_finalizer.running => FinalizerEffect::NotNeeded,
+                () if claim.running => FinalizerEffect::KeepsRunning,
+                () => FinalizerEffect::NoEffect,
+            },
+            pod: match () {
+                () if claim.running => FinalizerEffect::NotNeeded,
+                () if both.running => FinalizerEffect::KeepsRunning,
+                () if protected.object_exists && !unprotected.object_exists => {
+                    FinalizerEffect::KeepsObject
+                }
+                () => FinalizerEffect::NoEffect,
+            },
+            wiped: both.wiped,
+            wiped_unmounted: protected.wiped,
+        }
+    }
+
+    /// Starts a session on a volume with three files, and then follows this path.
+    fn simulate(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> SessionState {
+        let mut world = presets::warm_world();
+        for guard in Rule::GUARDS {
+            let _ = world.apply(&Command::BypassGuard {
+                guard: *guard,
+                bypass: true,
+            });
+        }
+        let shutdown = match self {
+            TerminationPath::ExpireDelete => ShutdownPolicy::Delete,
+            TerminationPath::ExpireForeground => ShutdownPolicy::DeleteForeground,
+            _ => ShutdownPolicy::Retain,
+        };
+        let (claim, volume) = (ClaimId::from_index(0), VolumeId::from_index(0));
+        let name = Name::new_unchecked("session-1");
+        let spec = ClaimSpec {
+            finalizer: claim_finalizer,
+            shutdown,
+            ..ClaimSpec::new(name)
+        };
+        let mut apply = |command| {
+            // Nothing is rejected here, because all guards are bypassed.
+            let _ = world.apply(&command);
+        };
+        apply(Command::CreateClaim { spec });
+        apply(Command::CreateVolume {
+            spec: VolumeSpec {
+                files: 3,
+                ..VolumeSpec::new(Name::new_unchecked("data-1"))
+            },
+        });
+        apply(Command::SelectVolume { claim, volume });
+        apply(Command::Settle);
+        let pod = PodId::from_index(0);
+        if pod_finalizer {
+            apply(Command::AddFinalizer { pod });
+        }
+        apply(Command::BindMount {
+            pod,
+            volume,
+            mode: MountMode::ReadWrite,
+            target: MountTarget::Subdirectory,
+        });
+        apply(Command::SignalReady {
+            pod,
+            location: ReadyLocation::Directory,
+        });
+        apply(Command::Settle);
+        if unmounted {
+            apply(Command::StopAgent { pod });
+            apply(Command::Unmount { pod, lazy: false });
+        }
+        for command in self.commands(&world, claim, pod).into_iter().flatten() {
+            let _ = world.apply(&command);
+        }
+        world.run_until_stable();
+        let pod_object = world.pod(pod);
+        SessionState {
+            running: pod_object.containers == ContainerState::Running,
+            object_exists: !pod_object.removed,
+            wiped: world.volume(volume).wiped != Wiped::No,
+        }
+    }
+
+    fn commands(self, world: &World, claim: ClaimId, pod: PodId) -> [Option<Command>; 2] {
+        let sandbox = world.pod(pod).sandbox;
+        debug_assert!(
+            world.sandbox(sandbox).owner == SandboxOwner::Claim(claim),
+            "the example's session owns the pod"
+        );
+        let node = world.pod(pod).node.unwrap_or(NodeId::from_index(0));
+        let command = match self {
+            TerminationPath::DeleteClaim => Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            },
+            TerminationPath::DeleteForeground => Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Foreground,
+            },
+            TerminationPath::ExpireDelete
+            | TerminationPath::ExpireForeground
+            | TerminationPath::ExpireRetain => Command::ExpireClaim { claim },
+            TerminationPath::ExpireSandbox => Command::ExpireSandbox { sandbox },
+            TerminationPath::Suspend => Command::Suspend { sandbox },
+            TerminationPath::DeleteSandbox => Command::DeleteSandbox { sandbox },
+            TerminationPath::DeletePod => Command::DeletePod { pod, force: false },
+            TerminationPath::Drain => Command::Drain { node },
+            TerminationPath::Evict => Command::Evict { pod },
+            TerminationPath::NodeFailure => {
+                return [
+                    Some(Command::PowerOff { node }),
+                    Some(Command::Fence { node }),
+                ];
+            }
+            TerminationPath::Restart => Command::RestartContainer { pod },
+        };
+        [Some(command), None]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finalizer_matrix_matches_expected_behavior() {
+        use FinalizerEffect::{KeepsObject, KeepsRunning, NoEffect, NotNeeded};
+        let expected = |path| match path {
+            TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => {
+                (KeepsRunning, NotNeeded, false)
+            }
+            TerminationPath::DeleteForeground | TerminationPath::ExpireForeground => {
+                (NoEffect, KeepsObject, true)
+            }
+            TerminationPath::ExpireRetain
+            | TerminationPath::ExpireSandbox
+            | TerminationPath::Suspend
+            | TerminationPath::DeleteSandbox => (NoEffect, KeepsObject, true),
+            TerminationPath::DeletePod | TerminationPath::Drain => (NoEffect, KeepsObject, true),
+            TerminationPath::Evict => (NoEffect, NoEffect, true),
+            // The mount disappears with the node, so nothing is wiped.
+            TerminationPath::NodeFailure => (NoEffect, KeepsObject, false),
+            TerminationPath::Restart => (NotNeeded, NotNeeded, false),
+        };
+        for path in TerminationPath::ALL {
+            let row = path.row();
+            assert_eq!((row.claim, row.pod, row.wiped), expected(path), "{path:?}");
+            assert!(
+                !row.wiped_unmounted,
+                "{path:?}: an unmounted volume is never wiped"
+            );
+        }
+    }
+}

@@ -1,0 +1,338 @@
+//! The initial state of the `quorum` lesson, and its permalink.
+
+use super::examples::Preset;
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use tsunagu_model::quorum::{
+    Command, Domain, Link, Member, MemberId, Placement, Rejection, Settings, World,
+};
+use tsunagu_model::{Start, Timeline};
+
+/// The lesson's name in permalinks.
+pub const LESSON: &str = "quorum";
+
+/// The initial state of the lesson: a placement, the etcd settings and the first leader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "EncodedPlan", into = "EncodedPlan")]
+pub struct Plan {
+    preset: Option<Preset>,
+    placement: Placement,
+    settings: Settings,
+    leader: Option<MemberId>,
+}
+
+impl Plan {
+    /// Creates a plan from a preset, with the default settings.
+    #[must_use]
+    pub fn from_preset(preset: Preset) -> Plan {
+        let (placement, settings) = (preset.placement(), Settings::default());
+        Plan {
+            preset: Some(preset),
+            placement,
+            settings,
+            leader: None,
+        }
+    }
+
+    /// Creates a plan with any placement, settings and leader.
+    ///
+    /// # Errors
+    /// See [`World::new`].
+    pub fn new(
+        placement: Placement,
+        settings: Settings,
+        leader: Option<MemberId>,
+    ) -> Result<Plan, Rejection> {
+        World::new(placement.clone(), settings, leader)?;
+        let preset = matching_preset(&placement);
+        Ok(Plan {
+            preset,
+            placement,
+            settings,
+            leader,
+        })
+    }
+
+    /// Returns the preset that has this placement, if any.
+    #[must_use]
+    pub fn preset(&self) -> Option<Preset> {
+        self.preset
+    }
+
+    /// Returns the members and their dependencies.
+    #[must_use]
+    pub fn placement(&self) -> &Placement {
+        &self.placement
+    }
+
+    /// Returns a link to the state after `commands`. The length is checked when the link is read.
+    ///
+    /// ```
+    /// use tsunagu_lessons::permalink;
+    /// use tsunagu_lessons::quorum::{Plan, Preset};
+    /// use tsunagu_model::quorum::{Command, Domains};
+    ///
+    /// let plan = Plan::from_preset(Preset::TwoSites);
+    /// let vpn = plan.placement().domain_named("vpn").expect("the domain exists");
+    /// let commands = [Command::Fail(Domains::singleton(vpn))];
+    /// let link = plan.permalink(&commands);
+    /// let (_, body) = permalink::decode(&link).expect("a valid link");
+    /// assert_eq!(Plan::parse_permalink(body), Ok((plan, commands.to_vec())));
+    /// ```
+    #[must_use]
+    pub fn permalink<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
+        let commands: Vec<Command> = commands.into_iter().cloned().collect();
+        permalink::create(LESSON, &(self.clone(), commands))
+    }
+
+    /// Decodes the body of a link into the initial state and the commands to replay.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed, or the placement, timers or leader are
+    /// invalid.
+    pub fn parse_permalink(body: &str) -> Result<(Plan, Vec<Command>), LinkError> {
+        permalink::read(body)
+    }
+
+    /// Applies the commands in order and returns the timeline.
+    #[must_use]
+    pub fn replay(self, commands: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
+        let mut timeline = Timeline::from_start(self);
+        for command in commands {
+            timeline.apply(command);
+        }
+        timeline
+    }
+}
+
+impl Start<World> for Plan {
+    fn initial_state(&self) -> World {
+        World::new(self.placement.clone(), self.settings, self.leader)
+            .unwrap_or_else(|_| unreachable!("`Plan::new` validated the leader"))
+    }
+}
+
+/// Returns the preset that has this placement, if any.
+fn matching_preset(placement: &Placement) -> Option<Preset> {
+    Preset::ALL
+        .into_iter()
+        .find(|preset| preset.placement() == *placement)
+}
+
+/// The serialized form of a [`Plan`], before validation.
+#[derive(Serialize, Deserialize)]
+struct EncodedPlan {
+    placement: EncodedPlacement,
+    settings: Settings,
+    leader: Option<MemberId>,
+}
+
+/// A preset is stored by its ID, which keeps most links short.
+#[derive(Serialize, Deserialize)]
+enum EncodedPlacement {
+    Example(Preset),
+    Custom {
+        domains: Vec<Domain>,
+        members: Vec<Member>,
+        links: Vec<Link>,
+    },
+}
+
+impl From<Plan> for EncodedPlan {
+    fn from(plan: Plan) -> EncodedPlan {
+        let placement = match plan.preset {
+            Some(example) => EncodedPlacement::Example(example),
+            None => EncodedPlacement::Custom {
+                domains: plan.placement.domains().to_vec(),
+                members: plan.placement.members().to_vec(),
+                links: plan.placement.links().to_vec(),
+            },
+        };
+        EncodedPlan {
+            placement,
+            settings: plan.settings,
+            leader: plan.leader,
+        }
+    }
+}
+
+impl TryFrom<EncodedPlan> for Plan {
+    type Error = &'static str;
+
+    fn try_from(encoded: EncodedPlan) -> Result<Plan, Self::Error> {
+        let placement = match encoded.placement {
+            EncodedPlacement::Example(example) => example.placement(),
+            EncodedPlacement::Custom {
+                domains,
+                members,
+                links,
+            } => Placement::new(domains, members, links).map_err(|_| "invalid placement")?,
+        };
+        encoded
+            .settings
+            .timers
+            .validate()
+            .map_err(|_| "invalid timers")?;
+        Plan::new(placement, encoded.settings, encoded.leader).map_err(|_| "invalid leader")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_model::quorum::{
+        Dependencies, DomainId, DomainKind, Domains, LinkEnds, Members, Numbered, Timers,
+    };
+    use tsunagu_model::time::Millis;
+
+    #[test]
+    fn a_custom_placement_and_every_command_round_trip() {
+        let domain = |name: &str, kind| Domain {
+            name: name.into(),
+            kind,
+        };
+        let domains = [
+            domain("192.0.2.12", DomainKind::Host),
+            domain("東京 A—B", DomainKind::Site),
+        ]
+        .into();
+        let (host, site) = (DomainId::numbered(0), DomainId::numbered(1));
+        let group = Domains::singleton(host).with(site);
+        let members = [
+            Member::voter(
+                "node-two.example",
+                Dependencies([Domains::singleton(site), group].into()),
+            ),
+            Member::learner("学習者", Dependencies::default()),
+        ];
+        let link = Link {
+            ends: LinkEnds::Members(MemberId::numbered(0), MemberId::numbered(1)),
+            dependencies: Dependencies::all([host]),
+            round_trip: Millis(20),
+        };
+        let placement =
+            Placement::new(domains, members.into(), [link].into()).expect("a valid placement");
+        let settings = Settings {
+            pre_vote: false,
+            continuous_writes: true,
+            ..Settings::default()
+        };
+        let plan =
+            Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("a valid leader");
+        let add = |learner| Command::AddMember {
+            name: "m.3".into(),
+            dependencies: Dependencies::all([site, host]),
+            learner,
+            links: [(MemberId::numbered(1), Dependencies::all([host]), Millis(5))].into(),
+        };
+        let all = [
+            Command::Fail(group),
+            Command::Repair(Domains::singleton(host)),
+            Command::LoseDisk(MemberId::numbered(1)),
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: None,
+            },
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: Some(Members::EMPTY),
+            },
+            Command::Write {
+                via: MemberId::numbered(0),
+                replicate_to: Some(Members::first_n(2)),
+            },
+            add(true),
+            add(false),
+            Command::StartMember(MemberId::numbered(2)),
+            Command::PromoteMember(MemberId::numbered(2)),
+            Command::RemoveMember(MemberId::numbered(2)),
+            Command::MoveLeader(MemberId::numbered(0)),
+            Command::SaveSnapshot(MemberId::numbered(0)),
+            Command::ForceNewCluster(MemberId::numbered(0)),
+            Command::RestoreSnapshot,
+        ];
+        let link = plan.permalink(&all);
+        assert!(
+            link.bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
+            "{link}"
+        );
+        let (lesson, body) = permalink::decode(&link).expect("a valid link");
+        assert_eq!(lesson, LESSON);
+        assert_eq!(
+            Plan::parse_permalink(body),
+            Ok((plan.clone(), all.to_vec()))
+        );
+    }
+
+    #[test]
+    fn invalid_plans_are_rejected() {
+        let read = |plan: EncodedPlan, commands: &[Command]| {
+            Plan::parse_permalink(permalink::body(&permalink::create(
+                LESSON,
+                &(plan, commands),
+            )))
+            .err()
+        };
+        let valid = || EncodedPlan::from(Plan::from_preset(Preset::TwoSites));
+        let invalid = Some(LinkError::InvalidState);
+        assert_eq!(read(valid(), &[]), None);
+
+        let timers = Timers {
+            heartbeat: Millis(100),
+            election: Millis(200),
+        };
+        let settings = Settings {
+            timers,
+            ..Settings::default()
+        };
+        assert_eq!(
+            read(
+                EncodedPlan {
+                    settings,
+                    ..valid()
+                },
+                &[]
+            ),
+            invalid,
+            "election timeout too short"
+        );
+
+        let leader = Some(MemberId::numbered(9));
+        assert_eq!(
+            read(EncodedPlan { leader, ..valid() }, &[]),
+            invalid,
+            "unknown leader"
+        );
+
+        let members = [Member::voter(
+            "m1",
+            Dependencies::all([DomainId::numbered(9)]),
+        )]
+        .into();
+        let placement = EncodedPlacement::Custom {
+            domains: Vec::new(),
+            members,
+            links: Vec::new(),
+        };
+        assert_eq!(
+            read(
+                EncodedPlan {
+                    placement,
+                    ..valid()
+                },
+                &[]
+            ),
+            invalid,
+            "unknown domain"
+        );
+
+        assert_eq!(
+            read(valid(), &[Command::StartMember(MemberId::numbered(64))]),
+            invalid,
+            "ID out of range"
+        );
+    }
+}

@@ -1,0 +1,281 @@
+//! The scenario of the `reclaim` lesson: what happens to the data when a PVC is deleted and
+//! recreated.
+
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    ClaimId, ClaimSpec, Command, CsiDriver, Event, InitialState, NodeSpec, PodId, PodSpec,
+    Quantity, StorageClass, VolumeId, VolumePhase, World,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// The lesson's name in permalinks.
+pub const LESSON: &str = "reclaim";
+
+/// An action that the reader can take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UserAction {
+    /// Deletes the PVC, or recreates it if it is gone.
+    ToggleClaim,
+    /// Deletes the pod, or recreates it if it is gone.
+    TogglePod,
+    /// Clears the `claimRef` of the original PV after its PVC is gone.
+    ClearClaimRef,
+}
+
+/// Where the original data is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DataLocation {
+    /// On the PV that is bound to the PVC.
+    Claimed,
+    /// On the PV of a Terminating PVC.
+    Terminating,
+    /// Deleted along with the original PVC.
+    Deleted,
+    /// On a Released PV.
+    Released,
+    /// On an Available PV, to which the next PVC can bind.
+    Available,
+}
+
+/// The PV that holds the original data.
+pub const ORIGINAL_VOLUME: VolumeId = VolumeId::from_index(0);
+
+/// Long enough for all effects of an action to complete.
+const SETTLE_TIME: Millis = Millis::minutes(5);
+
+/// Returns a cluster with one pod that has written to its PVC. The StorageClass has the given
+/// reclaim policy.
+#[must_use]
+pub fn world(reclaim: ReclaimPolicy) -> World {
+    let class = StorageClass {
+        name: Name::new_unchecked("standard"),
+        driver: Name::new_unchecked("disk"),
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: reclaim,
+        allow_volume_expansion: false,
+        is_default: true,
+        allowed_topologies: Vec::new(),
+    };
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(Name::new_unchecked("node-a"))
+    };
+    let disk = CsiDriver {
+        topology_key: None,
+        ..CsiDriver::disk(Name::new_unchecked("disk"))
+    };
+    let initial_state = InitialState {
+        drivers: [disk].into(),
+        classes: [class].into(),
+        nodes: [node].into(),
+        ..InitialState::default()
+    };
+    // This cannot fail, because there are no duplicate or unknown names.
+    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    let write = Command::Write {
+        pod: PodId::from_index(0),
+        claim: Name::new_unchecked("data"),
+        record: Name::new_unchecked("photos"),
+        sync: true,
+    };
+    for command in [
+        Command::CreateClaim(claim()),
+        Command::CreatePod(pod()),
+        Command::Settle(SETTLE_TIME),
+        write,
+    ] {
+        let _ = world.apply(&command);
+    }
+    world
+}
+
+fn claim() -> ClaimSpec {
+    ClaimSpec {
+        namespace: Name::new_unchecked("default"),
+        name: Name::new_unchecked("data"),
+        class: Some(Name::new_unchecked("standard")),
+        size: Quantity::from_gib(10),
+        access_modes: AccessMode::ReadWriteOnce.into(),
+        block: false,
+        data_source: None,
+        explicitly_no_class: false,
+        attributes_class: None,
+        selector: Vec::new(),
+        volume_name: None,
+    }
+}
+
+fn pod() -> PodSpec {
+    PodSpec::new(
+        Name::new_unchecked("web"),
+        [Name::new_unchecked("data")].into(),
+    )
+}
+
+/// Returns the PVC that currently exists.
+#[must_use]
+pub fn current_claim(world: &World) -> Option<ClaimId> {
+    world
+        .claims()
+        .find(|(_, claim)| !claim.removed)
+        .map(|(id, _)| id)
+}
+
+/// Returns the pod that currently exists.
+#[must_use]
+pub fn current_pod(world: &World) -> Option<PodId> {
+    world.pods().find(|(_, pod)| !pod.removed).map(|(id, _)| id)
+}
+
+impl UserAction {
+    /// Performs the action, runs the controllers until the cluster is stable, and returns all
+    /// events.
+    pub fn apply(self, world: &mut World) -> Vec<Event> {
+        let command = match self {
+            UserAction::ToggleClaim => {
+                current_claim(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim)
+            }
+            UserAction::TogglePod => {
+                current_pod(world).map_or(Command::CreatePod(pod()), Command::DeletePod)
+            }
+            UserAction::ClearClaimRef => Command::ClearClaimRef(ORIGINAL_VOLUME, false),
+        };
+        // A rejected command changes nothing, and the diagram still shows the current state.
+        let results = [command, Command::Settle(SETTLE_TIME)].map(|command| world.apply(&command));
+        results.into_iter().flatten().flatten().collect()
+    }
+}
+
+impl DataLocation {
+    /// Returns where the original data is in this state.
+    #[must_use]
+    pub fn from_world(world: &World) -> DataLocation {
+        let phase = world.volume(ORIGINAL_VOLUME).map(|volume| volume.phase);
+        let claim = current_claim(world).and_then(|id| world.claim(id));
+        match phase {
+            None | Some(VolumePhase::Deleted) => DataLocation::Deleted,
+            Some(VolumePhase::Available) => DataLocation::Available,
+            Some(VolumePhase::Released | VolumePhase::Failed) => DataLocation::Released,
+            Some(VolumePhase::Bound)
+                if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) =>
+            {
+                DataLocation::Terminating
+            }
+            Some(VolumePhase::Bound) => DataLocation::Claimed,
+        }
+    }
+}
+
+/// Returns a link to the state after `actions` under this reclaim policy.
+#[must_use]
+pub fn permalink(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
+    permalink::create(LESSON, &(policy, actions))
+}
+
+/// Decodes the body of a link.
+///
+/// # Errors
+/// [`LinkError::InvalidState`] if the body is malformed.
+pub fn parse_permalink(body: &str) -> Result<(ReclaimPolicy, Vec<UserAction>), LinkError> {
+    permalink::read(body)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::UserAction::{ClearClaimRef, ToggleClaim, TogglePod};
+    use super::*;
+
+    fn run_actions(reclaim: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
+        let mut world = world(reclaim);
+        for action in actions {
+            action.apply(&mut world);
+        }
+        let data = DataLocation::from_world(&world);
+        (world, data)
+    }
+
+    #[test]
+    fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[]).1,
+            DataLocation::Claimed
+        );
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[ToggleClaim]).1,
+            DataLocation::Terminating
+        );
+        assert_eq!(
+            run_actions(ReclaimPolicy::Delete, &[ToggleClaim, TogglePod]).1,
+            DataLocation::Deleted
+        );
+    }
+
+    #[test]
+    fn released_pv_does_not_bind_to_a_recreated_pvc() {
+        let (world, data) = run_actions(
+            ReclaimPolicy::Retain,
+            &[ToggleClaim, TogglePod, ToggleClaim, TogglePod],
+        );
+        assert_eq!(data, DataLocation::Released);
+        let claim = current_claim(&world)
+            .and_then(|id| world.claim(id))
+            .expect("the PVC exists");
+        let volume = claim.volume.expect("the PVC is bound");
+        assert_ne!(volume, ORIGINAL_VOLUME);
+        assert!(world.contents(volume).is_empty());
+        assert_eq!(world.contents(ORIGINAL_VOLUME).len(), 1);
+    }
+
+    #[test]
+    fn released_pv_binds_after_claim_ref_is_cleared() {
+        let (world, data) = run_actions(
+            ReclaimPolicy::Retain,
+            &[
+                ToggleClaim,
+                TogglePod,
+                ClearClaimRef,
+                ToggleClaim,
+                TogglePod,
+            ],
+        );
+        assert_eq!(data, DataLocation::Claimed);
+        let pod = current_pod(&world).expect("the pod exists");
+        assert_eq!(
+            world
+                .visible_records(pod, &Name::new_unchecked("data"))
+                .map(|records| records.len()),
+            Some(1)
+        );
+    }
+
+    #[test]
+    fn a_link_round_trips_and_unknown_values_are_rejected() {
+        let actions = [
+            UserAction::ToggleClaim,
+            UserAction::TogglePod,
+            UserAction::ClearClaimRef,
+        ];
+        let link = permalink(ReclaimPolicy::Retain, &actions);
+        let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
+        assert_eq!(
+            (lesson, parse_permalink(body)),
+            (LESSON, Ok((ReclaimPolicy::Retain, actions.into())))
+        );
+        let unknown_policy = permalink::create(LESSON, &(2_u8, actions.as_slice()));
+        assert_eq!(
+            parse_permalink(permalink::body(&unknown_policy)),
+            Err(LinkError::InvalidState)
+        );
+        let unknown_action = permalink::create(LESSON, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
+        assert_eq!(
+            parse_permalink(permalink::body(&unknown_action)),
+            Err(LinkError::InvalidState)
+        );
+    }
+}

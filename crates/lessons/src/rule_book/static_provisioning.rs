@@ -1,0 +1,475 @@
+//! Static provisioning: which of several existing PVs a PVC binds to, and why not the others.
+//!
+//! This uses the matching code of the cluster model without running a cluster.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::Source;
+use tsunagu_model::cluster::{
+    AccessModes, ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, CsiDriver, HOSTNAME, InitialState,
+    Label, NodeSpec, ParseQuantityError, PodSpec, Quantity, Requirement, Rule, StorageClass,
+    Volume, VolumeId, VolumeSpec, World, terms_for_any_label,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::variants;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+/// The manifest of a statically provisioned PV.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StaticVolume {
+    /// The PV's name.
+    pub name: &'static str,
+    /// `capacity.storage`
+    pub size: &'static str,
+    /// `storageClassName`, or empty for none.
+    pub class: &'static str,
+    /// `accessModes`
+    pub modes: &'static [AccessMode],
+    /// The node in the PV's node affinity, or empty if it is accessible from every node.
+    pub node: &'static str,
+    /// The value of the `disk` label, or empty if the PV has none.
+    pub disk: &'static str,
+    /// The PVC in the `claimRef`, or empty for none.
+    pub claim: &'static str,
+}
+
+const DEFAULT_VOLUME: StaticVolume = StaticVolume {
+    name: "",
+    size: "",
+    class: "manual",
+    modes: &[AccessMode::ReadWriteOnce],
+    node: "",
+    disk: "",
+    claim: "",
+};
+
+/// The PVs of the lesson, smallest first.
+pub const VOLUMES: [StaticVolume; 5] = [
+    StaticVolume {
+        name: "pv-1",
+        size: "10G",
+        node: "node-a",
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-2",
+        size: "12Gi",
+        class: "",
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-3",
+        size: "15Gi",
+        modes: &[AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany],
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-4",
+        size: "20Gi",
+        disk: "ssd",
+        ..DEFAULT_VOLUME
+    },
+    StaticVolume {
+        name: "pv-5",
+        size: "30Gi",
+        claim: "db",
+        ..DEFAULT_VOLUME
+    },
+];
+
+/// A field that the reader can set, other than the size and access modes.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
+pub enum Field {
+    /// `metadata.name`
+    #[strum(serialize = "name")]
+    Name,
+    /// `storageClassName`. `standard` is the default StorageClass and has a provisioner, while
+    /// `manual` has none. The last option omits the field.
+    #[strum(serialize = "storageClassName")]
+    Class,
+    /// `volumeMode`
+    #[strum(serialize = "volumeMode")]
+    VolumeMode,
+    /// `selector`. The first option omits the field.
+    #[strum(serialize = "selector")]
+    Selector,
+    /// The `volumeBindingMode` of both StorageClasses.
+    #[strum(serialize = "volumeBindingMode")]
+    Binding,
+    /// The node of the pod that uses the PVC.
+    #[strum(serialize = "nodeName")]
+    Node,
+}
+
+impl Field {
+    /// All fields.
+    pub const ALL: [Field; 6] = variants();
+
+    /// Returns the name of the field in a manifest.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the values to choose from. An empty value omits the field.
+    #[must_use]
+    pub const fn options(self) -> &'static [&'static str] {
+        match self {
+            Field::Name => &["data", "db"],
+            Field::Class => &["manual", "standard", "\"\"", ""],
+            Field::VolumeMode => &["Filesystem", "Block"],
+            Field::Selector => &["", "disk: ssd"],
+            Field::Binding => &["Immediate", "WaitForFirstConsumer"],
+            Field::Node => &["node-a", "node-b"],
+        }
+    }
+}
+
+/// The reader's input: a PVC, its StorageClass and the pod that uses it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// `resources.requests.storage`, exactly as typed.
+    pub size: String,
+    /// `accessModes`
+    pub modes: AccessModes,
+    /// The index of the selected option for each [`Field`].
+    pub selected_options: [usize; Field::ALL.len()],
+}
+
+impl Default for Request {
+    fn default() -> Request {
+        Request {
+            size: "10Gi".into(),
+            modes: AccessMode::ReadWriteOnce.into(),
+            selected_options: [0; Field::ALL.len()],
+        }
+    }
+}
+
+/// The result of evaluating a [`Request`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MatchResult {
+    /// What happens to the PVC.
+    pub outcome: Outcome,
+    /// The result for each PV in [`VOLUMES`].
+    pub matches: [VolumeMatch; VOLUMES.len()],
+    /// Whether the pod can start on its node, or the rule that prevents it.
+    pub pod: Result<(), Rule>,
+}
+
+/// What happens to a PVC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The API server cannot parse the size.
+    InvalidQuantity(ParseQuantityError),
+    /// The PVC fails validation in the API server.
+    Invalid(Rule),
+    /// The PVC binds to the PV with this index in [`VOLUMES`].
+    Bound(usize),
+    /// No PV matches, so the provisioner of `standard` creates one.
+    Provisioned,
+    /// No PV matches, and this rule prevents provisioning.
+    Pending(Rule),
+}
+
+/// The result of matching one PV against the PVC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum VolumeMatch {
+    /// The PV was not checked.
+    NotChecked,
+    /// The PVC binds to this PV.
+    Chosen,
+    /// The PV does not match.
+    Mismatch(Rule),
+    /// The PV matches, but another one is preferred.
+    Outranked(Preference),
+}
+
+/// The criterion by which one matching PV is preferred over another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+pub enum Preference {
+    /// A PV that is reserved for the PVC comes first.
+    #[strum(serialize = "reserved-first")]
+    Reserved,
+    /// A PV with fewer access modes comes first, unless the scheduler does the matching.
+    #[strum(serialize = "fewer-modes-first")]
+    FewerModes,
+    /// A smaller PV comes first.
+    #[strum(serialize = "smaller-first")]
+    Smaller,
+}
+
+impl Preference {
+    /// All preferences.
+    pub const ALL: [Preference; 3] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the upstream source of the preference.
+    #[must_use]
+    pub const fn source(self) -> Source {
+        let location = match self {
+            Preference::FewerModes => {
+                "pkg/controller/volume/persistentvolume/index.go, findBestMatchForClaim"
+            }
+            _ => "component-helpers storage/volume/pv_helpers.go, FindMatchingVolume",
+        };
+        Source {
+            document: "kubernetes",
+            location,
+        }
+    }
+}
+
+/// The rules that can apply in this lesson: first those about the PVC, then those about a PV.
+pub const RULES: [Rule; 15] = [
+    Rule::InvalidAccessModes,
+    Rule::InvalidSize,
+    Rule::NoVolumeToBind,
+    Rule::NoStorageClass,
+    Rule::NoProvisioner,
+    Rule::SelectorUnsupported,
+    Rule::MultiNodeUnsupported,
+    Rule::ReadOnlyWithoutSource,
+    Rule::VolumeAlreadyBound,
+    Rule::VolumeTooSmall,
+    Rule::StorageClassMismatch,
+    Rule::VolumeModeMismatch,
+    Rule::AccessModesMismatch,
+    Rule::LabelsMismatch,
+    Rule::VolumeNodeAffinityConflict,
+];
+
+const CLAIM: ClaimId = ClaimId::from_index(0);
+/// The `provisioner` of a StorageClass whose PVs are created by an administrator.
+const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
+
+impl Request {
+    /// Returns the selected value of a field.
+    #[must_use]
+    pub fn value_of(&self, field: Field) -> &'static str {
+        field.options()[self.selected_options[field as usize]]
+    }
+
+    /// Returns what happens to the PVC and the pod, and the result for each PV.
+    #[must_use]
+    pub fn evaluate(&self) -> MatchResult {
+        let not_checked = [VolumeMatch::NotChecked; VOLUMES.len()];
+        let size = match self.quantity() {
+            Ok(size) => size,
+            Err(error) => {
+                return MatchResult {
+                    outcome: Outcome::InvalidQuantity(error),
+                    matches: not_checked,
+                    pod: Err(Rule::InvalidSize),
+                };
+            }
+        };
+        let spec = self.claim(size);
+        if let Err(rule) = spec.validate() {
+            return MatchResult {
+                outcome: Outcome::Invalid(rule),
+                matches: not_checked,
+                pod: Err(rule),
+            };
+        }
+        let matcher = ClaimMatcher {
+            id: CLAIM,
+            spec: &spec,
+        };
+        let volumes: Vec<Volume> = VOLUMES
+            .iter()
+            .map(|volume| Volume::new(volume.spec()))
+            .collect();
+        let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
+        let node = [Label::new(HOSTNAME, self.value_of(Field::Node))];
+        let delayed = self.waits_for_consumer();
+        let mut found = matcher.find_best_match(all_volumes(), delayed);
+        let node_labels = (delayed && found.is_none()).then_some(&node[..]);
+        if let Some(node) = node_labels {
+            found = matcher.find_match_on_node(
+                all_volumes().filter(|(_, volume)| volume.spec.class == spec.class),
+                node,
+            );
+        }
+        let chosen = found.map(|id| &volumes[id.index()]);
+        let matches = core::array::from_fn(|index| {
+            match (matcher.check_match(&volumes[index], node_labels), chosen) {
+                (Err(rule), _) => VolumeMatch::Mismatch(rule),
+                (Ok(()), Some(chosen)) if chosen.spec.name == volumes[index].spec.name => {
+                    VolumeMatch::Chosen
+                }
+                (Ok(()), Some(chosen)) if chosen.is_reserved_for(matcher) => {
+                    VolumeMatch::Outranked(Preference::Reserved)
+                }
+                (Ok(()), Some(chosen)) if chosen.spec.size > volumes[index].spec.size => {
+                    VolumeMatch::Outranked(Preference::FewerModes)
+                }
+                (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
+            }
+        });
+        let outcome = match (found, self.value_of(Field::Class)) {
+            (Some(id), _) => Outcome::Bound(id.index()),
+            (None, "manual") if delayed => Outcome::Pending(Rule::NoVolumeToBind),
+            (None, "manual") => Outcome::Pending(Rule::NoProvisioner),
+            (None, "\"\"") => Outcome::Pending(Rule::NoStorageClass),
+            _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
+            _ => CsiDriver::disk(Name::new_unchecked("disk"))
+                .provisioning_error(&spec)
+                .map_or(Outcome::Provisioned, Outcome::Pending),
+        };
+        let pod = match (outcome, chosen) {
+            (Outcome::Pending(rule), _) => Err(rule),
+            (_, Some(chosen)) if !chosen.spec.is_accessible_from(&node) => {
+                Err(Rule::VolumeNodeAffinityConflict)
+            }
+            _ => Ok(()),
+        };
+        MatchResult {
+            outcome,
+            matches,
+            pod,
+        }
+    }
+
+    /// Returns `true` if the PVC waits for its first consumer. A PVC without a StorageClass has no
+    /// binding mode and never waits.
+    #[must_use]
+    pub fn waits_for_consumer(&self) -> bool {
+        self.selected_options[Field::Binding as usize] == 1 && self.value_of(Field::Class) != "\"\""
+    }
+
+    /// Parses the size. Surrounding whitespace is trimmed, as when an object's field is decoded.
+    ///
+    /// # Errors
+    /// Fails if the size is not a valid quantity.
+    pub fn quantity(&self) -> Result<Quantity, ParseQuantityError> {
+        Quantity::parse(self.size.trim())
+    }
+
+    /// Returns a two-node cluster with the [`VOLUMES`], before the PVC is created.
+    #[must_use]
+    pub fn cluster(&self) -> World {
+        let class = |name, driver| StorageClass {
+            name: Name::new_unchecked(name),
+            driver: Name::new_unchecked(driver),
+            binding_mode: VolumeBindingMode::ALL[self.selected_options[Field::Binding as usize]],
+            reclaim_policy: ReclaimPolicy::Retain,
+            allow_volume_expansion: false,
+            is_default: name == "standard",
+            allowed_topologies: Vec::new(),
+        };
+        let node = |name| NodeSpec {
+            capacity: 100,
+            ..NodeSpec::new(Name::new_unchecked(name))
+        };
+        // Provisioned volumes are accessible from every node.
+        let disk = CsiDriver {
+            topology_key: None,
+            ..CsiDriver::disk(Name::new_unchecked("disk"))
+        };
+        let no_provisioner = CsiDriver {
+            has_provisioner: false,
+            ..CsiDriver::disk(Name::new_unchecked(NO_PROVISIONER))
+        };
+        let initial_state = InitialState {
+            drivers: [disk, no_provisioner].into(),
+            classes: [class("manual", NO_PROVISIONER), class("standard", "disk")].into(),
+            nodes: Field::Node
+                .options()
+                .iter()
+                .map(|name| node(name))
+                .collect(),
+            volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
+            ..InitialState::default()
+        };
+        // This cannot fail, because there are no duplicate or unknown names.
+        World::new(initial_state).unwrap_or_else(|_| unreachable!())
+    }
+
+    /// Returns the pod that uses the PVC.
+    #[must_use]
+    pub fn pod(&self) -> PodSpec {
+        let selector = [Label::new(HOSTNAME, self.value_of(Field::Node))].into();
+        PodSpec {
+            node_selector: selector,
+            ..PodSpec::new(
+                Name::new_unchecked("web"),
+                [Name::new_unchecked(self.value_of(Field::Name))].into(),
+            )
+        }
+    }
+
+    /// Returns the PVC, with the default StorageClass if the field is omitted.
+    #[must_use]
+    pub fn claim(&self, size: Quantity) -> ClaimSpec {
+        let class = match self.value_of(Field::Class) {
+            "\"\"" => None,
+            "manual" => Some("manual"),
+            _ => Some("standard"),
+        };
+        let labeled = self.selected_options[Field::Selector as usize] == 1;
+        ClaimSpec {
+            namespace: Name::new_unchecked("default"),
+            name: Name::new_unchecked(self.value_of(Field::Name)),
+            class: class.map(Name::new_unchecked),
+            explicitly_no_class: class.is_none(),
+            size,
+            access_modes: self.modes,
+            block: self.selected_options[Field::VolumeMode as usize] == 1,
+            data_source: None,
+            attributes_class: None,
+            selector: labeled
+                .then(|| Requirement::from_label(Label::new("disk", "ssd")))
+                .into_iter()
+                .collect(),
+            volume_name: None,
+        }
+    }
+}
+
+impl StaticVolume {
+    /// Returns the spec of the PV.
+    #[must_use]
+    pub fn spec(&self) -> VolumeSpec {
+        let optional_name = |text: &str| (!text.is_empty()).then(|| Name::new_unchecked(text));
+        let labeled = |key, text: &str| {
+            (!text.is_empty())
+                .then(|| Label::new(key, text))
+                .into_iter()
+                .collect()
+        };
+        VolumeSpec {
+            name: Name::new_unchecked(self.name),
+            driver: Name::new_unchecked("disk"),
+            handle: self.name.into(),
+            class: optional_name(self.class),
+            size: self.quantity(),
+            access_modes: AccessModes::from_slice(self.modes),
+            block: false,
+            attributes_class: None,
+            claim_ref: optional_name(self.claim).map(|name| ClaimRef {
+                namespace: Name::new_unchecked("default"),
+                name,
+            }),
+            node_affinity: terms_for_any_label(labeled(HOSTNAME, self.node)),
+            labels: labeled("disk", self.disk),
+            reclaim_policy: ReclaimPolicy::Retain,
+            read_only: false,
+        }
+    }
+
+    /// Returns the capacity of the PV.
+    #[must_use]
+    pub fn quantity(&self) -> Quantity {
+        Quantity::parse(self.size).unwrap_or(Quantity::from_bytes(0))
+    }
+}

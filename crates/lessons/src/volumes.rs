@@ -1,0 +1,9 @@
+//! The `volumes` lesson: provision, attach and mount a volume by hand.
+
+mod demo;
+mod link;
+pub mod script;
+pub mod to_cluster;
+
+pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
+pub use link::{LESSON, LinkState};

@@ -1,0 +1,251 @@
+//! The scenario of the chapter's lesson: a 20 GiB PVC named `data`, the nodes `node-a` and
+//! `node-b`, and the reader's settings and actions. It can be encoded as a permalink.
+
+use serde::{Deserialize, Serialize};
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
+    Volume, VolumeBindingMode, VolumeId, World,
+};
+use tsunagu_model::{Start, Timeline};
+
+/// The first node.
+pub const NODE_A: NodeId = NodeId::from_index(0);
+/// The second node.
+pub const NODE_B: NodeId = NodeId::from_index(1);
+
+/// The settings that the reader chooses before the first action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Settings {
+    /// The PVC's access mode.
+    pub mode: AccessMode,
+    /// The binding mode of the StorageClass.
+    pub binding: VolumeBindingMode,
+    /// Whether the nodes are in two different zones. An `Immediate` StorageClass then provisions in
+    /// the zone of node-a.
+    pub zones: bool,
+    /// The reclaim policy of the StorageClass.
+    pub reclaim: ReclaimPolicy,
+}
+
+/// An action that the reader can take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum UserAction {
+    /// Attaches the volume to this node.
+    Attach(NodeId),
+    /// Mounts the volume into the next pod on this node.
+    Mount(NodeId),
+    /// Unmounts the volume from all pods.
+    UnmountAll,
+    /// Detaches the volume from all nodes.
+    Detach,
+    /// Detaches the volume without waiting for the node to confirm the unmount.
+    ForceDetach,
+    /// Deletes the PVC.
+    DeleteClaim,
+    /// Recreates the PVC with the same spec.
+    RecreateClaim,
+    /// Makes the oldest retained, Released PV available again.
+    ClearClaimRef,
+}
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings {
+            mode: AccessMode::ReadWriteOnce,
+            binding: VolumeBindingMode::Immediate,
+            zones: false,
+            reclaim: ReclaimPolicy::Delete,
+        }
+    }
+}
+
+impl Settings {
+    /// Returns the state just after the PVC was created, and the PVC's ID.
+    #[must_use]
+    pub fn world(self) -> (World, ClaimId) {
+        (self.initial_state().initial_state(), ClaimId::from_index(0))
+    }
+
+    /// Returns the cluster and the PVC as the initial state of a timeline.
+    #[must_use]
+    pub fn initial_state(self) -> InitialState {
+        let zone = |text: &str| self.zones.then(|| Zone::new_unchecked(text));
+        let node = |name, zone| Node {
+            name: Name::new_unchecked(name),
+            zone,
+        };
+        let nodes = [
+            node("node-a", zone("zone-a")),
+            node("node-b", zone("zone-b")),
+        ];
+        let class = StorageClass {
+            name: Name::new_unchecked("disk"),
+            binding_mode: self.binding,
+            reclaim_policy: self.reclaim,
+        };
+        let spec = ClaimSpec {
+            name: Name::new_unchecked("data"),
+            class: class.name.clone(),
+            size_gib: 20,
+            mode: self.mode,
+            zone: if self.binding == VolumeBindingMode::Immediate {
+                zone("zone-a")
+            } else {
+                None
+            },
+        };
+        InitialState::new(
+            [class].into(),
+            nodes.into(),
+            [Command::CreateClaim(spec)].into(),
+        )
+        .unwrap_or_else(|_| unreachable!("the node names differ"))
+    }
+
+    /// The options of each setting: access mode, binding mode, zones and reclaim policy.
+    pub const CHOICES: [&[&str]; 4] = [
+        &[
+            AccessMode::ALL[0].as_str(),
+            AccessMode::ALL[1].as_str(),
+            AccessMode::ALL[2].as_str(),
+            AccessMode::ALL[3].as_str(),
+        ],
+        &[
+            VolumeBindingMode::ALL[0].as_str(),
+            VolumeBindingMode::ALL[1].as_str(),
+        ],
+        &["off", "on"],
+        &[
+            ReclaimPolicy::ALL[0].as_str(),
+            ReclaimPolicy::ALL[1].as_str(),
+        ],
+    ];
+
+    /// Returns the index of each selected option in [`CHOICES`](Settings::CHOICES).
+    #[must_use]
+    pub const fn selected_indices(self) -> [usize; 4] {
+        [
+            self.mode as usize,
+            self.binding as usize,
+            self.zones as usize,
+            self.reclaim as usize,
+        ]
+    }
+
+    /// Creates settings from option indices. Returns `None` if an index is out of range.
+    #[must_use]
+    pub fn from_indices([mode, binding, zones, reclaim]: [usize; 4]) -> Option<Settings> {
+        Some(Settings {
+            mode: *AccessMode::ALL.get(mode)?,
+            binding: *VolumeBindingMode::ALL.get(binding)?,
+            zones: *[false, true].get(zones)?,
+            reclaim: *ReclaimPolicy::ALL.get(reclaim)?,
+        })
+    }
+}
+
+/// Returns the PVC that the page shows. A recreated PVC replaces the deleted one.
+#[must_use]
+pub fn latest_claim(world: &World) -> ClaimId {
+    world.claim_ids().last().unwrap_or(ClaimId::from_index(0))
+}
+
+/// Returns the PVC whose volume a detach applies to. This is the latest PVC, unless its volume is
+/// not attached and a deleted PVC has left an attached volume behind.
+fn claim_to_detach(world: &World) -> ClaimId {
+    let latest = latest_claim(world);
+    let is_attached = world
+        .volume_of(latest)
+        .is_ok_and(|volume| !volume.attachments.is_empty());
+    let leftover = world
+        .claim_ids()
+        .find(|&id| world.attached_leftover_volume(id).is_some());
+    if is_attached {
+        latest
+    } else {
+        leftover.unwrap_or(latest)
+    }
+}
+
+impl UserAction {
+    /// All actions.
+    pub const ALL: [UserAction; 10] = [
+        UserAction::Attach(NODE_A),
+        UserAction::Attach(NODE_B),
+        UserAction::Mount(NODE_A),
+        UserAction::Mount(NODE_B),
+        UserAction::UnmountAll,
+        UserAction::Detach,
+        UserAction::ForceDetach,
+        UserAction::DeleteClaim,
+        UserAction::RecreateClaim,
+        UserAction::ClearClaimRef,
+    ];
+
+    /// Returns the command for this action in the current state.
+    #[must_use]
+    pub fn command(self, world: &World) -> Command {
+        let claim = match self {
+            UserAction::Detach | UserAction::ForceDetach => claim_to_detach(world),
+            _ => latest_claim(world),
+        };
+        self.command_for(claim, world)
+    }
+
+    /// Returns the command for this action on a specific PVC. An unknown PVC cannot be recreated,
+    /// so the returned command is then rejected.
+    #[must_use]
+    pub fn command_for(self, claim: ClaimId, world: &World) -> Command {
+        match self {
+            UserAction::Attach(node) => Command::Attach { claim, node },
+            UserAction::Mount(node) => world.next_mount(claim, node),
+            UserAction::UnmountAll => Command::UnmountAll { claim },
+            UserAction::Detach => Command::Detach { claim, node: None },
+            UserAction::ForceDetach => Command::ForceDetach { claim, node: None },
+            UserAction::DeleteClaim => Command::DeleteClaim { claim },
+            UserAction::RecreateClaim => match world.claim(claim) {
+                Some(claim) => Command::CreateClaim(claim.spec.clone()),
+                None => Command::DeleteClaim { claim },
+            },
+            UserAction::ClearClaimRef => {
+                let retained = world
+                    .volume_ids()
+                    .find(|&id| world.volume(id).is_some_and(Volume::is_retained));
+                let volume = retained
+                    .or(world.volume_ids().last())
+                    .unwrap_or(VolumeId::from_index(0));
+                Command::ClearClaimRef { volume }
+            }
+        }
+    }
+
+    /// Returns the action that produces a command.
+    #[must_use]
+    pub fn from_command(command: &Command) -> Option<UserAction> {
+        match command {
+            Command::Attach { node, .. } => Some(UserAction::Attach(*node)),
+            Command::Mount { node, .. } => Some(UserAction::Mount(*node)),
+            Command::UnmountAll { .. } => Some(UserAction::UnmountAll),
+            Command::Detach { .. } => Some(UserAction::Detach),
+            Command::ForceDetach { .. } => Some(UserAction::ForceDetach),
+            Command::DeleteClaim { .. } => Some(UserAction::DeleteClaim),
+            Command::CreateClaim(_) => Some(UserAction::RecreateClaim),
+            Command::ClearClaimRef { .. } => Some(UserAction::ClearClaimRef),
+            Command::Unmount { .. } => None,
+        }
+    }
+
+    /// Applies the actions in order and returns the timeline.
+    #[must_use]
+    pub fn replay(
+        settings: Settings,
+        actions: impl IntoIterator<Item = UserAction>,
+    ) -> Timeline<World, InitialState> {
+        let mut timeline = Timeline::from_start(settings.initial_state());
+        for action in actions {
+            timeline.apply(action.command(timeline.now()));
+        }
+        timeline
+    }
+}

@@ -1,0 +1,82 @@
+//! Permalinks of the `volumes` lesson.
+
+use super::demo::{Settings, UserAction};
+use super::script::Script;
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+
+/// The lesson's name in permalinks.
+pub const LESSON: &str = "volumes";
+
+/// What a link to this lesson opens.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LinkState {
+    /// The two-node demo: its settings and the reader's actions.
+    Demo(Settings, Vec<UserAction>),
+    /// A story with its own nodes, classes and claims.
+    Story(Script),
+}
+
+impl LinkState {
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
+    pub fn parse_permalink(body: &str) -> Result<LinkState, LinkError> {
+        match permalink::read(body)? {
+            LinkState::Demo(_, actions)
+                if actions
+                    .iter()
+                    .any(|action| !UserAction::ALL.contains(action)) =>
+            {
+                Err(LinkError::InvalidState)
+            }
+            state => Ok(state),
+        }
+    }
+}
+
+impl Settings {
+    /// Returns a link to the demo with these settings, after `actions`.
+    #[must_use]
+    pub fn permalink(self, actions: impl IntoIterator<Item = UserAction>) -> String {
+        permalink::create(
+            LESSON,
+            &LinkState::Demo(self, actions.into_iter().collect()),
+        )
+    }
+
+    /// Decodes the body of a link to the demo.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is invalid or holds a story.
+    pub fn parse_permalink(body: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
+        match LinkState::parse_permalink(body)? {
+            LinkState::Demo(settings, actions) => Ok((settings, actions)),
+            LinkState::Story(_) => Err(LinkError::InvalidState),
+        }
+    }
+}
+
+impl Script {
+    /// Returns a link to this story.
+    ///
+    /// The limits [`Script::MAX_OBJECTS`] and [`permalink::MAX_LEN`] are checked when it is read.
+    #[must_use]
+    pub fn permalink(&self) -> String {
+        permalink::create(LESSON, &LinkState::Story(self.clone()))
+    }
+
+    /// Decodes the body of a link to a story.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is invalid or holds the demo.
+    pub fn parse_permalink(body: &str) -> Result<Script, LinkError> {
+        match LinkState::parse_permalink(body)? {
+            LinkState::Story(script) => Ok(script),
+            LinkState::Demo(..) => Err(LinkError::InvalidState),
+        }
+    }
+}

@@ -1,0 +1,243 @@
+//! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
+//! lesson's manual steps.
+//!
+//! The cluster has the same PVCs, PVs and pods. If the last step was rejected, it also has that
+//! step's pod.
+
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use tsunagu_model::cluster::{
+    ClaimId, ClaimRef, ClaimSpec, Command, CsiDriver, Event, HOSTNAME, InitialState, Label,
+    MultiNodeSupport, NodeSpec, PodId, PodSpec, Quantity, StorageClass, VolumeSpec, World, ZONE,
+    terms_for_any_label,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{self, ClaimPhase, VolumePhase};
+use tsunagu_model::{Model, Timeline};
+
+/// Long enough for the cluster to become stable.
+const SETTLE_TIME: Millis = Millis::minutes(5);
+/// Long enough for the scheduler and the attach/detach controller to report what they wait for, but
+/// too short for an attach to complete.
+const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
+
+/// Returns the cluster and all events that occurred in it.
+#[must_use]
+pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
+    let (start, current) = (lesson.start(), lesson.now());
+    let mut builder = ClusterBuilder {
+        world: empty_cluster(start),
+        events: Vec::new(),
+    };
+    for id in current.claim_ids() {
+        if let Some(claim) = current.claim(id) {
+            builder.add_claim(current, id, claim);
+        }
+    }
+    let mut pods: BTreeMap<(NodeId, &Name), Vec<Name>> = BTreeMap::new();
+    for volume in current.volumes() {
+        let VolumePhase::Bound { claim } = volume.phase else {
+            continue;
+        };
+        let Some(claim) = current.claim(claim) else {
+            continue;
+        };
+        for attachment in &volume.attachments {
+            for pod in &attachment.pods {
+                pods.entry((attachment.node, pod))
+                    .or_default()
+                    .push(claim.spec.name.clone());
+            }
+        }
+    }
+    for ((node, pod), claims) in pods {
+        builder.add_pod(current, node, pod, claims);
+    }
+    builder.apply(&Command::Settle(SETTLE_TIME));
+    let terminating: Vec<ClaimId> = current
+        .claim_ids()
+        .filter_map(|id| {
+            current
+                .claim(id)
+                .filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. }))
+        })
+        .filter_map(|claim| {
+            builder
+                .world
+                .claim_named(&Name::new_unchecked("default"), &claim.spec.name)
+        })
+        .collect();
+    for claim in terminating {
+        builder.apply(&Command::DeleteClaim(claim));
+    }
+    let rejected = lesson.last().filter(|step| step.rejection().is_some());
+    let mount = match rejected.map(|step| &step.command) {
+        Some(volume::Command::Attach { claim, node }) => Some(current.next_mount(*claim, *node)),
+        Some(mount @ volume::Command::Mount { .. }) => Some(mount.clone()),
+        _ => None,
+    };
+    if let Some(volume::Command::Mount { claim, node, pod }) = mount
+        && let Some(lesson_claim) = current.claim(claim)
+    {
+        let claims = || [lesson_claim.spec.name.clone()].into();
+        // A node with an attached but unused volume must have had a pod until just now.
+        let attachment = current
+            .volume_of(claim)
+            .ok()
+            .and_then(|volume| volume.attachments.first());
+        let stale =
+            attachment.filter(|attachment| attachment.pods.is_empty() && attachment.node != node);
+        if let Some(attachment) = stale
+            && let Some(last) = builder.add_pod(current, attachment.node, &pod, claims())
+        {
+            builder.apply(&Command::Settle(SETTLE_TIME));
+            builder.apply(&Command::DeletePod(last));
+        }
+        builder.add_pod(current, node, &pod, claims());
+    }
+    builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
+    (builder.world, builder.events)
+}
+
+fn empty_cluster(initial_state: &volume::InitialState) -> World {
+    let has_zones = initial_state.nodes().iter().any(|node| node.zone.is_some());
+    let driver = CsiDriver {
+        topology_key: has_zones.then(|| ZONE.into()),
+        multi_node: MultiNodeSupport::Always,
+        ..CsiDriver::disk(Name::new_unchecked("disk"))
+    };
+    let class = |class: &volume::StorageClass| StorageClass {
+        name: class.name.clone(),
+        driver: driver.name.clone(),
+        binding_mode: class.binding_mode,
+        reclaim_policy: class.reclaim_policy,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
+    };
+    let node = |node: &volume::Node| NodeSpec {
+        zone: node.zone.clone(),
+        capacity: 1000,
+        ..NodeSpec::new(node.name.clone())
+    };
+    let initial_state = InitialState {
+        classes: initial_state.classes().iter().map(class).collect(),
+        nodes: initial_state.nodes().iter().map(node).collect(),
+        drivers: [driver].into(),
+        ..InitialState::default()
+    };
+    // The lesson has already checked for duplicate names.
+    World::new(initial_state).unwrap_or_else(|_| unreachable!())
+}
+
+struct ClusterBuilder {
+    world: World,
+    events: Vec<Event>,
+}
+
+impl ClusterBuilder {
+    fn apply(&mut self, command: &Command) {
+        // A rejected command changes nothing.
+        self.events
+            .extend(self.world.apply(command).unwrap_or_default());
+    }
+
+    /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
+    /// PVC again.
+    fn add_claim(&mut self, current: &volume::World, id: volume::ClaimId, claim: &volume::Claim) {
+        let belongs_to_claim = |volume: &&volume::Volume| match volume.phase {
+            VolumePhase::Bound { claim } => claim == id,
+            VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
+            VolumePhase::Deleted => false,
+        };
+        let lesson_volume = current.volumes().find(belongs_to_claim);
+        if !claim.phase.exists() && lesson_volume.is_none() {
+            return;
+        }
+        let spec = &claim.spec;
+        let (namespace, size) = (
+            Name::new_unchecked("default"),
+            Quantity::from_gib(spec.size_gib),
+        );
+        if let Some(volume) = lesson_volume {
+            let zone = volume
+                .zone
+                .iter()
+                .map(|zone| Label::new(ZONE, zone.as_str()))
+                .collect();
+            self.apply(&Command::CreateVolume(VolumeSpec {
+                name: volume.name.clone(),
+                driver: Name::new_unchecked("disk"),
+                handle: volume.name.as_str().into(),
+                class: Some(spec.class.clone()),
+                size: size.clone(),
+                access_modes: volume.mode.into(),
+                block: false,
+                attributes_class: None,
+                claim_ref: Some(ClaimRef {
+                    namespace: namespace.clone(),
+                    name: spec.name.clone(),
+                }),
+                node_affinity: terms_for_any_label(zone),
+                labels: Vec::new(),
+                reclaim_policy: volume.reclaim,
+                read_only: false,
+            }));
+        }
+        self.apply(&Command::CreateClaim(ClaimSpec {
+            namespace: namespace.clone(),
+            name: spec.name.clone(),
+            class: Some(spec.class.clone()),
+            size,
+            access_modes: spec.mode.into(),
+            block: false,
+            data_source: None,
+            explicitly_no_class: false,
+            attributes_class: None,
+            selector: Vec::new(),
+            volume_name: lesson_volume.map(|volume| volume.name.clone()),
+        }));
+        self.apply(&Command::Settle(SETTLE_TIME));
+        if let Some(id) = self
+            .world
+            .claim_named(&namespace, &spec.name)
+            .filter(|_| !claim.phase.exists())
+        {
+            self.apply(&Command::DeleteClaim(id));
+            self.apply(&Command::Settle(SETTLE_TIME));
+            let available = lesson_volume
+                .filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
+            let find_volume =
+                |name: &Name| self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
+            if let Some((id, _)) = available.and_then(|volume| find_volume(&volume.name)) {
+                self.apply(&Command::ClearClaimRef(id, false));
+            }
+        }
+    }
+
+    /// Creates a pod that is pinned to one node. It is renamed if necessary, because pod names are
+    /// unique in a cluster.
+    fn add_pod(
+        &mut self,
+        current: &volume::World,
+        node: NodeId,
+        pod: &Name,
+        claims: Vec<Name>,
+    ) -> Option<PodId> {
+        let is_taken = |name: &Name| self.world.pods().any(|(_, pod)| pod.name == *name);
+        let prefix = pod.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
+        let name = if is_taken(pod) {
+            Name::first_unused(prefix, 1, is_taken)
+        } else {
+            pod.clone()
+        };
+        let node = current.node(node).map_or("", |node| node.name.as_str());
+        let selector = [Label::new(HOSTNAME, node)].into();
+        self.apply(&Command::CreatePod(PodSpec {
+            node_selector: selector,
+            ..PodSpec::new(name, claims)
+        }));
+        self.world.pods().last().map(|(id, _)| id)
+    }
+}

@@ -1,0 +1,301 @@
+//! Tests the intentional deviations from the chapter, one for each row of the table in DESIGN.md.
+
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
+use tsunagu_model::Model;
+use tsunagu_model::volume::{AccessMode, ClaimPhase, Command, Event, VolumePhase};
+use tsunagu_tests::volume_fixture::{Fixture, name};
+
+#[test]
+fn read_write_many_attaches_to_several_nodes() {
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadWriteMany", "attach data node-a"],
+    );
+    fixture.ok("mount data node-a web-1");
+    fixture.ok("attach data node-b");
+    assert_eq!(
+        fixture.nodes_of("data"),
+        ["node-a", "node-b"],
+        "the second attach keeps the first"
+    );
+    assert_eq!(fixture.pods_on("data", "node-a"), ["web-1"]);
+    assert_eq!(
+        fixture.pods_on("data", "node-b"),
+        [] as [&str; 0],
+        "a pod stays on its own node"
+    );
+    fixture.ok("mount data node-b web-1");
+    fixture.ok("unmount data node-a web-1");
+    assert_eq!(
+        fixture.pods_on("data", "node-b"),
+        ["web-1"],
+        "each node has its own pods"
+    );
+    fixture.ok("detach data node-a");
+    assert_eq!(fixture.nodes_of("data"), ["node-b"]);
+}
+
+#[test]
+fn read_only_many_is_supported() {
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadOnlyMany", "attach data node-a"],
+    );
+    fixture.ok("attach data node-b");
+    fixture.ok("mount data node-a web-1");
+    fixture.ok("mount data node-b web-1");
+    assert_eq!(fixture.nodes_of("data"), ["node-a", "node-b"]);
+}
+
+#[test]
+fn read_write_once_pod_is_supported() {
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadWriteOncePod", "attach data node-a"],
+    );
+    fixture.ok("mount data node-a web-1");
+    assert_eq!(
+        fixture.rejected_by("mount data node-a web-2"),
+        "single-pod-only"
+    );
+    assert_eq!(
+        fixture.rejected_by("attach data node-b"),
+        "attached-elsewhere"
+    );
+    fixture.ok("unmount data node-a web-1");
+    fixture.ok("mount data node-a web-2");
+    assert_eq!(fixture.pods_on("data", "node-a"), ["web-2"]);
+}
+
+#[test]
+fn page_offers_all_four_access_modes() {
+    assert_eq!(
+        AccessMode::ALL.map(AccessMode::as_str),
+        [
+            "ReadWriteOnce",
+            "ReadOnlyMany",
+            "ReadWriteMany",
+            "ReadWriteOncePod"
+        ]
+    );
+    for mode in AccessMode::ALL {
+        let (mut world, claim) = Settings {
+            mode,
+            ..Settings::default()
+        }
+        .world();
+        let attach = |node| Command::Attach { claim, node };
+        assert!(world.apply(&attach(NODE_A)).is_ok());
+        assert_eq!(
+            world.decide(&attach(NODE_B)).is_ok(),
+            mode.is_multi_attach_allowed(),
+            "{}",
+            mode.as_str()
+        );
+    }
+}
+
+#[test]
+fn unknown_claim_is_reported_as_the_cause() {
+    let commands = [
+        "attach",
+        "mount",
+        "unmount",
+        "unmount-all",
+        "detach",
+        "force-detach",
+        "delete-claim",
+    ];
+    let mut fixture = Fixture::new(false);
+    for command in commands {
+        assert_eq!(
+            fixture.rejected_by(&format!("{command} data node-a web-1")),
+            "unknown-claim",
+            "{command}"
+        );
+    }
+    // A pending PVC exists, so only here is the missing volume the cause.
+    fixture.ok("request data late");
+    assert_eq!(
+        fixture.rejected_by("mount data node-a web-1"),
+        "not-provisioned"
+    );
+    assert_eq!(fixture.rejected_by("detach data"), "not-provisioned");
+}
+
+#[test]
+fn duplicate_claim_is_rejected() {
+    let mut fixture = Fixture::after(false, &["request data now"]);
+    assert_eq!(fixture.rejected_by("request data now"), "claim-exists");
+    assert_eq!(fixture.volumes(), ["pv-1"]);
+    fixture.ok("delete-claim data");
+    fixture.ok("request data now");
+    assert_eq!(
+        fixture.volumes(),
+        ["pv-2"],
+        "the name can be reused once the PVC is deleted"
+    );
+}
+
+#[test]
+fn pvc_protection_keeps_a_claim_in_use_terminating() {
+    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
+    fixture.ok("mount data node-a web-1");
+    fixture.ok("mount data node-a web-2");
+    let claim = fixture.claim("data");
+    assert_eq!(
+        fixture.ok("delete-claim data"),
+        [Event::ClaimTerminating { claim, pods: 2 }]
+    );
+    assert_eq!(
+        fixture.pods_on("data", "node-a"),
+        ["web-1", "web-2"],
+        "existing pods keep their mounts"
+    );
+    assert_eq!(
+        fixture.rejected_by("mount data node-a web-3"),
+        "claim-terminating",
+        "new pods cannot mount it"
+    );
+    fixture.ok("unmount data node-a web-1");
+    assert!(matches!(
+        fixture.world.claim(claim).unwrap().phase,
+        ClaimPhase::Terminating { .. }
+    ));
+    let events = fixture.ok("unmount data node-a web-2");
+    assert!(
+        events.contains(&Event::ClaimDeleted { claim }),
+        "the PVC is deleted after the last unmount: {events:?}"
+    );
+    assert_eq!(fixture.rejected_by("attach data node-a"), "unknown-claim");
+}
+
+#[test]
+fn released_volume_is_deleted_after_its_last_detach() {
+    let mut fixture = Fixture::after(
+        false,
+        &["request data now ReadWriteMany", "attach data node-a"],
+    );
+    fixture.ok("attach data node-b");
+    let volume = fixture.world.volume_ids().next().unwrap();
+    let claim = fixture.claim("data");
+    let (a, b) = (fixture.node("node-a"), fixture.node("node-b"));
+    fixture.ok("delete-claim data");
+    let phase = |fixture: &Fixture| fixture.world.volume(volume).unwrap().phase;
+    assert_eq!(phase(&fixture), VolumePhase::Released { from: claim });
+    let mut detach = |node| {
+        fixture
+            .world
+            .apply(&Command::Detach {
+                claim,
+                node: Some(node),
+            })
+            .unwrap()
+    };
+    assert_eq!(
+        detach(a),
+        [Event::Detached { volume, node: a }],
+        "still attached to node-b"
+    );
+    assert_eq!(
+        detach(b),
+        [
+            Event::Detached { volume, node: b },
+            Event::VolumeDeleted { volume }
+        ]
+    );
+    assert_eq!(phase(&fixture), VolumePhase::Deleted);
+    assert_eq!(fixture.volumes(), [] as [&str; 0]);
+}
+
+#[test]
+fn force_detach_leaves_unconfirmed_writers() {
+    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
+    fixture.ok("mount data node-a web-1");
+    fixture.ok("force-detach data");
+    let volume = fixture.volume_of("data");
+    assert_eq!(volume.attachments.len(), 0);
+    let unconfirmed = volume
+        .unconfirmed
+        .iter()
+        .map(|other| (other.node, other.pod.as_str()));
+    assert_eq!(
+        unconfirmed.collect::<Vec<_>>(),
+        [(fixture.node("node-a"), "web-1")]
+    );
+    assert!(
+        !fixture.volume_of("data").may_have_concurrent_writers(),
+        "a single writer is safe"
+    );
+
+    fixture.ok("attach data node-b");
+    let events = fixture.ok("mount data node-b web-1");
+    let volume = fixture.world.volume_ids().next().unwrap();
+    let expected = Event::ConcurrentWritersPossible {
+        volume,
+        pod: name("web-1"),
+        conflicts: 1,
+    };
+    assert!(events.contains(&expected), "{events:?}");
+    assert!(fixture.volume_of("data").may_have_concurrent_writers());
+
+    fixture.ok("unmount data node-a web-1");
+    assert!(
+        !fixture.volume_of("data").may_have_concurrent_writers(),
+        "the node confirmed that the pod stopped"
+    );
+}
+
+#[test]
+fn volumes_sort_in_natural_order() {
+    let mut fixture = Fixture::new(false);
+    for number in 1..=11 {
+        fixture.ok(&format!("request data-{number} now"));
+    }
+    let expected: Vec<String> = (1..=11).map(|number| format!("pv-{number}")).collect();
+    assert_eq!(fixture.volumes(), expected);
+    assert!(
+        name("pv-2") < name("pv-10"),
+        "names also compare in natural order"
+    );
+}
+
+#[test]
+fn repeated_commands_are_idempotent_and_emit_an_event() {
+    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
+    fixture.ok("mount data node-a web-1");
+    let volume = fixture.world.volume_ids().next().unwrap();
+    let (claim, node, pod) = (fixture.claim("data"), fixture.node("node-a"), name("web-1"));
+    let before = fixture.world.clone();
+    assert_eq!(
+        fixture.ok("attach data node-a"),
+        [Event::AlreadyAttached { volume, node }]
+    );
+    assert_eq!(
+        fixture.ok("mount data node-a web-1"),
+        [Event::AlreadyMounted { volume, node, pod }]
+    );
+    assert_eq!(
+        fixture.ok("unmount data node-b web-1"),
+        [Event::NothingMounted { claim }]
+    );
+    assert_eq!(
+        fixture.ok("detach data node-b"),
+        [Event::NothingAttached { volume }]
+    );
+    assert_eq!(
+        fixture.ok("force-detach data node-b"),
+        [Event::NothingAttached { volume }]
+    );
+    assert_eq!(fixture.world, before);
+    fixture.ok("unmount-all data");
+    assert_eq!(
+        fixture.ok("unmount-all data"),
+        [Event::NothingMounted { claim }]
+    );
+    fixture.ok("detach data");
+    assert_eq!(
+        fixture.ok("detach data"),
+        [Event::NothingAttached { volume }]
+    );
+}

@@ -1,0 +1,11 @@
+//! Integration tests of the lesson scenarios. The WebAssembly tests are in `../wasm.rs`.
+#![cfg(not(target_arch = "wasm32"))]
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+mod chapter_deviations;
+mod mounts;
+mod node_death;
+mod permalinks;
+mod quorum;
+mod rule_book;
+mod stalled_operations;

@@ -1,0 +1,98 @@
+//! Compares the model with measurements of real Linux mounts, NFS and directory removal. Each row
+//! either matches the model or is listed with the reason why the model does not cover it.
+//!
+//! Each row is replayed in a harness with one pod, all guards bypassed, and the steps of the
+//! experiment.
+
+mod harness;
+mod rows;
+mod storage;
+
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const ROWS: &str = include_str!("../../../../tests/vectors/mounts.jsonl");
+
+/// The ID prefixes of the rows that the model does not cover, with the reason.
+const SKIPPED: [(&str, &str); 14] = [
+    (
+        "RM-nested2",
+        "a mount inside the volume: the daemon has only one mount point",
+    ),
+    (
+        "PROP-out",
+        "the agent mounts nothing; what it could unmount is modeled",
+    ),
+    ("BUSY-cwd-host", "no host process uses a volume"),
+    (
+        "BUSY-force",
+        "umount -f is not modeled: it behaves like a plain umount",
+    ),
+    ("LAZY-device", "a volume is a share, not a local device"),
+    ("STACK-mountpoint", "how a tool detects a mount"),
+    ("STACK-samedev", "how a tool detects a mount"),
+    (
+        "STACK-same-device",
+        "a volume is a share, not a local device",
+    ),
+    (
+        "NFSv3-RM-openfile",
+        "containers are stopped before the kubelet removes the directory",
+    ),
+    (
+        "NFSv4.1-RM-openfile",
+        "containers are stopped before the kubelet removes the directory",
+    ),
+    ("CHOWN-noop-syscalls", "system calls on a local disk"),
+    ("CHOWN-", "timings on a local disk; session volumes are NFS"),
+    ("TIME-ext4-cold", "a volume is a share, not a local device"),
+    (
+        "TIME-bind-",
+        "several containers on one mount; a pod has only one",
+    ),
+];
+
+/// The one row that is replayed although its prefix is skipped.
+const NOT_SKIPPED: &str = "TIME-bind-0ctr";
+
+#[test]
+fn every_row_matches_or_is_skipped_with_a_reason() {
+    let (mut replayed, mut compared, mut skipped, mut mismatches) =
+        (0, 0, BTreeMap::new(), Vec::new());
+    for line in ROWS.lines() {
+        let row: Value = serde_json::from_str(line).unwrap();
+        let id = row["id"].as_str().unwrap();
+        let skip = SKIPPED
+            .iter()
+            .find(|(prefix, _)| id.starts_with(prefix) && id != NOT_SKIPPED);
+        if let Some((_, reason)) = skip {
+            *skipped.entry(*reason).or_insert(0) += 1;
+            continue;
+        }
+        let comparisons = rows::replay(id, &row["result"]);
+        assert!(
+            !comparisons.is_empty(),
+            "{id}: the row is neither checked nor skipped"
+        );
+        replayed += 1;
+        compared += comparisons.len();
+        for (label, measured, modeled) in comparisons {
+            if measured != modeled {
+                mismatches.push(format!(
+                    "{id}: {label}: measured {measured}, modeled {modeled}"
+                ));
+            }
+        }
+    }
+    println!("{replayed} rows, {compared} values compared; skipped: {skipped:#?}");
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+    let unused = SKIPPED
+        .iter()
+        .filter(|(_, reason)| !skipped.contains_key(reason))
+        .count();
+    assert_eq!(
+        (replayed, skipped.values().sum::<i32>(), unused),
+        (172, 30, 0),
+        "replayed rows, skipped rows, unused reasons"
+    );
+}

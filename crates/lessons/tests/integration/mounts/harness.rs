@@ -1,0 +1,243 @@
+//! A harness that replays the experiments step by step, with one node, one pod and all guards
+//! bypassed.
+
+use tsunagu_model::Model;
+use tsunagu_model::place::Name;
+use tsunagu_model::sandbox::{
+    Command, Event, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, MountView,
+    Pod, PodId, ReadyLocation, Rule, Runtime, TamperAction, Template, VolumeId, VolumeSpec, Wiped,
+    World, presets,
+};
+
+pub(crate) struct Harness {
+    pub(crate) world: World,
+    pub(crate) pod: PodId,
+}
+
+/// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
+pub(crate) fn linux_template(id: &str) -> Template {
+    let propagation = match id {
+        _ if id.contains("rprivate") => MountPropagation::None,
+        _ if id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared") => {
+            MountPropagation::Bidirectional
+        }
+        _ => MountPropagation::HostToContainer,
+    };
+    Template {
+        runtime: Runtime::Runc,
+        propagation,
+        privileged: true,
+        ..Template::LATE_BINDING
+    }
+}
+
+impl Harness {
+    pub(crate) fn new(template: Template, mount_method: MountMethod) -> Harness {
+        Harness::with_options(template, mount_method, true, false)
+    }
+
+    pub(crate) fn with_options(
+        template: Template,
+        mount_method: MountMethod,
+        shared: bool,
+        squash: bool,
+    ) -> Harness {
+        let mut setup = presets::setup();
+        (
+            setup.template,
+            setup.storage.mount_method,
+            setup.storage.root_squash,
+        ) = (template, mount_method, squash);
+        setup.nodes.truncate(1);
+        setup.nodes[0].shared_mounts = shared;
+        let mut world = World::new(setup);
+        world.run_until_stable();
+        for guard in Rule::GUARDS {
+            world
+                .apply(&Command::BypassGuard {
+                    guard: *guard,
+                    bypass: true,
+                })
+                .unwrap();
+        }
+        let pod = world.pod_ids().next().unwrap();
+        Harness { world, pod }
+    }
+
+    /// Returns the second pod.
+    pub(crate) fn second_pod(&self) -> PodId {
+        self.world.pod_ids().nth(1).unwrap()
+    }
+
+    /// Provisions a volume with `files` files owned by the agent.
+    pub(crate) fn volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
+        self.volume_owned_by(name, files, nested, FileOwner::Agent)
+    }
+
+    pub(crate) fn volume_owned_by(
+        &mut self,
+        name: &str,
+        files: u32,
+        nested: bool,
+        owner: FileOwner,
+    ) -> VolumeId {
+        let spec = VolumeSpec {
+            files,
+            nested,
+            owner,
+            ..VolumeSpec::new(Name::new(name).unwrap())
+        };
+        self.apply(Command::CreateVolume { spec });
+        let volume = self.world.volume_ids().last().unwrap();
+        self.apply(Command::BindVolume { volume });
+        volume
+    }
+
+    pub(crate) fn apply(&mut self, command: Command) -> Vec<Event> {
+        self.world
+            .apply(&command)
+            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"))
+    }
+
+    /// Applies a command and returns `ok`, or the rule that rejected it.
+    pub(crate) fn try_apply(&mut self, command: Command) -> &'static str {
+        self.world
+            .apply(&command)
+            .map_or_else(|rejection| rejection.rule.as_str(), |_| "ok")
+    }
+
+    pub(crate) fn bind(&mut self, volume: VolumeId) -> Vec<Event> {
+        self.bind_as(volume, MountMode::ReadWrite, MountTarget::Subdirectory)
+    }
+
+    pub(crate) fn bind_as(
+        &mut self,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+    ) -> Vec<Event> {
+        self.apply(Command::BindMount {
+            pod: self.pod,
+            volume,
+            mode,
+            target,
+        })
+    }
+
+    pub(crate) fn bind_second(&mut self, volume: VolumeId) {
+        let (pod, mode, target) = (
+            self.second_pod(),
+            MountMode::ReadWrite,
+            MountTarget::Subdirectory,
+        );
+        self.apply(Command::BindMount {
+            pod,
+            volume,
+            mode,
+            target,
+        });
+    }
+
+    pub(crate) fn umount(&mut self) -> &'static str {
+        self.try_apply(Command::Unmount {
+            pod: self.pod,
+            lazy: false,
+        })
+    }
+
+    pub(crate) fn umount_lazy(&mut self) -> &'static str {
+        self.try_apply(Command::Unmount {
+            pod: self.pod,
+            lazy: true,
+        })
+    }
+
+    pub(crate) fn signal_ready(&mut self, location: ReadyLocation) {
+        self.apply(Command::SignalReady {
+            pod: self.pod,
+            location,
+        });
+    }
+
+    /// Starts the agent in whatever `user_data` currently resolves to.
+    pub(crate) fn start_agent(&mut self, pod: PodId) {
+        self.apply(Command::SignalReady {
+            pod,
+            location: ReadyLocation::Directory,
+        });
+        self.apply(Command::WakeAgent { pod });
+    }
+
+    pub(crate) fn write(&mut self, pod: PodId) -> &'static str {
+        self.try_apply(Command::Write { pod })
+    }
+
+    pub(crate) fn tamper(&mut self, action: TamperAction) -> &'static str {
+        self.try_apply(Command::Tamper {
+            pod: self.pod,
+            action,
+        })
+    }
+
+    /// Terminates the pod, up to the point where the removal of its emptyDir starts.
+    pub(crate) fn begin_removal(&mut self) {
+        let pod = self.pod;
+        self.apply(Command::DeletePod { pod, force: false });
+        self.apply(Command::StopContainers { pod });
+        self.apply(Command::BeginEmptyDirRemoval { pod });
+    }
+
+    /// Terminates the pod and returns the result of the removal: `ok` or its error.
+    pub(crate) fn remove(&mut self) -> &'static str {
+        self.begin_removal();
+        self.end_removal()
+    }
+
+    pub(crate) fn end_removal(&mut self) -> &'static str {
+        let events = self.apply(Command::FinishEmptyDirRemoval { pod: self.pod });
+        match &events[..] {
+            [.., Event::EmptyDirRemoved { .. }] => "ok",
+            [Event::VolumeNotWiped { .. }, ..] => "spared",
+            _ => "busy",
+        }
+    }
+
+    pub(crate) fn pod_state(&self) -> &Pod {
+        &self.world.pods()[self.pod.index()]
+    }
+
+    pub(crate) fn mounts(&self) -> usize {
+        self.pod_state().mounts.len()
+    }
+
+    pub(crate) fn sees_volume(&self) -> bool {
+        self.pod_sees_volume(self.pod)
+    }
+
+    pub(crate) fn pod_sees_volume(&self, pod: PodId) -> bool {
+        matches!(
+            self.world.mount_view(&self.world.pods()[pod.index()]),
+            MountView::Volume(_)
+        )
+    }
+
+    pub(crate) fn sees_ready(&self) -> bool {
+        self.world.sees_ready_file(self.pod_state())
+    }
+
+    /// Returns how many of the original files remain.
+    pub(crate) fn files_left(&self, volume: VolumeId) -> u32 {
+        self.world.volumes()[volume.index()].initial_files
+    }
+
+    pub(crate) fn wiped(&self, volume: VolumeId) -> Wiped {
+        self.world.volumes()[volume.index()].wiped
+    }
+
+    /// Returns whether this pod's writes reached the volume.
+    pub(crate) fn wrote(&self, pod: PodId, volume: VolumeId) -> bool {
+        self.world.volumes()[volume.index()]
+            .written_by
+            .contains(&pod)
+    }
+}

@@ -1,0 +1,161 @@
+//! Checks that the diagram in the `node-death` lesson agrees with the model's outcome table.
+
+use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
+use tsunagu_lessons::node_death::history::{DURATION, WAIT_RULES, WaitReason, trace_outage};
+use tsunagu_model::cluster::Rule;
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
+use tsunagu_model::time::Millis;
+
+/// Returns every configuration that a reader can select.
+fn all_outages() -> impl Iterator<Item = Outage> {
+    let workloads = Workload::ALL.into_iter();
+    let failures = workloads.flat_map(|workload| Failure::ALL.map(|failure| (workload, failure)));
+    let fixes = failures
+        .flat_map(|(workload, failure)| Fix::ALL.map(|fix| Outage::new(workload, failure, fix)));
+    let volumes = fixes.flat_map(|outage| [false, true].map(|shared| Outage { shared, ..outage }));
+    volumes.flat_map(|outage| {
+        (0..=MAX_FIX_DELAY_MINUTES).map(move |minute| Outage {
+            fix_delay: Millis::minutes(minute.into()),
+            ..outage
+        })
+    })
+}
+
+#[test]
+fn diagram_recovery_time_matches_the_table() {
+    let mut counts = [0, 0];
+    for outage in all_outages() {
+        let trace = trace_outage(&outage);
+        let recovered = trace
+            .wait_reasons
+            .iter()
+            .rfind(|(_, wait)| *wait == WaitReason::Ready);
+        let stays_ready = trace
+            .wait_reasons
+            .last()
+            .is_some_and(|(_, wait)| *wait == WaitReason::Ready);
+        let outcome = outage.outcome();
+        match outcome.recovery {
+            // The outcome depends on a race, which the diagram does not show.
+            Some(_) if !outcome.certain => {
+                assert_eq!(
+                    outage.fix,
+                    Fix::Repair,
+                    "{outage:?}: {:?}",
+                    trace.wait_reasons
+                );
+            }
+            Some((from, to)) => {
+                // The diagram omits anything shorter than a second.
+                let time = recovered
+                    .map(|recovered| recovered.0)
+                    .expect("a pod recovers");
+                assert!(
+                    from <= time + Millis::secs(1) && time <= to,
+                    "{outage:?}: {time:?} not in {from:?} to {to:?}"
+                );
+                assert!(stays_ready, "{outage:?}");
+                counts[0] += 1;
+            }
+            None => {
+                assert!(!stays_ready, "{outage:?}: {:?}", trace.wait_reasons);
+                counts[1] += 1;
+            }
+        }
+    }
+    assert!(counts.iter().all(|&counts| counts > 100), "{counts:?}");
+}
+
+#[test]
+fn diagram_shows_two_pods_when_there_are_two_writers() {
+    // At the instant of the failure, the outcome depends on whether the node receives the action.
+    for outage in all_outages().filter(|outage| outage.fix_delay > Millis::ZERO) {
+        let [first, second] = trace_outage(&outage).running;
+        let runs = |history: &[(Millis, bool)], instant| {
+            history
+                .iter()
+                .rfind(|(from, _)| *from <= instant)
+                .is_some_and(|(_, runs)| *runs)
+        };
+        let both = second
+            .iter()
+            .any(|&(from, _)| runs(&first, from) && runs(&second, from));
+        assert_eq!(both, outage.outcome().writers > 1, "{outage:?}");
+    }
+}
+
+#[test]
+fn states_are_ordered_and_fit_the_diagram() {
+    for outage in all_outages() {
+        let trace = trace_outage(&outage);
+        let mut histories = vec![
+            trace
+                .wait_reasons
+                .iter()
+                .map(|entry| entry.0)
+                .collect::<Vec<_>>(),
+            trace.attached_to.iter().map(|entry| entry.0).collect(),
+        ];
+        histories.extend(
+            trace
+                .running
+                .iter()
+                .map(|history| history.iter().map(|entry| entry.0).collect()),
+        );
+        for times in histories {
+            assert_eq!(times.first(), Some(&Millis::ZERO), "{outage:?}");
+            assert!(
+                times.is_sorted_by(|a, b| a < b) && times.iter().all(|&time| time < DURATION),
+                "{outage:?}"
+            );
+        }
+    }
+}
+
+/// The six-minute timer has not started: everything waits for confirmation that the pod has
+/// terminated.
+#[test]
+fn waiting_alone_blocks_on_unconfirmed_termination() {
+    for workload in [Workload::Deployment, Workload::StatefulSet] {
+        for failure in Failure::ALL {
+            let last = trace_outage(&Outage::new(workload, failure, Fix::Wait))
+                .wait_reasons
+                .pop();
+            assert_eq!(
+                last.map(|last| last.1),
+                Some(WaitReason::Blocked(Rule::TerminationUnconfirmed))
+            );
+        }
+    }
+}
+
+/// While the node still counts as healthy, the new pod is scheduled onto the same node.
+#[test]
+fn immediate_force_delete_never_recovers() {
+    let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);
+    assert!(outage.outcome().recovery.is_some());
+    assert_eq!(
+        Outage {
+            fix_delay: Millis::ZERO,
+            ..outage
+        }
+        .outcome()
+        .recovery,
+        None
+    );
+}
+
+#[test]
+fn each_wait_is_explained_by_a_rule_of_the_lesson() {
+    for outage in all_outages().filter(|outage| outage.fix_delay >= Millis::minutes(2)) {
+        for (_, wait) in trace_outage(&outage).wait_reasons {
+            let WaitReason::Blocked(rule) = wait else {
+                continue;
+            };
+            assert!(
+                WAIT_RULES.contains(&rule) || rule == Rule::NodeDeleted,
+                "{rule:?}"
+            );
+        }
+    }
+}

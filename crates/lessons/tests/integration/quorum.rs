@@ -1,0 +1,694 @@
+//! Triggers every `quorum` rule in order of precedence, and tests etcd's reconfiguration checks and
+//! the writes lost in a forced recovery.
+
+use std::collections::BTreeSet;
+use tsunagu_lessons::quorum::Preset;
+use tsunagu_model::Model;
+use tsunagu_model::quorum::{
+    ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members,
+    Placement, Rejection, Rule, Settings, World, WritePause,
+};
+use tsunagu_model::testing::Explorable;
+use tsunagu_model::time::Millis;
+use tsunagu_tests::placements::{member, member_numbers, mesh};
+
+/// A cluster of voting members and learners. A member can be failed by its name, and a link by its
+/// pair of member numbers.
+struct Fixture {
+    world: World,
+}
+
+impl Fixture {
+    fn new(voters: usize, learners: &[u64]) -> Fixture {
+        Fixture::with_settings(voters, learners, Settings::default())
+    }
+
+    fn with_settings(voters: usize, learners: &[u64], settings: Settings) -> Fixture {
+        let placement = mesh(voters, &learners.iter().copied().collect(), 0);
+        Fixture {
+            world: World::new(placement, settings, None).unwrap(),
+        }
+    }
+
+    fn domains(&self, names: &[&str]) -> Domains {
+        names
+            .iter()
+            .map(|name| self.world.domain_named(name).unwrap())
+            .collect()
+    }
+
+    #[track_caller]
+    fn ok(&mut self, command: &Command) -> Vec<Event> {
+        let events = self
+            .world
+            .apply(command)
+            .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
+        assert!(!events.is_empty(), "{command:?} emitted no event");
+        assert_eq!(
+            self.world.violated_invariant(),
+            None,
+            "after {command:?}: {events:?}"
+        );
+        events
+    }
+
+    #[track_caller]
+    fn rejected_by(&mut self, command: &Command) -> &'static str {
+        let before = self.world.clone();
+        let rejection = self
+            .world
+            .apply(command)
+            .expect_err(&format!("{command:?}"));
+        assert_eq!(before, self.world, "a rejected command changed the state");
+        World::slug(&rejection)
+    }
+
+    fn fail(&mut self, names: &[&str]) -> Vec<Event> {
+        self.ok(&Command::Fail(self.domains(names)))
+    }
+
+    fn repair(&mut self, names: &[&str]) -> Vec<Event> {
+        self.ok(&Command::Repair(self.domains(names)))
+    }
+
+    fn leader(&self) -> Option<u64> {
+        self.world.leader().map(|id| id.index() as u64 + 1)
+    }
+}
+
+fn write(number: usize) -> Command {
+    Command::Write {
+        via: member(number),
+        replicate_to: None,
+    }
+}
+
+fn write_reaching(number: usize, replicas: &[usize]) -> Command {
+    let replicas = Some(replicas.iter().map(|&index| member(index)).collect());
+    Command::Write {
+        via: member(number),
+        replicate_to: replicas,
+    }
+}
+
+fn add(name: &str, learner: bool) -> Command {
+    Command::AddMember {
+        name: name.into(),
+        dependencies: Dependencies::default(),
+        learner,
+        links: Vec::new(),
+    }
+}
+
+/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
+/// arm, so a new rule does not compile until it has a scenario and a position.
+fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
+    let mut fixture = Fixture::new(3, &[]);
+    let (command, next) = match rule {
+        Rule::UnknownDomain => (Command::Fail(Domains::EMPTY), Some(Rule::UnknownMember)),
+        Rule::UnknownMember => (write(9), Some(Rule::MemberExists)),
+        Rule::MemberExists => (add("m2", false), Some(Rule::TooManyMembers)),
+        Rule::TooManyMembers => {
+            for _ in 3..64 {
+                fixture.ok(&add("next", true));
+                fixture.ok(&Command::RemoveMember(
+                    fixture.world.member_named("next").unwrap(),
+                ));
+            }
+            (add("next", true), Some(Rule::MemberDown))
+        }
+        Rule::MemberDown => {
+            fixture.fail(&["m2"]);
+            (write(2), Some(Rule::LearnerOnlyReads))
+        }
+        Rule::LearnerOnlyReads => {
+            fixture = Fixture::new(3, &[4]);
+            (write(4), Some(Rule::NoLeader))
+        }
+        Rule::NoLeader => {
+            fixture.fail(&["m2", "m3"]);
+            (write(1), Some(Rule::LeaderUnreachable))
+        }
+        Rule::LeaderUnreachable => {
+            fixture.fail(&["1-2"]);
+            (write(2), Some(Rule::NotALearner))
+        }
+        Rule::NotALearner => (Command::PromoteMember(member(2)), Some(Rule::NotAVoter)),
+        Rule::NotAVoter => {
+            fixture = Fixture::new(3, &[4]);
+            (Command::MoveLeader(member(4)), Some(Rule::TooManyLearners))
+        }
+        Rule::TooManyLearners => {
+            fixture = Fixture::new(3, &[4]);
+            (add("m5", true), Some(Rule::LearnerNotReady))
+        }
+        Rule::LearnerNotReady => {
+            fixture.ok(&add("m4", true));
+            (
+                Command::PromoteMember(member(4)),
+                Some(Rule::NotEnoughStartedMembers),
+            )
+        }
+        Rule::NotEnoughStartedMembers => {
+            // m3 is added but never started, so only one of the two remaining members would be
+            // started.
+            fixture = Fixture::new(2, &[]);
+            fixture.ok(&add("m3", false));
+            (
+                Command::RemoveMember(member(2)),
+                Some(Rule::UnhealthyCluster),
+            )
+        }
+        Rule::UnhealthyCluster => {
+            fixture.fail(&["m3"]);
+            (add("m4", false), Some(Rule::NoSnapshot))
+        }
+        Rule::NoSnapshot => (Command::RestoreSnapshot, None),
+    };
+    (fixture, command, next)
+}
+
+#[test]
+fn every_rule_is_triggered_in_order_of_precedence() {
+    let (mut triggered, mut next) = (Vec::new(), Some(Rule::UnknownDomain));
+    while let Some(rule) = next {
+        let (mut fixture, command, successor) = scenario(rule);
+        let decided: Result<_, Rejection> = fixture.world.decide(&command);
+        assert_eq!(
+            decided.map_err(|rejection| rejection.rule()),
+            Err(rule),
+            "{command:?}"
+        );
+        assert_eq!(fixture.rejected_by(&command), rule.as_str());
+        triggered.push(rule);
+        next = successor;
+    }
+    assert_eq!(
+        triggered,
+        Rule::ALL,
+        "Rule::ALL lists every rule in order of precedence"
+    );
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
+    let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
+    assert_eq!(slugs.len(), Rule::ALL.len());
+    let has_source =
+        |rule: &Rule| !rule.source().document.is_empty() && !rule.source().location.is_empty();
+    assert!(Rule::ALL.iter().all(has_source));
+}
+
+/// Matches the captured `unstarted-no-quorum-*` outputs: after `member add` on a single member, the
+/// quorum is lost until the second member starts.
+#[test]
+fn adding_a_second_member_loses_quorum_until_it_starts() {
+    let mut fixture = Fixture::new(1, &[]);
+    fixture.ok(&write(1));
+    let events = fixture.ok(&add("m2", false));
+    assert!(
+        matches!(events[1], Event::LeaderPartitioned(id) if id == member(1)),
+        "{events:?}"
+    );
+    assert_eq!(fixture.rejected_by(&write(1)), "no-leader");
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "no-leader",
+        "it cannot be undone"
+    );
+    let events = fixture.ok(&Command::StartMember(member(2)));
+    assert!(
+        matches!(events.last(), Some(Event::CaughtUp { member: caught_up, .. }) if *caught_up == member(2))
+    );
+    assert_eq!(fixture.leader(), Some(1));
+    assert_eq!(fixture.world.committed_writes_on(member(2)), 1);
+    fixture.ok(&write(2));
+}
+
+/// Adding before removing, and the strict reconfiguration check that prevents it.
+#[test]
+fn failed_member_must_be_removed_before_adding_another() {
+    let strict = Settings::default();
+    let mut fixture = Fixture::with_settings(3, &[], strict);
+    fixture.fail(&["m3"]);
+    assert_eq!(fixture.rejected_by(&add("m4", false)), "unhealthy-cluster");
+    assert_eq!(
+        fixture.rejected_by(&add("m4", true)),
+        "unhealthy-cluster",
+        "a learner is rejected too"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "unhealthy-cluster",
+        "a healthy member cannot be removed"
+    );
+    fixture.ok(&Command::RemoveMember(member(3)));
+    fixture.ok(&add("m3", false));
+    assert_eq!(fixture.world.placement().voters().len(), 3);
+    assert_eq!(fixture.leader(), Some(1), "two of three");
+    fixture.ok(&Command::StartMember(member(4)));
+    fixture.fail(&["m2"]);
+    assert_eq!(fixture.leader(), Some(1), "the new member counts");
+
+    // Without the check, the unstarted member costs the quorum and cannot be removed again.
+    let mut fixture = Fixture::with_settings(
+        3,
+        &[],
+        Settings {
+            strict_reconfig: false,
+            ..strict
+        },
+    );
+    fixture.fail(&["m3"]);
+    let events = fixture.ok(&add("m4", false));
+    assert!(
+        events
+            .iter()
+            .any(|event| matches!(event, Event::NoQuorum { up: 2, quorum: 3 })),
+        "{events:?}"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(4))),
+        "no-leader"
+    );
+}
+
+/// kubeadm's procedure: add a learner, start it, promote it.
+#[test]
+fn learner_does_not_affect_quorum_until_promoted() {
+    let mut fixture = Fixture::new(2, &[]);
+    fixture.ok(&add("m3", true));
+    assert_eq!(fixture.leader(), Some(1), "a learner does not count");
+    assert_eq!(
+        fixture.rejected_by(&Command::PromoteMember(member(3))),
+        "learner-not-ready"
+    );
+    fixture.ok(&Command::StartMember(member(3)));
+    fixture.ok(&Command::PromoteMember(member(3)));
+    fixture.fail(&["m2"]);
+    assert_eq!(fixture.leader(), Some(1), "two of three");
+    let endpoint = fixture.world.endpoint(member(3));
+    assert!(endpoint.writes && !endpoint.stale);
+}
+
+/// Report R70: two of three machines are either destroyed at once or removed one at a time.
+#[test]
+fn members_must_be_removed_one_at_a_time() {
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.ok(&write(1));
+    fixture.ok(&Command::LoseDisk(member(2)));
+    fixture.ok(&Command::LoseDisk(member(3)));
+    assert_eq!(
+        (fixture.leader(), fixture.rejected_by(&write(1))),
+        (None, "no-leader")
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(2))),
+        "no-leader"
+    );
+    assert_eq!(
+        fixture.rejected_by(&Command::StartMember(member(2))),
+        "member-down",
+        "it cannot restart with its old identity"
+    );
+    let events = fixture.ok(&Command::ForceNewCluster(member(1)));
+    assert!(matches!(
+        events[0],
+        Event::NewClusterForced { lost_writes: 0, .. }
+    ));
+    fixture.ok(&add("m2", false));
+
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.ok(&Command::RemoveMember(member(3)));
+    fixture.fail(&["m3"]);
+    assert_eq!(fixture.leader(), Some(1));
+    fixture.ok(&Command::RemoveMember(member(2)));
+    fixture.fail(&["m2"]);
+    fixture.ok(&write(1));
+    assert_eq!(
+        fixture.rejected_by(&Command::RemoveMember(member(1))),
+        "not-enough-started",
+        "the last member cannot be removed"
+    );
+    assert_eq!(fixture.rejected_by(&write(2)), "unknown-member");
+}
+
+#[test]
+fn the_leader_may_remove_itself() {
+    let mut fixture = Fixture::new(4, &[]);
+    let events = fixture.ok(&Command::RemoveMember(member(1)));
+    assert!(
+        matches!(
+            events[..],
+            [
+                Event::MemberRemoved(_),
+                Event::Elected {
+                    pause: WritePause::Election,
+                    ..
+                }
+            ]
+        ),
+        "{events:?}"
+    );
+    assert_eq!(fixture.leader(), Some(2));
+}
+
+/// Writes that only site A has are lost with it. With the leader in site B, nothing is lost.
+#[test]
+fn force_new_cluster_loss_depends_on_leader_location() {
+    let a = |fixture: &Fixture| fixture.domains(&["m1", "m2"]);
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.ok(&write(1));
+    fixture.ok(&write_reaching(1, &[2]));
+    fixture.ok(&write_reaching(1, &[2]));
+    assert!(
+        !fixture.world.have_all_writes(Members::singleton(member(3))),
+        "both members that acknowledged are in A"
+    );
+    assert!(
+        fixture
+            .world
+            .have_all_writes([member(1), member(2)].into_iter().collect())
+    );
+    fixture.ok(&Command::Fail(a(&fixture)));
+    assert_eq!(fixture.rejected_by(&write(3)), "no-leader");
+    let events = fixture.ok(&Command::ForceNewCluster(member(3)));
+    assert!(
+        matches!(events[0], Event::NewClusterForced { lost_writes: 2, .. }),
+        "{events:?}"
+    );
+    assert_eq!(fixture.world.committed_writes(), 1);
+    // When site A returns, its two members form a second cluster with the old membership.
+    let events = fixture.repair(&["m1", "m2"]);
+    assert!(
+        matches!(events.last(), Some(Event::SplitBrain { leaders }) if member_numbers(*leaders) == [1, 2].into())
+    );
+
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.ok(&Command::MoveLeader(member(3)));
+    fixture.ok(&write_reaching(3, &[1]));
+    assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
+    fixture.ok(&Command::Fail(a(&fixture)));
+    let events = fixture.ok(&Command::ForceNewCluster(member(3)));
+    assert!(
+        matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }),
+        "{events:?}"
+    );
+}
+
+#[test]
+fn restore_loses_writes_after_the_snapshot() {
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.ok(&write(1));
+    let events = fixture.ok(&Command::SaveSnapshot(member(2)));
+    assert!(matches!(
+        events[..],
+        [Event::SnapshotTaken { writes: 1, .. }]
+    ));
+    fixture.ok(&write(1));
+    fixture.ok(&write(1));
+    for gone in [1, 2] {
+        fixture.ok(&Command::LoseDisk(member(gone)));
+    }
+    fixture.fail(&["m3"]);
+    let events = fixture.ok(&Command::RestoreSnapshot);
+    assert!(
+        matches!(&events[0], Event::SnapshotRestored { members, lost_writes: 2 } if member_numbers(*members) == [1, 2].into()),
+        "{events:?}"
+    );
+    assert_eq!(
+        (fixture.leader(), fixture.world.committed_writes()),
+        (Some(1), 1)
+    );
+    fixture.ok(&write(1));
+    let events = fixture.repair(&["m3"]);
+    assert!(
+        fixture.world.split_brain_leaders().is_empty(),
+        "one member of three cannot elect a leader: {events:?}"
+    );
+}
+
+#[test]
+fn restore_can_recover_writes_lost_by_force_new_cluster() {
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.fail(&["m3"]);
+    fixture.ok(&write(1));
+    fixture.ok(&Command::SaveSnapshot(member(1)));
+    fixture.ok(&Command::Fail(fixture.domains(&["m1", "m2"])));
+    fixture.repair(&["m3"]);
+    fixture.ok(&Command::ForceNewCluster(member(3)));
+    assert_eq!(fixture.world.committed_writes(), 0);
+    let events = fixture.ok(&Command::RestoreSnapshot);
+    assert!(
+        matches!(events[0], Event::SnapshotRestored { lost_writes: 0, .. }),
+        "{events:?}"
+    );
+    assert_eq!(
+        fixture.world.committed_writes(),
+        1,
+        "the write is recovered"
+    );
+}
+
+#[test]
+fn rejoining_member_drops_uncommitted_entries() {
+    let mut fixture = Fixture::with_settings(
+        3,
+        &[],
+        Settings {
+            continuous_writes: true,
+            ..Settings::default()
+        },
+    );
+    let cut = ["1-2", "1-3"];
+    let events = fixture.fail(&cut);
+    assert!(events.iter().any(
+        |event| matches!(event, Event::UncommittedAppended { replicas } if replicas.len() == 1)
+    ));
+    assert_eq!(fixture.leader(), Some(2));
+    let events = fixture.repair(&cut);
+    let dropped = events
+        .iter()
+        .any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
+    assert!(dropped, "{events:?}");
+    assert_eq!(fixture.leader(), Some(2), "pre-vote prevents a disruption");
+}
+
+/// With stacked etcd, an API server depends on its local member. With external etcd, it uses all
+/// members.
+#[test]
+fn api_server_is_available_if_one_of_its_endpoints_is() {
+    let mut fixture = Fixture::new(3, &[]);
+    fixture.fail(&["1-2"]);
+    let serves = |world: &World| {
+        (0..3)
+            .map(|index| world.api_server_status(index).serving)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(serves(&fixture.world), [true, false, true]);
+    let external: Vec<_> = fixture
+        .world
+        .api_servers()
+        .iter()
+        .cloned()
+        .map(|mut server| {
+            server.dependencies = Dependencies::default();
+            server.etcd_endpoints = (1..=3)
+                .map(|index| (member(index), Dependencies::default()))
+                .collect();
+            server
+        })
+        .collect();
+    assert_eq!(
+        serves(&fixture.world.clone().with_api_servers(external)),
+        [true; 3]
+    );
+    fixture.fail(&["m3"]);
+    assert_eq!(serves(&fixture.world), [false; 3]);
+    let available: Vec<ClusterFunction> = ClusterFunction::ALL
+        .into_iter()
+        .filter(|&function| fixture.world.is_available(function))
+        .collect();
+    assert_eq!(
+        available,
+        [
+            ClusterFunction::RunningPods,
+            ClusterFunction::ContainerRestarts,
+            ClusterFunction::ExistingServices
+        ]
+    );
+}
+
+/// The leader's location determines the write latency.
+#[test]
+fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
+    let placement = Preset::TwoSites.placement();
+    let [a, b] =
+        ["site-a", "site-b"].map(|name| Domains::singleton(placement.domain_named(name).unwrap()));
+    let cost = |leader, failed| placement.commit_latency(member(leader), failed);
+    assert_eq!(
+        cost(1, Domains::EMPTY),
+        Some(Millis::ZERO),
+        "the other member in A is local"
+    );
+    assert_eq!(
+        cost(3, Domains::EMPTY),
+        Some(Millis(20)),
+        "every write crosses the tunnel"
+    );
+    assert_eq!((cost(1, b), cost(3, a)), (Some(Millis::ZERO), None));
+    let hub = Preset::HubAndSpoke.placement();
+    assert_eq!(
+        hub.commit_latency(member(2), Domains::EMPTY),
+        Some(Millis(20))
+    );
+}
+
+#[test]
+fn article_placements_have_the_expected_single_points_of_failure() {
+    let points = |preset: Preset| {
+        let placement = preset.placement();
+        let cuts = placement.minimal_cuts(Domains::EMPTY, 1);
+        let names = cuts.iter().flat_map(|cut| cut.iter());
+        names
+            .map(|id| placement.domain(id).unwrap().name.to_string())
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(points(Preset::TwoSites), ["site-a", "switch-a", "ups-a"]);
+    assert_eq!(points(Preset::SharedHypervisor), ["site-a", "host-1"]);
+    assert_eq!(points(Preset::OneHypervisor), ["host-1", "switch-1"]);
+    assert_eq!(points(Preset::ThreeSites), [""; 0]);
+    assert_eq!(points(Preset::HubAndSpoke), ["site-a"]);
+    let recommended_change = |preset: Preset| {
+        let placement: Placement = preset.placement();
+        let change = placement.recommend_change(DomainKind::Site).unwrap();
+        (
+            change.moved + change.added + change.removed,
+            change.transit_domains.len(),
+        )
+    };
+    assert_eq!(
+        recommended_change(Preset::HubAndSpoke),
+        (0, 1),
+        "its members are spread out, but its links are not"
+    );
+    assert_eq!(recommended_change(Preset::TwoSites), (1, 0));
+    assert_eq!(
+        Preset::ThreeSites
+            .placement()
+            .recommend_change(DomainKind::Site),
+        None
+    );
+}
+
+/// Applies 2000 random candidate commands under every combination of settings.
+#[test]
+fn random_walks_preserve_invariants() {
+    let (mut rejections, mut event_kinds) = (BTreeSet::new(), BTreeSet::new());
+    for (index, preset) in Preset::ALL.into_iter().enumerate() {
+        for bits in 0..8_u64 {
+            let is_set = |bit: u64| bits >> bit & 1 == 1;
+            let settings = Settings {
+                strict_reconfig: is_set(0),
+                pre_vote: is_set(1),
+                continuous_writes: is_set(2),
+                ..Settings::default()
+            };
+            let mut fixture = Fixture {
+                world: World::new(preset.placement(), settings, None).unwrap(),
+            };
+            let mut rng = 1234 + 8 * index as u64 + bits;
+            for step in 0..2000_u64 {
+                rng = rng
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
+                let mut commands = fixture.world.candidate_commands();
+                let members: Vec<MemberId> =
+                    fixture.world.placement().current_members().iter().collect();
+                let chosen = members[(rng >> 40) as usize % members.len()];
+                let dependencies = fixture
+                    .world
+                    .placement()
+                    .member(chosen)
+                    .unwrap()
+                    .dependencies
+                    .clone();
+                if members.len() < 6 {
+                    let name = format!("n{step}").into();
+                    commands.push(Command::AddMember {
+                        name,
+                        dependencies,
+                        learner: rng >> 50 & 1 == 0,
+                        links: Vec::new(),
+                    });
+                }
+                if step % 50 == 0 {
+                    commands.push(Command::LoseDisk(chosen));
+                }
+                commands.push(Command::Write {
+                    via: chosen,
+                    replicate_to: Some(Members::singleton(chosen)),
+                });
+                let command = &commands[(rng >> 33) as usize % commands.len()];
+                let committed = fixture.world.committed_writes();
+                match fixture.world.apply(command) {
+                    Ok(events) => {
+                        assert!(!events.is_empty());
+                        let reinitialized = events.iter().any(|e| {
+                            matches!(
+                                e,
+                                Event::NewClusterForced { .. } | Event::SnapshotRestored { .. }
+                            )
+                        });
+                        let disk = matches!(command, Command::LoseDisk(_));
+                        assert!(
+                            reinitialized || disk || fixture.world.committed_writes() >= committed,
+                            "{command:?} lost committed writes: {events:?}"
+                        );
+                        event_kinds.extend(events.iter().map(|event| {
+                            format!("{event:?}")
+                                .split(['(', ' '])
+                                .next()
+                                .unwrap()
+                                .to_owned()
+                        }));
+                    }
+                    Err(rejection) => {
+                        rejections.insert(World::slug(&rejection));
+                    }
+                }
+                assert_eq!(
+                    fixture.world.violated_invariant(),
+                    None,
+                    "{preset:?} {settings:?}: step {step}, {command:?}"
+                );
+            }
+        }
+    }
+    println!("events {event_kinds:?}\nrejections {rejections:?}");
+    // With three voting members, log recency never blocks an election; everything else occurs.
+    assert_eq!((event_kinds.len(), rejections.len()), (24, 10));
+}
+
+/// Decodes and replays a link as the page does.
+#[test]
+fn link_round_trips_the_history() {
+    use tsunagu_lessons::permalink;
+    use tsunagu_lessons::quorum::{LESSON, Plan};
+    for preset in Preset::ALL {
+        let plan = Plan::from_preset(preset);
+        let mut timeline = plan.clone().replay([]);
+        let mut rng = 5_u64;
+        for _ in 0..40 {
+            let commands = timeline.now().candidate_commands();
+            rng = rng
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
+            timeline.apply(commands[(rng >> 33) as usize % commands.len()].clone());
+        }
+        let link = timeline
+            .start()
+            .permalink(timeline.past().iter().map(|step| &step.command));
+        let (lesson, body) = permalink::decode(&link).unwrap();
+        let (decoded, commands) = Plan::parse_permalink(body).unwrap();
+        assert_eq!((lesson, decoded.preset()), (LESSON, Some(preset)));
+        assert_eq!(decoded.replay(commands), timeline);
+    }
+}

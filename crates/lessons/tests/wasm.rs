@@ -1,0 +1,50 @@
+//! Runs the model in a browser, where integer sizes differ from those on the host that runs the
+//! other tests.
+#![cfg(target_arch = "wasm32")]
+
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_model::Model;
+use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+
+wasm_bindgen_test_configure!(run_in_browser);
+
+#[wasm_bindgen_test]
+fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
+    let cycle = [
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::Attach(NODE_B),
+        UserAction::ForceDetach,
+        UserAction::UnmountAll,
+    ];
+    let actions = cycle.into_iter().cycle().take(1000);
+    let mut timeline = UserAction::replay(Settings::default(), actions.clone());
+    assert_eq!(
+        timeline.now(),
+        UserAction::replay(Settings::default(), actions).now()
+    );
+    assert_eq!(timeline.now().violated_invariant(), None);
+    let mut steps = 0;
+    while timeline.undo() {
+        steps += 1;
+    }
+    assert_eq!(
+        (steps, timeline.now()),
+        (1000, &Settings::default().world().0)
+    );
+}
+
+#[wasm_bindgen_test]
+fn permalinks_are_the_same_as_on_the_host() {
+    let link =
+        Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]);
+    assert_eq!(link, LINK);
+    assert_eq!(
+        permalink::decode(&link).map(|(lesson, _)| lesson),
+        Ok("volumes")
+    );
+}
+
+/// The same link is pinned for the host in `permalinks.rs`.
+const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";

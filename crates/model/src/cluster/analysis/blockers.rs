@@ -1,0 +1,677 @@
+//! Explains why something is stuck, as a chain of blockers from the symptom to the root cause.
+
+use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
+use crate::cluster::api::call::{AttachOperation, OperationKind};
+use crate::cluster::api::event::ObjectRefs;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{DriverCall, Node, Pod, PodPhase, Workload};
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::{NoExecuteToleration, WorkloadKind};
+use crate::cluster::state::attach::{AttachedVolume, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD};
+use crate::cluster::state::world::World;
+use crate::place::NodeId;
+use crate::time::{Millis, Timing};
+use alloc::vec::Vec;
+
+impl World {
+    /// Returns why a pod is not running, or is stuck Terminating. The chain is empty if nothing
+    /// blocks it.
+    #[must_use]
+    pub fn pod_blockers(&self, pod: PodId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        if self.pod(pod).is_some() {
+            self.explain_pod(pod, &mut chain);
+        }
+        self.finish_with_api_outage(chain)
+    }
+
+    /// Returns why a workload does not have its desired pods.
+    #[must_use]
+    pub fn workload_blockers(&self, id: WorkloadId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        let Some(workload) = self.workload(id) else {
+            return chain.blockers;
+        };
+        let pods = || {
+            workload
+                .pods
+                .iter()
+                .map(|&pod| (pod, &self.pods[pod.index()]))
+        };
+        let waiting = pods().find(|(_, pod)| pod.is_active() && !pod.ready);
+        let terminating = pods().find(|(_, pod)| pod.deletion_timestamp.is_some());
+        let waits_for_old_pods = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
+        match (waiting, terminating) {
+            _ if let Some(quota) = self.replica_set_quota(workload) => {
+                chain.push(
+                    Rule::QuotaExceeded,
+                    ObjectRefs {
+                        name: Some(quota.clone()),
+                        ..ObjectRefs::workload(id)
+                    },
+                );
+            }
+            (Some((pod, _)), _) => self.explain_pod(pod, &mut chain),
+            (None, Some((pod, _))) if waits_for_old_pods => {
+                chain.push(
+                    Rule::OldPodRemains,
+                    ObjectRefs::workload(id).with_holder(None, Some(pod)),
+                );
+                self.explain_pod(pod, &mut chain);
+            }
+            _ => self.explain_missing_replica(id, workload, &mut chain),
+        }
+        self.finish_with_api_outage(chain)
+    }
+
+    /// Appends the reason why a StatefulSet cannot create its next pod.
+    fn explain_missing_replica(
+        &self,
+        id: WorkloadId,
+        workload: &Workload,
+        chain: &mut BlockerChain,
+    ) {
+        let next = (0..)
+            .find(|ordinal| self.replica(workload, *ordinal).is_none())
+            .unwrap_or_default();
+        let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.removed;
+        if !stateful || next >= workload.spec.replicas {
+            return;
+        }
+        let Some((rule, refs)) = self.replica_creation_blocker(workload, next) else {
+            return;
+        };
+        let (other, claim) = (refs.other_pod, refs.claim);
+        let missed = claim.is_some_and(|claim| self.claims[claim.index()].removed);
+        let rule = if missed {
+            Rule::ClaimDeletionMissed
+        } else {
+            rule
+        };
+        chain.push(
+            rule,
+            ObjectRefs {
+                workload: Some(id),
+                ..refs
+            },
+        );
+        if let Some(pod) = other {
+            self.explain_pod(pod, chain);
+        }
+        if let Some(claim) = claim {
+            self.explain_claim(claim, chain);
+        }
+    }
+
+    /// Returns why a PVC is not bound, not expanded or not removed.
+    #[must_use]
+    pub fn claim_blockers(&self, id: ClaimId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        self.explain_claim(id, &mut chain);
+        self.finish_with_api_outage(chain)
+    }
+
+    pub(crate) fn explain_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
+        match self.claim(id).filter(|claim| !claim.removed) {
+            _ if chain.is_full() => {}
+            Some(claim) if claim.deletion_timestamp.is_some() => {
+                let mut users = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name);
+                if let Some(user) = users.next() {
+                    chain.push(
+                        Rule::ClaimInUse,
+                        ObjectRefs {
+                            pod: Some(user),
+                            ..ObjectRefs::claim(id)
+                        },
+                    );
+                    if self.pods[user.index()].deletion_timestamp.is_some() {
+                        self.explain_pod(user, chain);
+                    }
+                } else if self.is_data_source(id) {
+                    chain.push(Rule::ClaimIsSource, ObjectRefs::claim(id));
+                } else {
+                    self.explain_stall(Operation::FinalizeClaim(id), None, chain);
+                }
+            }
+            Some(claim) if !claim.bound || self.is_claim_lost(id) => {
+                self.explain_unbound_claim(id, chain)
+            }
+            Some(claim) if claim.needs_expansion() => self.explain_expansion(id, chain),
+            _ => {}
+        }
+    }
+
+    /// Finishes a chain. During an API outage, the outage is the root cause of every wait.
+    fn finish_with_api_outage(&self, mut chain: BlockerChain) -> Vec<Blocker> {
+        if let Some(last) = chain
+            .blockers
+            .last_mut()
+            .filter(|_| self.api_outage_since.is_some())
+        {
+            last.resolution = Resolution::WithNext;
+            chain.push_with_resolution(
+                Rule::ApiNotWritable,
+                ObjectRefs::default(),
+                Resolution::Never,
+            );
+        }
+        finish_chain(chain)
+    }
+
+    fn explain_pod(&self, id: PodId, chain: &mut BlockerChain) {
+        let pod = &self.pods[id.index()];
+        let finished = pod.is_finished() && pod.deletion_timestamp.is_none();
+        if pod.removed || finished || chain.is_full() {
+            return;
+        }
+        let refs = ObjectRefs::pod(id).with_node(pod.node_id());
+        let Some(node_id) = pod.node_id() else {
+            self.explain_unscheduled_pod(id, pod, chain);
+            return;
+        };
+        let node = &self.nodes[node_id.index()];
+        if pod.deletion_timestamp.is_some() {
+            self.explain_terminating_pod(id, pod, node, chain);
+        } else if let Some(since) = self
+            .heartbeat_missing_since(node)
+            .filter(|_| pod.phase == PodPhase::Running && node.ready())
+        {
+            chain.push_with_resolution(
+                Rule::NodeMonitorGracePeriod,
+                refs,
+                Resolution::after(since, self.timings.node_unreachable),
+            );
+        } else if pod.phase == PodPhase::Running && !pod.ready {
+            self.explain_eviction_delay(id, node_id, chain);
+        } else if let Some(since) = pod
+            .mounted_at
+            .filter(|_| !pod.process_running && node.is_reachable())
+        {
+            if !self.explain_stall(Operation::Start(id), Some(node_id), chain) {
+                chain.push_with_resolution(
+                    Rule::ContainerCreating,
+                    refs,
+                    Resolution::after(since, self.timings.container_start),
+                );
+            }
+        } else if !pod.process_running {
+            match self.mount_blocker(pod) {
+                Some((rule, volume)) => self.explain_mount(id, rule, volume, chain),
+                None if !node.is_reachable() => self.explain_unreachable_node(refs, node, chain),
+                None => _ = self.explain_stall(Operation::Mount(id), Some(node_id), chain),
+            }
+        }
+    }
+
+    fn explain_unreachable_node(&self, refs: ObjectRefs, node: &Node, chain: &mut BlockerChain) {
+        let resolution = node
+            .heartbeat_resumes_at
+            .map_or(Resolution::Never, |time| Resolution::Between(time, time));
+        chain.push_with_resolution(Rule::NodeUnreachable, refs, resolution);
+    }
+
+    /// Appends the reason why a pod is stuck Terminating.
+    fn explain_terminating_pod(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut BlockerChain) {
+        let refs = ObjectRefs::pod(id).with_node(pod.node_id());
+        if self.explain_stall(Operation::FinalizePod(id), pod.node_id(), chain)
+            || node.is_reachable()
+                && self.explain_stall(Operation::Unmount(id), pod.node_id(), chain)
+        {
+            return;
+        }
+        let since = pod.deletion_timestamp.unwrap_or_default();
+        let resolution = if let Some(removed_at) = node.removed_at {
+            Resolution::after(removed_at, self.timings.orphaned_pod_gc)
+        } else if node.is_reachable() {
+            let shutdown_time = |bound: fn(Timing) -> Millis| {
+                bound(self.timings.container_stop) + bound(self.timings.unmount)
+            };
+            let since = since.max(node.connected_since);
+            Resolution::Between(
+                since + shutdown_time(|timing| timing.earliest),
+                since + shutdown_time(|timing| timing.latest),
+            )
+        } else if let (Some(_), Some((_, tainted_at)), Some(not_ready_since)) = (
+            self.pod_gc_at(id),
+            node.out_of_service,
+            node.not_ready_since,
+        ) {
+            Resolution::after(
+                since.max(tainted_at).max(not_ready_since),
+                self.timings.pod_gc,
+            )
+        } else {
+            let resolution = self.timings.container_stop.latest + self.timings.unmount.latest;
+            node.heartbeat_resumes_at.map_or(Resolution::Never, |time| {
+                Resolution::Between(time, time + resolution)
+            })
+        };
+        chain.push_with_resolution(Rule::TerminationUnconfirmed, refs, resolution);
+    }
+
+    /// Appends the reason why a pod on an unreachable node has not been evicted yet.
+    fn explain_eviction_delay(&self, id: PodId, node_id: NodeId, chain: &mut BlockerChain) {
+        let (pod, node) = (&self.pods[id.index()], &self.nodes[node_id.index()]);
+        let refs = || ObjectRefs::pod(id).with_node(Some(node_id));
+        let zone = self
+            .zones
+            .all()
+            .iter()
+            .find(|zone_status| zone_status.zone == node.spec.zone);
+        match (pod.spec.unreachable_toleration, node.no_execute_since) {
+            _ if node.removed_at.is_some() => {
+                let since = node.removed_at.unwrap_or_default();
+                chain.push_with_resolution(
+                    Rule::NodeDeleted,
+                    refs(),
+                    Resolution::after(since, self.timings.orphaned_pod_gc),
+                );
+            }
+            (NoExecuteToleration::Forever, _) => {
+                chain.push_with_resolution(Rule::TaintTolerated, refs(), Resolution::Never)
+            }
+            (NoExecuteToleration::For(toleration), Some(since)) => {
+                let time = since.max(pod.node.map_or(since, |(_, bound_at)| bound_at)) + toleration;
+                chain.push_with_resolution(
+                    Rule::TaintTolerated,
+                    refs(),
+                    Resolution::Between(time, time),
+                );
+            }
+            (_, None)
+                if zone.is_some_and(|zone_status| zone_status.eviction_interval.is_none()) =>
+            {
+                chain.push_with_resolution(Rule::EvictionStopped, refs(), Resolution::Never);
+            }
+            (NoExecuteToleration::For(toleration), None) => {
+                let time = self.now + toleration;
+                chain.push_with_resolution(
+                    Rule::TaintTolerated,
+                    refs(),
+                    Resolution::Between(time, time + Millis::secs(10)),
+                );
+            }
+        }
+    }
+
+    /// Appends the reason why a pod has no node.
+    fn explain_unscheduled_pod(&self, id: PodId, pod: &Pod, chain: &mut BlockerChain) {
+        if let Some(node) = pod.selected_node {
+            chain.push(
+                Rule::VolumesPending,
+                ObjectRefs::pod(id).with_node(Some(node)),
+            );
+            let mut claims = self.claims_of(pod).flatten();
+            if let Some(claim) = claims.find(|claim| !self.claims[claim.index()].bound) {
+                self.explain_unbound_claim(claim, chain);
+            }
+            return;
+        }
+        if let Some(since) = pod.missed_event_at.filter(|_| self.find_node(id).is_ok()) {
+            chain.push_with_resolution(
+                Rule::SchedulerEventMissed,
+                ObjectRefs::pod(id),
+                Resolution::after(since, self.timings.scheduler_flush),
+            );
+            return;
+        }
+        if !self.stalls.is_empty()
+            && self.find_node(id).is_ok()
+            && self.explain_stall(Operation::Schedule(id), None, chain)
+        {
+            return;
+        }
+        for &(rule, count) in &pod.unschedulable {
+            chain.push(rule, ObjectRefs::pod(id).with_count(count as usize));
+        }
+        let has_root_cause = |rule: &Rule| {
+            matches!(
+                rule,
+                Rule::UnboundImmediateClaim | Rule::ReadWriteOncePodConflict
+            )
+        };
+        match pod
+            .unschedulable
+            .iter()
+            .map(|reason| reason.0)
+            .find(has_root_cause)
+        {
+            Some(Rule::UnboundImmediateClaim) => {
+                let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
+                if let Some(claim) = self.claims_of(pod).flatten().find(unbound) {
+                    self.explain_unbound_claim(claim, chain);
+                }
+            }
+            Some(Rule::ReadWriteOncePodConflict) => {
+                let names = pod.spec.claims.iter();
+                let mut users =
+                    names.flat_map(|name| self.pods_using_claim(&pod.spec.namespace, name));
+                if let Some(user) = users.find(|&user| user != id) {
+                    self.explain_volume_user(user, None, chain);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub(crate) fn explain_unbound_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
+        let claim = &self.claims[id.index()];
+        match (self.claim_pending_reason(id), claim.driver_call) {
+            _ if chain.is_full() => {}
+            (None, _) if self.explain_stall(Operation::Provision(id), None, chain) => {}
+            (Some(Rule::SourceNotReady), _) => {
+                chain.push(Rule::SourceNotReady, ObjectRefs::claim(id));
+                self.explain_data_source(claim, chain);
+            }
+            (Some(rule), _) => {
+                chain.push_with_resolution(rule, ObjectRefs::claim(id), Resolution::Never)
+            }
+            (None, Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _))) => {
+                chain.push_with_resolution(
+                    Rule::VolumesPending,
+                    ObjectRefs::claim(id),
+                    Resolution::Between(time, time),
+                );
+            }
+            (None, _) => {}
+        }
+    }
+
+    fn explain_mount(
+        &self,
+        id: PodId,
+        rule: Rule,
+        volume: Option<VolumeId>,
+        chain: &mut BlockerChain,
+    ) {
+        let pod = &self.pods[id.index()];
+        let Some(node_id) = pod.node_id() else { return };
+        let node = &self.nodes[node_id.index()];
+        let refs = ObjectRefs::pod(id)
+            .with_node(Some(node_id))
+            .with_volume(volume);
+        match (rule, volume) {
+            (Rule::ClaimUnbound, _) => {
+                chain.push(rule, refs);
+                let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
+                match self.claims_of(pod).flatten().find(unbound) {
+                    Some(claim) => self.explain_unbound_claim(claim, chain),
+                    None => chain.push_with_resolution(
+                        Rule::ClaimMissing,
+                        ObjectRefs::pod(id),
+                        Resolution::Never,
+                    ),
+                }
+            }
+            (Rule::NotReportedInUse, _) if node.is_reachable() => {
+                let since = node
+                    .status_dirty_since
+                    .unwrap_or(self.now)
+                    .max(node.connected_since);
+                chain.push_with_resolution(
+                    rule,
+                    refs,
+                    Resolution::after(since, self.timings.node_status_update),
+                );
+            }
+            (Rule::NotAttached | Rule::NotReportedInUse, Some(volume)) => {
+                chain.push(Rule::NotAttached, refs);
+                self.explain_attach(volume, node_id, chain);
+            }
+            (Rule::NodeDeleted, _) => {
+                let removed_at = node.removed_at.unwrap_or_default();
+                chain.push_with_resolution(
+                    rule,
+                    refs,
+                    Resolution::after(removed_at, self.timings.orphaned_pod_gc),
+                );
+            }
+            (Rule::ReadWriteOncePodInUse, Some(volume)) => chain.push_with_resolution(
+                rule,
+                refs.with_holder(None, self.pods_mounting(volume, node).next()),
+                Resolution::Never,
+            ),
+            _ => chain.push_with_resolution(rule, refs, Resolution::Never),
+        }
+    }
+
+    fn explain_attach(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
+        let refs = || ObjectRefs::volume(volume).with_node(Some(node));
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+        let mut entries = self.controller.entries(volume);
+        let elsewhere = entries.find(|entry| entry.confirmed && entry.node != node);
+        if let Some(entry) = elsewhere.filter(|_| !multi_attach_allowed) {
+            chain.push(
+                Rule::AttachedElsewhere,
+                refs().with_holder(Some(entry.node), None),
+            );
+            self.explain_detach(entry, chain);
+            return;
+        }
+        let last_error = self
+            .attachment_index(volume, node)
+            .ok()
+            .and_then(|index| self.attachments[index].last_error);
+        if last_error.is_none() && self.explain_pending_call(volume, node, chain) {
+            return;
+        }
+        let holder = self
+            .attachments_of(volume)
+            .find(|attachment| attachment.attached_in_backend && attachment.node != node);
+        match (last_error, holder) {
+            (Some(rule), Some(other)) => {
+                chain.push(rule, refs().with_holder(Some(other.node), None));
+                match other.last_error {
+                    Some(rule) => {
+                        chain.push_with_resolution(
+                            rule,
+                            ObjectRefs::volume(volume).with_node(Some(other.node)),
+                            Resolution::Never,
+                        );
+                    }
+                    None => self.explain_stale_attachment(volume, other.node, chain),
+                }
+            }
+            (Some(Rule::CallFailed), None) => {
+                chain.push(Rule::CallFailed, refs());
+                if !self.explain_pending_call(volume, node, chain) {
+                    chain.push_with_resolution(
+                        Rule::BackOff,
+                        refs(),
+                        self.next_reconcile_resolution(),
+                    );
+                }
+            }
+            (Some(rule), None) if rule != Rule::PublishedToAnotherNode => {
+                chain.push_with_resolution(rule, refs(), Resolution::Never)
+            }
+            // Nothing holds the volume any more, so the attach will be retried.
+            (_, None) | (None, _) => {
+                if !self.explain_pending_call(volume, node, chain) {
+                    chain.push_with_resolution(
+                        Rule::BackOff,
+                        refs(),
+                        self.next_reconcile_resolution(),
+                    );
+                }
+            }
+        }
+    }
+
+    /// Appends the reason why a volume is still attached to another node.
+    pub(crate) fn explain_detach(&self, entry: &AttachedVolume, chain: &mut BlockerChain) {
+        let (volume, node) = (entry.volume, entry.node);
+        if let Some(scheduled_pod) = self.controller.scheduled_pods(node, volume).first() {
+            self.explain_volume_user(scheduled_pod.pod, Some(volume), chain);
+        } else if !self.explain_pending_call(volume, node, chain) {
+            self.explain_stale_attachment(volume, node, chain);
+        }
+    }
+
+    /// Returns the pods on a node that have the volume mounted.
+    fn pods_mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
+        let has_mounted = move |pod: &Pod| {
+            pod.mounted_at.is_some()
+                && pod
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .any(|mounted| *mounted == volume)
+        };
+        node.pods
+            .iter()
+            .copied()
+            .filter(move |pod| has_mounted(&self.pods[pod.index()]))
+    }
+
+    /// Appends the reason why a volume stays attached to a node where no pod needs it.
+    fn explain_stale_attachment(
+        &self,
+        volume: VolumeId,
+        node_id: NodeId,
+        chain: &mut BlockerChain,
+    ) {
+        let refs = ObjectRefs::volume(volume).with_node(Some(node_id));
+        let node = &self.nodes[node_id.index()];
+        let mut users = self.pods_mounting(volume, node);
+        if node.is_reachable()
+            && users.any(|pod| self.explain_stall(Operation::Unmount(pod), Some(node_id), chain))
+        {
+            return;
+        }
+        let since = self
+            .controller
+            .entry(volume, node_id)
+            .and_then(|entry| entry.detach_requested_at);
+        let resolution = if !self.controller.in_use(volume, node_id) {
+            self.next_reconcile_resolution()
+        } else if node.ready() && node.unreachable_since.is_none() {
+            let since = node.status_dirty_since.unwrap_or(self.now);
+            if let Some(mismatch_since) = node
+                .in_use_mismatch_since
+                .filter(|_| node.status_dirty_since.is_none())
+            {
+                chain.push_with_resolution(
+                    Rule::StillInUse,
+                    refs,
+                    Resolution::after(mismatch_since, self.timings.node_status_report),
+                );
+                return;
+            }
+            let shutdown_time = self.timings.container_stop.latest + self.timings.unmount.latest;
+            Resolution::Between(
+                since + self.timings.node_status_update.earliest,
+                since + shutdown_time + self.timings.node_status_update.latest,
+            )
+        } else if self.controller.is_force_detach_disabled() {
+            Resolution::Never
+        } else {
+            let time = since.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
+            let missing_since = self.heartbeat_missing_since(node).filter(|_| node.ready());
+            let unreachable_at =
+                missing_since.map(|since| since + self.timings.node_unreachable.latest);
+            Resolution::Between(
+                time,
+                time.max(unreachable_at.unwrap_or_default())
+                    + RECONCILER_LOOP_PERIOD
+                    + RECONCILER_LOOP_PERIOD,
+            )
+        };
+        chain.push_with_resolution(Rule::StillInUse, refs, resolution);
+    }
+
+    /// Appends the reason why a pod keeps a volume that another pod waits for.
+    fn explain_volume_user(&self, user: PodId, volume: Option<VolumeId>, chain: &mut BlockerChain) {
+        let pod = &self.pods[user.index()];
+        let refs = ObjectRefs::pod(user)
+            .with_node(pod.node_id())
+            .with_volume(volume);
+        if pod.deletion_timestamp.is_some() {
+            chain.push(Rule::StillDesired, refs);
+            self.explain_pod(user, chain);
+            return;
+        }
+        let old = pod
+            .owner
+            .filter(|owner| owner.revision != self.workloads[owner.workload.index()].revision);
+        match old {
+            Some(owner) => {
+                chain.push(Rule::StillDesired, refs);
+                let refs = ObjectRefs::workload(owner.workload).with_holder(None, Some(user));
+                chain.push_with_resolution(Rule::RolloutWaiting, refs, Resolution::Never);
+            }
+            None => chain.push_with_resolution(Rule::StillDesired, refs, Resolution::Never),
+        }
+    }
+
+    /// Appends the call in flight for the volume. Returns `false` if there is none.
+    fn explain_pending_call(
+        &self,
+        volume: VolumeId,
+        node: NodeId,
+        chain: &mut BlockerChain,
+    ) -> bool {
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+        let is_relevant = |call: &AttachOperation| {
+            call.volume == volume && (!multi_attach_allowed || call.node == node)
+        };
+        let Some(in_flight) = self
+            .in_flight_calls
+            .iter()
+            .find(|in_flight| is_relevant(&in_flight.call))
+        else {
+            return false;
+        };
+        let operation = match in_flight.call.kind {
+            OperationKind::Attach => Operation::Attach(volume, in_flight.call.node),
+            OperationKind::Detach => Operation::Detach(volume),
+        };
+        if self.explain_stall(operation, Some(in_flight.call.node), chain) {
+            return true;
+        }
+        let timing = in_flight.call.kind.duration(&self.timings);
+        let refs = ObjectRefs::volume(volume).with_node(Some(in_flight.call.node));
+        let rule = if in_flight.started_at > self.now {
+            Rule::BackOff
+        } else {
+            Rule::OperationPending
+        };
+        chain.push_with_resolution(rule, refs, Resolution::after(in_flight.started_at, timing));
+        true
+    }
+
+    fn next_reconcile_resolution(&self) -> Resolution {
+        self.reconcile_requested_at
+            .map_or(Resolution::Never, |time| {
+                Resolution::Between(time, time + RECONCILER_LOOP_PERIOD + RECONCILER_LOOP_PERIOD)
+            })
+    }
+
+    /// Ends the chain with the operation if it is stalled. Returns `false` if it is not.
+    pub(crate) fn explain_stall(
+        &self,
+        operation: Operation,
+        node: Option<NodeId>,
+        chain: &mut BlockerChain,
+    ) -> bool {
+        let Some(stall) = self
+            .stalls
+            .iter()
+            .find(|stall| stall.operation == operation)
+        else {
+            return false;
+        };
+        let resolution = match stall.repaired_at {
+            Some(since) if since + operation.backoff().at(self.pace) <= self.now => return false,
+            Some(since) => Resolution::after(since, operation.backoff()),
+            None => Resolution::Never,
+        };
+        chain.push_with_resolution(
+            Rule::Stalled,
+            operation.object_refs().with_node(node),
+            resolution,
+        );
+        true
+    }
+}

@@ -1,0 +1,90 @@
+//! The chain of blockers that leads from a symptom to its root cause.
+
+use crate::cluster::api::event::ObjectRefs;
+use crate::cluster::api::rule::Rule;
+use crate::time::{Millis, Timing};
+use alloc::vec::Vec;
+
+/// One step in a chain of causes.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Blocker {
+    /// The rule that causes the wait.
+    pub rule: Rule,
+    /// The objects involved.
+    pub refs: ObjectRefs,
+    /// When the wait resolves without action.
+    pub resolution: Resolution,
+}
+
+/// When a wait resolves if nobody intervenes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Resolution {
+    /// When the next blocker in the chain resolves.
+    WithNext,
+    /// Between these earliest and latest times.
+    Between(Millis, Millis),
+    /// It will not resolve without action.
+    Never,
+}
+
+impl Resolution {
+    /// Returns `true` if the wait will not resolve without action.
+    #[must_use]
+    pub const fn is_never(self) -> bool {
+        matches!(self, Resolution::Never)
+    }
+
+    pub(crate) fn after(since: Millis, timing: Timing) -> Resolution {
+        Resolution::Between(since + timing.earliest, since + timing.latest)
+    }
+}
+
+/// The maximum number of blockers in a chain.
+const MAX_CHAIN_LENGTH: usize = 8;
+
+/// A chain of blockers under construction.
+#[derive(Default)]
+pub(crate) struct BlockerChain {
+    pub(crate) blockers: Vec<Blocker>,
+    /// Whether a blocker was added twice, which means that two things wait for each other.
+    pub(crate) has_cycle: bool,
+}
+
+impl BlockerChain {
+    /// Appends a blocker that resolves with the next one.
+    pub(crate) fn push(&mut self, rule: Rule, refs: ObjectRefs) {
+        self.push_with_resolution(rule, refs, Resolution::WithNext);
+    }
+
+    pub(crate) fn push_with_resolution(
+        &mut self,
+        rule: Rule,
+        refs: ObjectRefs,
+        resolution: Resolution,
+    ) {
+        let blocker = Blocker {
+            rule,
+            refs,
+            resolution,
+        };
+        self.has_cycle |= self.blockers.contains(&blocker);
+        if !self.has_cycle {
+            self.blockers.push(blocker);
+        }
+    }
+
+    /// Returns `true` if the chain has a cycle or has reached its maximum length.
+    pub(crate) fn is_full(&self) -> bool {
+        self.has_cycle || self.blockers.len() >= MAX_CHAIN_LENGTH
+    }
+}
+
+/// Finishes a chain. If the last blocker has no known resolution, it is marked as never resolving.
+pub(crate) fn finish_chain(mut chain: BlockerChain) -> Vec<Blocker> {
+    if let Some(last) = chain.blockers.last_mut()
+        && last.resolution == Resolution::WithNext
+    {
+        last.resolution = Resolution::Never;
+    }
+    chain.blockers
+}

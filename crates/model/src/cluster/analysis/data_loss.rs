@@ -1,0 +1,193 @@
+//! Detects data loss by comparing the volumes of a cluster at two points in time.
+
+use crate::cluster::api::id::VolumeId;
+use crate::cluster::api::object::{Claim, Volume, WriteSession};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::controllers::kubelet::writers::Damage;
+use crate::cluster::state::world::World;
+use crate::volume::ReclaimPolicy;
+use alloc::vec::Vec;
+
+/// A loss of, or threat to, the data on one PersistentVolume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct DataLoss {
+    /// The PV. It exists in the earlier of the two states.
+    pub volume: VolumeId,
+    /// What happens to it.
+    pub kind: LossKind,
+}
+
+/// What happens to the data on a PersistentVolume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum LossKind {
+    /// Its PVC is gone and its reclaim policy is `Delete`: it has been deleted, or will be once
+    /// detached.
+    Deleted,
+    /// It will be deleted as soon as no pod holds its PVC. See [`World::is_pending_deletion`].
+    PendingDeletion,
+    /// Its PVC was recreated and bound to another volume, so pods start without their data.
+    Replaced,
+    /// Two processes write to it at once, although its access mode or their StatefulSet allows only
+    /// one.
+    ConcurrentWriters,
+}
+
+impl LossKind {
+    /// Returns `true` if the PV and its backing storage are deleted, now or later.
+    #[must_use]
+    pub const fn is_deletion(self) -> bool {
+        matches!(self, LossKind::Deleted | LossKind::PendingDeletion)
+    }
+}
+
+impl World {
+    /// Returns the data lost since `before`, an earlier state of the same simulation, sorted by
+    /// volume and kind.
+    ///
+    /// A volume can appear with several kinds. One that was already pending deletion appears only
+    /// once it is deleted. Concurrent writers require a state in which an unreachable node is still
+    /// powered on.
+    #[must_use]
+    pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
+        let kinds = [
+            LossKind::Deleted,
+            LossKind::PendingDeletion,
+            LossKind::Replaced,
+            LossKind::ConcurrentWriters,
+        ];
+        let volumes = before.volumes().filter(|(_, volume)| volume.exists());
+        let candidates =
+            volumes.flat_map(|(volume, _)| kinds.map(|kind| DataLoss { volume, kind }));
+        candidates
+            .filter(|loss| self.has_loss(*loss, before) && !before.has_loss(*loss, before))
+            .collect()
+    }
+
+    /// Returns `true` if a PV has the reclaim policy `Delete` and its PVC is Terminating, or is
+    /// owned by a pod that is. Such a deletion cannot be canceled; only changing the policy saves
+    /// the data.
+    #[must_use]
+    pub fn is_pending_deletion(&self, id: VolumeId) -> bool {
+        let has_deleted_owner = |claim: &Claim| {
+            claim
+                .owning_pod
+                .is_some_and(|pod| !self.pods[pod.index()].is_active())
+        };
+        let volume = self
+            .volume(id)
+            .filter(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Delete);
+        let claim = volume.and_then(|volume| self.claim(volume.claim?));
+        claim.is_some_and(|claim| {
+            !claim.removed && (claim.deletion_timestamp.is_some() || has_deleted_owner(claim))
+        })
+    }
+
+    fn has_loss(&self, loss: DataLoss, before: &World) -> bool {
+        let Some(volume) = self.volume(loss.volume) else {
+            return false;
+        };
+        match loss.kind {
+            LossKind::Deleted => {
+                volume.should_delete_backing_volume()
+                    || !volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete
+            }
+            LossKind::PendingDeletion => self.is_pending_deletion(loss.volume),
+            LossKind::Replaced => self.replacement(loss.volume, before).is_some(),
+            LossKind::ConcurrentWriters => {
+                volume.damage() == Some(Damage::ConcurrentWriters)
+                    || self.has_duplicate_writer(volume)
+            }
+        }
+    }
+
+    /// Returns the other volume that now backs the PVC name to which `id` was bound.
+    fn replacement(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
+        let old = before
+            .claim(before.volume(id)?.claim?)
+            .filter(|claim| !claim.removed)?;
+        let new = self.claim(self.claim_named(&old.spec.namespace, &old.spec.name)?)?;
+        new.volume.filter(|volume| *volume != id)
+    }
+
+    /// Returns `true` if two instances of one StatefulSet pod wrote at once, which ReadWriteMany
+    /// does not make safe.
+    fn has_duplicate_writer(&self, volume: &Volume) -> bool {
+        let identity = |session: &WriteSession| {
+            let owner = self.pods[session.pod.index()].owner?;
+            let stateful =
+                self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
+            stateful.then_some((owner.workload, owner.ordinal))
+        };
+        volume
+            .writes
+            .iter()
+            .filter(|session| identity(session).is_some())
+            .any(|session| {
+                let mut others = volume
+                    .writes
+                    .iter()
+                    .filter(|other| other.pod != session.pod);
+                others.any(|other| identity(session) == identity(other) && session.overlaps(other))
+            })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::LossKind::{self, ConcurrentWriters, Deleted, PendingDeletion, Replaced};
+    use crate::Model;
+    use crate::cluster::{ClaimId, Command, PodId, TaintEffect, VolumeId, World, examples};
+    use crate::time::Millis;
+    use crate::volume::ReclaimPolicy;
+    use alloc::vec::Vec;
+
+    fn running() -> World {
+        examples::world(examples::Workload::StatefulSet, Default::default())
+    }
+
+    fn losses(commands: &[Command]) -> Vec<LossKind> {
+        let mut world = running();
+        for command in commands {
+            world.apply(command).expect("the command is valid");
+            world
+                .apply(&Command::Advance(Millis::minutes(20)))
+                .expect("time can always advance");
+        }
+        world
+            .data_loss_since(&running())
+            .iter()
+            .map(|loss| loss.kind)
+            .collect()
+    }
+
+    #[test]
+    fn a_deleted_pvc_loses_its_volume_when_the_pod_restarts() {
+        let (delete, restart) = (
+            Command::DeleteClaim(ClaimId::from_index(0)),
+            Command::DeletePod(PodId::from_index(0)),
+        );
+        let commands = [
+            Command::SetReclaimPolicy(VolumeId::from_index(0), ReclaimPolicy::Retain),
+            delete,
+            restart,
+        ];
+        assert_eq!(losses(&commands[2..]), []);
+        assert_eq!(losses(&commands[1..2]), [PendingDeletion]);
+        assert_eq!(losses(&commands[1..]), [Deleted, Replaced]);
+        assert_eq!(losses(&commands), [Replaced]);
+    }
+
+    #[test]
+    fn out_of_service_causes_two_writers_only_on_a_partitioned_node() {
+        let node = running()
+            .pods()
+            .find_map(|(_, pod)| pod.node_id())
+            .expect("the pod runs");
+        let taint = Command::TaintOutOfService(node, TaintEffect::NoExecute);
+        assert_eq!(losses(&[Command::PowerOff(node), taint.clone()]), []);
+        assert_eq!(
+            losses(&[Command::Disconnect(node), taint]),
+            [ConcurrentWriters]
+        );
+    }
+}

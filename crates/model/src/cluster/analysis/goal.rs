@@ -1,0 +1,169 @@
+//! The goals that a user waits for, whether they are reached, and what blocks them.
+
+use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
+use crate::cluster::api::event::ObjectRefs;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Pod, VolumeAttachment, Workload};
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::world::World;
+use alloc::vec::Vec;
+
+/// Something that a user waits for. An object recreated with the same name counts as the same
+/// object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Goal {
+    /// The pod is Ready. For a Terminating pod: it is gone and its replacement is Ready.
+    Pod(PodId),
+    /// The PVC is Bound and has its requested size. For a Terminating PVC: it is gone.
+    Claim(ClaimId),
+    /// The PV is detached from all nodes where no pod needs it. For a PV that is being deleted: it
+    /// is gone.
+    Volume(VolumeId),
+}
+
+impl From<PodId> for Goal {
+    fn from(pod: PodId) -> Goal {
+        Goal::Pod(pod)
+    }
+}
+
+impl World {
+    /// Returns `true` if the goal is reached. `before` is the earlier state to which the goal
+    /// refers.
+    #[must_use]
+    pub fn is_goal_reached(&self, goal: Goal, before: &World) -> bool {
+        match goal {
+            Goal::Pod(id) => self.is_pod_goal_reached(id, before),
+            Goal::Claim(id) => {
+                before
+                    .claim(id)
+                    .is_some_and(|claim| match claim.deletion_timestamp {
+                        Some(_) => self.claims[id.index()].removed,
+                        None => self
+                            .claim_named(&claim.spec.namespace, &claim.spec.name)
+                            .is_some_and(|id| {
+                                let claim = &self.claims[id.index()];
+                                claim.bound
+                                    && !claim.claim_ref_mismatch
+                                    && claim.deletion_timestamp.is_none()
+                                    && !claim.needs_expansion()
+                            }),
+                    })
+            }
+            Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
+                let is_kept =
+                    volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
+                !volume.exists() || is_kept && self.stale_attachment(id).is_none()
+            }),
+        }
+    }
+
+    fn is_pod_goal_reached(&self, id: PodId, before: &World) -> bool {
+        let Some(pod) = self.pod(id) else {
+            return false;
+        };
+        if pod.is_active() {
+            return pod.ready || pod.is_finished();
+        }
+        let was_terminating = before
+            .pod(id)
+            .is_some_and(|pod| pod.deletion_timestamp.is_some());
+        let is_recreated = || {
+            self.pod_named(&pod.spec.namespace, &pod.name)
+                .is_some_and(|id| self.pods[id.index()].ready)
+        };
+        let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
+        match workload.filter(|workload| !workload.removed) {
+            Some(workload) => pod.removed && self.is_rolled_out(workload),
+            None => pod.removed && (was_terminating || is_recreated()),
+        }
+    }
+
+    /// Returns `true` if all pods of the workload are Ready and as up to date as its strategy makes
+    /// them.
+    fn is_rolled_out(&self, workload: &Workload) -> bool {
+        let policy = workload.spec.stateful_set_policy;
+        let is_current = |pod: &&Pod| {
+            pod.owner.is_some_and(|owner| {
+                owner.revision == workload.revision
+                    || policy.on_delete
+                    || owner.ordinal < policy.partition
+            })
+        };
+        let pods = workload
+            .pods
+            .iter()
+            .map(|id| &self.pods[id.index()])
+            .filter(|pod| pod.is_active());
+        pods.filter(|pod| pod.ready).filter(is_current).count() as u32 >= workload.spec.replicas
+    }
+
+    fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
+        self.attachments_of(id).find(|attachment| {
+            self.controller
+                .scheduled_pods(attachment.node, id)
+                .is_empty()
+        })
+    }
+
+    /// Returns the chain of blockers for a goal. It continues from a deleted pod to its workload,
+    /// and from a PVC to the consumer that it waits for.
+    #[must_use]
+    pub fn goal_blockers(&self, goal: Goal) -> Vec<Blocker> {
+        match goal {
+            Goal::Pod(id) => match self
+                .pod(id)
+                .filter(|pod| pod.removed)
+                .and_then(|pod| pod.owner)
+            {
+                Some(owner) => self.workload_blockers(owner.workload),
+                None => self.pod_blockers(id),
+            },
+            Goal::Claim(id) => {
+                let mut blockers = self.claim_blockers(id);
+                let mut pods = self
+                    .pods()
+                    .filter(|(_, pod)| pod.is_active() && !pod.is_finished());
+                if let [
+                    blocker @ Blocker {
+                        rule: Rule::WaitForFirstConsumer,
+                        ..
+                    },
+                ] = &mut blockers[..]
+                    && let Some((consumer, _)) = pods
+                        .find(|(_, pod)| self.claims_of(pod).any(|candidate| candidate == Some(id)))
+                {
+                    (blocker.refs.pod, blocker.resolution) = (Some(consumer), Resolution::WithNext);
+                    blockers.extend(self.pod_blockers(consumer));
+                }
+                blockers
+            }
+            Goal::Volume(id) => self.volume_blockers(id),
+        }
+    }
+
+    fn volume_blockers(&self, id: VolumeId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else {
+            return Vec::new();
+        };
+        let node = self.stale_attachment(id).map(|attachment| attachment.node);
+        if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
+            match self.volume_delete_blocker(id) {
+                Some(rule) => chain.push(
+                    rule,
+                    ObjectRefs {
+                        claim: volume.claim,
+                        ..ObjectRefs::volume(id).with_node(node)
+                    },
+                ),
+                None => _ = self.explain_stall(Operation::FinalizeVolume(id), None, &mut chain),
+            }
+        }
+        if let Some(entry) = node.and_then(|node| self.controller.entry(id, node)) {
+            self.explain_detach(entry, &mut chain);
+        }
+        finish_chain(chain)
+    }
+}

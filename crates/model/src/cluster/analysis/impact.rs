@@ -1,0 +1,323 @@
+//! Predicts what an action does to the pods and volumes of a cluster.
+
+use super::chain::Blocker;
+use super::data_loss::DataLoss;
+use super::forecast::{Eta, Forecast, HORIZON};
+use crate::Model;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::event::EventKind;
+use crate::cluster::api::id::{PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{Pod, VolumePhase};
+use crate::cluster::api::rule::{Rejection, Rule};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::simulation::drain::{DisruptionBudget, DrainBlocker};
+use crate::cluster::state::world::{EventLog, World};
+use crate::time::Millis;
+use crate::volume::ReclaimPolicy;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// An action whose impact is predicted.
+#[derive(Clone, Debug, Default)]
+pub struct Disruption {
+    /// The commands that are applied first, in order.
+    pub commands: Vec<Command>,
+    /// Pods that are then evicted as by `kubectl drain`.
+    pub evictions: Vec<PodId>,
+    /// The PodDisruptionBudgets that apply to those evictions.
+    pub budgets: Vec<DisruptionBudget>,
+}
+
+/// The results of a [`Disruption`], merged over all simulation runs.
+#[derive(Clone, Debug, Default)]
+pub struct Impact {
+    /// The pods that stop or are added, except those that their workload no longer needs.
+    pub pods: Vec<PodImpact>,
+    /// Evictions and pod deletions that do not complete in at least one run.
+    pub blocked: BTreeMap<PodId, DrainBlocker>,
+    /// A scaled workload that misses its replica count in some run: that run's final state, and the
+    /// reason.
+    pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
+    /// Data that is lost in at least one run.
+    pub data_loss: BTreeSet<DataLoss>,
+    /// PVs that lose their PVC in at least one run, but are kept by the reclaim policy `Retain`.
+    pub released: BTreeSet<VolumeId>,
+    /// The highest priority of a new pod that, at some point, found no node and was allowed to
+    /// preempt.
+    pub preemptor_priority: Option<i32>,
+    /// Simulated pods that are preempted in at least one run.
+    pub preempted: BTreeSet<PodId>,
+}
+
+/// What happens to one pod that stops or is added.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PodImpact {
+    /// The final state of the run that is worst for this pod.
+    pub end: Arc<World>,
+    /// The pod, in that state.
+    pub pod: PodId,
+    /// Its replacement, or the pod itself if it is new.
+    pub successor: Option<PodId>,
+    /// When the successor is Ready, counted from the action.
+    pub ready: Eta,
+    /// Why the successor is not Ready. Empty if it is, or if the pod has no controller.
+    pub blockers: Vec<Blocker>,
+}
+
+/// Identifies a pod across runs, in which new pods get different IDs.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Key {
+    Existing(PodId),
+    Added(WorkloadId, usize),
+}
+
+impl Forecast {
+    /// Returns the same cluster with `count` different schedulers, each of which picks pods and
+    /// feasible nodes in an arbitrary but reproducible order. This shows whether a result depends
+    /// on scoring. At least two are used.
+    #[must_use]
+    pub fn with_arbitrary_placement(&self, count: u32) -> Forecast {
+        let worlds = (0..count.max(2)).zip(self.worlds.iter().cycle());
+        Forecast {
+            worlds: worlds
+                .map(|(seed, world)| World {
+                    placement_seed: Some(seed),
+                    ..world.clone()
+                })
+                .collect(),
+        }
+    }
+
+    /// Simulates a disruption until the cluster is stable.
+    ///
+    /// # Errors
+    /// Fails if a command is rejected, or if a pod to evict does not exist.
+    pub fn impact(&self, disruption: &Disruption) -> Result<Impact, Rejection> {
+        let mut impact = Impact::default();
+        let mut pods: BTreeMap<Key, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
+        for before in &self.worlds {
+            let (end, log) = before.disrupted(disruption)?;
+            let end = Arc::new(end);
+            impact.record_run(before, &end, disruption);
+            impact.record_preemption(before, &end, &log);
+            for (key, pod, successor) in end.successors(before, disruption) {
+                let running = successor
+                    .map(|id| &end.pods[id.index()])
+                    .filter(|pod| pod.ready);
+                let ready_after = running
+                    .and_then(|pod| pod.running_since)
+                    .map(|since| since - before.now);
+                let blockers = if ready_after.is_some() {
+                    Vec::new()
+                } else {
+                    end.replacement_blockers(pod, successor)
+                };
+                let result = PodImpact {
+                    end: Arc::clone(&end),
+                    pod,
+                    successor,
+                    ready: Eta::Never,
+                    blockers,
+                };
+                let (worst, times) = pods
+                    .entry(key)
+                    .or_insert_with(|| (result.clone(), Vec::new()));
+                if ready_after.is_none() {
+                    *worst = result;
+                }
+                times.push(ready_after);
+            }
+        }
+        impact.pods = pods
+            .into_values()
+            .map(|(worst, times)| PodImpact {
+                ready: Eta::from_runs(&times),
+                ..worst
+            })
+            .collect();
+        Ok(impact)
+    }
+}
+
+impl Impact {
+    fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
+        self.data_loss.extend(end.data_loss_since(before));
+        let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
+        self.blocked
+            .extend(disruption.evictions.iter().filter_map(blocked));
+        let released = before
+            .volumes()
+            .zip(end.volumes())
+            .filter(|((_, old), (_, new))| {
+                (old.phase, new.phase, new.spec.reclaim_policy)
+                    == (
+                        VolumePhase::Bound,
+                        VolumePhase::Released,
+                        ReclaimPolicy::Retain,
+                    )
+            });
+        self.released.extend(released.map(|((id, _), _)| id));
+        for command in &disruption.commands {
+            if let Command::DeletePod(id) = *command
+                && !end.pods[id.index()].removed
+            {
+                self.blocked.insert(id, DrainBlocker::StuckTerminating);
+            }
+            let Command::Scale(id, replicas) = *command else {
+                continue;
+            };
+            let workload = &end.workloads[id.index()];
+            let active = workload
+                .pods
+                .iter()
+                .filter(|pod| end.pods[pod.index()].is_active())
+                .count() as u32;
+            if active < replicas
+                || active > replicas && workload.spec.kind == WorkloadKind::StatefulSet
+            {
+                self.incomplete_scale = Some((Arc::clone(end), end.workload_blockers(id)));
+            }
+        }
+    }
+
+    fn record_preemption(&mut self, before: &World, end: &World, log: &EventLog) {
+        for event in log {
+            let Some(id) = event.refs.pod else { continue };
+            let (spec, is_new) = (&end.pods[id.index()].spec, before.pod(id).is_none());
+            // Preemption does not help a pod that is rejected in PreFilter.
+            let filtered = event.refs.rule >= Some(Rule::NodeUnavailable);
+            match event.kind {
+                EventKind::Unschedulable
+                    if is_new && filtered && !spec.scheduling.never_preempts =>
+                {
+                    self.preemptor_priority = self.preemptor_priority.max(Some(spec.priority));
+                }
+                EventKind::Preempted if !is_new => _ = self.preempted.insert(id),
+                _ => {}
+            }
+        }
+    }
+}
+
+impl World {
+    fn disrupted(&self, disruption: &Disruption) -> Result<(World, EventLog), Rejection> {
+        let (mut world, mut log, deadline) = (self.clone(), EventLog::new(), self.now + HORIZON);
+        disruption
+            .evictions
+            .iter()
+            .try_for_each(|id| self.require_pod(*id))?;
+        disruption
+            .commands
+            .iter()
+            .try_for_each(|command| world.apply(command).map(drop))?;
+        world.evict_all(
+            &disruption.evictions,
+            &disruption.budgets,
+            deadline,
+            &mut log,
+        );
+        world.run(deadline, &mut log);
+        Ok((world, log))
+    }
+
+    /// Pairs each pod that has stopped since `before` with its replacement, and lists the other new
+    /// pods.
+    fn successors(
+        &self,
+        before: &World,
+        disruption: &Disruption,
+    ) -> Vec<(Key, PodId, Option<PodId>)> {
+        let mut new: Vec<(PodId, &Pod)> = self
+            .pods()
+            .skip(before.pods.len())
+            .filter(|(_, pod)| pod.is_active())
+            .collect();
+        let reachable = |world: &World, pod: &Pod| {
+            pod.node_id()
+                .is_none_or(|node| world.nodes[node.index()].is_reachable())
+        };
+        let targeted = |id| {
+            disruption.evictions.contains(&id)
+                || disruption.commands.contains(&Command::DeletePod(id))
+        };
+        let mut pairs = Vec::new();
+        for (id, previous) in before.pods().filter(|(_, pod)| !pod.is_finished()) {
+            let current = &self.pods[id.index()];
+            let loses_node = reachable(before, previous) && !reachable(self, current);
+            if current.is_active() && reachable(self, current)
+                || !(previous.is_active() || targeted(id) || loses_node)
+            {
+                continue;
+            }
+            let successor = new
+                .iter()
+                .position(|(_, pod)| self.replaces(pod, previous))
+                .map(|index| new.remove(index).0);
+            // A pod on a node that was already down is not a result of this action, unless it is
+            // the target.
+            if (reachable(before, previous) || targeted(id))
+                && (successor.is_some() || !self.is_surplus(current, previous))
+            {
+                pairs.push((Key::Existing(id), id, successor));
+            }
+        }
+        let mut counts = BTreeMap::new();
+        for (id, owner) in new
+            .into_iter()
+            .filter_map(|(id, pod)| Some((id, pod.owner?)))
+        {
+            let count = counts.entry(owner.workload).or_default();
+            pairs.push((Key::Added(owner.workload, *count), id, Some(id)));
+            *count += 1;
+        }
+        pairs
+    }
+
+    fn replaces(&self, new: &Pod, old: &Pod) -> bool {
+        new.owner.zip(old.owner).is_some_and(|(new, old)| {
+            let has_ordinals =
+                self.workloads[old.workload.index()].spec.kind == WorkloadKind::StatefulSet;
+            new.workload == old.workload && (!has_ordinals || new.ordinal == old.ordinal)
+        })
+    }
+
+    /// Returns `true` if a pod was deleted and needs no replacement. Only a Ready pod makes up for
+    /// one that was Ready.
+    fn is_surplus(&self, pod: &Pod, previous: &Pod) -> bool {
+        let Some(owner) = pod.owner.filter(|_| !pod.is_active()) else {
+            return !previous.is_active();
+        };
+        let counts = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
+        let workload = &self.workloads[owner.workload.index()];
+        let others = match workload.spec.kind {
+            WorkloadKind::StatefulSet => owner.ordinal,
+            _ => workload
+                .pods
+                .iter()
+                .filter(|id| counts(&self.pods[id.index()]))
+                .count() as u32,
+        };
+        others >= workload.spec.replicas
+    }
+
+    fn replacement_blockers(&self, pod: PodId, successor: Option<PodId>) -> Vec<Blocker> {
+        match (successor, self.pods[pod.index()].owner) {
+            (Some(successor), _) => self.pod_blockers(successor),
+            (None, Some(owner)) if self.pods[pod.index()].removed => {
+                self.workload_blockers(owner.workload)
+            }
+            (None, Some(owner)) => match self.workload_blockers(owner.workload) {
+                blockers
+                    if blockers
+                        .iter()
+                        .any(|blocker| blocker.rule == Rule::QuotaExceeded) =>
+                {
+                    blockers
+                }
+                _ => self.pod_blockers(pod),
+            },
+            (None, None) => Vec::new(),
+        }
+    }
+}

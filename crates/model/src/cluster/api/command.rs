@@ -1,0 +1,284 @@
+//! The commands of the cluster model, and the actors that issue them.
+
+use super::call::AttachOperation;
+use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+use super::object::TaintEffect;
+use super::operation::Operation;
+use super::quantity::Quantity;
+use super::snapshot::SnapshotSpec;
+use super::spec::{
+    ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
+};
+use crate::place::{Name, NodeId};
+use crate::time::Millis;
+use crate::variants::variants;
+use crate::volume::ReclaimPolicy;
+use strum::VariantArray;
+
+/// An input to the cluster model: an action by a user or the environment, the passing of time, or a
+/// single controller action.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Command {
+    /// Creates a PVC.
+    CreateClaim(ClaimSpec),
+    /// Deletes a PVC.
+    DeleteClaim(ClaimId),
+    /// Changes the requested size of a PVC.
+    ResizeClaim(ClaimId, Quantity),
+    /// Changes the requested size in the `volumeClaimTemplates` of a StatefulSet.
+    ResizeClaimTemplate(WorkloadId, Quantity),
+    /// Sets `allowVolumeExpansion` on a StorageClass.
+    SetAllowVolumeExpansion(ClassId, bool),
+    /// Creates a VolumeSnapshot.
+    CreateSnapshot(SnapshotSpec),
+    /// Deletes a VolumeSnapshot.
+    DeleteSnapshot(SnapshotId),
+    /// Creates a StorageClass.
+    CreateStorageClass(StorageClass),
+    /// Creates a statically provisioned PV.
+    CreateVolume(VolumeSpec),
+    /// Deletes a PV. It is removed once it is no longer bound to a PVC.
+    DeleteVolume(VolumeId),
+    /// Removes the `claimRef` of a PV. If the flag is `true`, removes only its UID, which reserves
+    /// the PV for the next PVC with that name.
+    ClearClaimRef(VolumeId, bool),
+    /// Changes the `persistentVolumeReclaimPolicy` of a PV.
+    SetReclaimPolicy(VolumeId, ReclaimPolicy),
+    /// A pod's process exits on its own, successfully if the flag is `true`.
+    FinishPod(PodId, bool),
+    /// Creates a pod.
+    CreatePod(PodSpec),
+    /// A pod writes a record to one of its PVCs.
+    Write {
+        /// The pod that writes.
+        pod: PodId,
+        /// The name of the PVC.
+        claim: Name,
+        /// The data to write.
+        record: Name,
+        /// Whether to wait until the data is on disk (`fsync`).
+        sync: bool,
+    },
+    /// Deletes a pod gracefully.
+    DeletePod(PodId),
+    /// Deletes a Pod object without waiting for the kubelet (`--force --grace-period=0`).
+    ForceDeletePod(PodId),
+    /// Creates a Deployment or a StatefulSet.
+    CreateWorkload(WorkloadSpec),
+    /// Changes the pod template of a workload, for example to a new image.
+    Rollout(WorkloadId),
+    /// Reverts to the previous pod template (`kubectl rollout undo`).
+    RolloutUndo(WorkloadId),
+    /// Replaces the spec of a workload and keeps its pods. The number is the revision of the given
+    /// pod template. For immutable fields, this stands for deleting the workload with
+    /// `--cascade=orphan` and recreating it.
+    ReplaceWorkload(WorkloadId, alloc::boxed::Box<WorkloadSpec>, u32),
+    /// Changes the update strategy of a Deployment.
+    SetStrategy(WorkloadId, WorkloadKind),
+    /// Changes the number of replicas.
+    Scale(WorkloadId, u32),
+    /// Deletes a workload and its pods. If the flag is `true`, keeps the pods (`--cascade=orphan`).
+    DeleteWorkload(WorkloadId, bool),
+    /// A machine loses power.
+    PowerOff(NodeId),
+    /// A machine is powered on again.
+    PowerOn(NodeId),
+    /// A machine loses its connection to the API server. Its pods keep running.
+    Disconnect(NodeId),
+    /// A machine reconnects to the API server.
+    Connect(NodeId),
+    /// Adds the `node.kubernetes.io/out-of-service` taint to a node.
+    TaintOutOfService(NodeId, TaintEffect),
+    /// Removes the out-of-service taint.
+    RemoveOutOfServiceTaint(NodeId),
+    /// Removes the taints with this key from [`NodeSpec::taints`].
+    RemoveTaint(NodeId, alloc::sync::Arc<str>),
+    /// Deletes the ResourceQuota with the given namespace and name, if it exists.
+    DeleteQuota(Name, Name),
+    /// Marks a node unschedulable. Its pods keep running.
+    Cordon(NodeId),
+    /// Marks a node schedulable again.
+    Uncordon(NodeId),
+    /// Deletes a Node object.
+    DeleteNode(NodeId),
+    /// Registers a node. If it reuses the name of a deleted Node, it is still a different machine.
+    RegisterNode(NodeSpec),
+    /// The controllers restart or change leader, which resets their timers.
+    RestartControllers,
+    /// The API server stops accepting writes, as when etcd loses quorum.
+    StartApiOutage,
+    /// The API server accepts writes again.
+    EndApiOutage,
+    /// Detaches the backing volume manually, and removes its VolumeAttachment including the
+    /// finalizers.
+    RemoveAttachment(VolumeId, NodeId),
+    /// The scheduler misses the current or next event that would make this pod schedulable.
+    DropSchedulerEvent(PodId),
+    /// The call in flight for this volume and node takes effect, but its response is lost.
+    DropCallResponse(VolumeId, NodeId),
+    /// The call in flight for this volume and node fails without any effect.
+    FailCall(VolumeId, NodeId),
+    /// An operation starts failing for a reason outside the model.
+    Stall(Operation),
+    /// The cause of a stalled operation is removed, so the next retry succeeds.
+    Repair(Operation),
+    /// Advances time and runs the controllers.
+    Advance(Millis),
+    /// Runs the controllers until the cluster is stable, for at most this long.
+    Settle(Millis),
+    /// Advances the clock to the next time at which an action is due, without running it.
+    Tick,
+    /// Runs a single controller action, which must be due.
+    RunController(ControllerAction),
+}
+
+/// An action that a controller or kubelet takes on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ControllerAction {
+    /// Creates or deletes the pods of a workload.
+    SyncWorkload(WorkloadId),
+    /// Binds a PVC, or reports why it is still Pending.
+    SyncClaim(ClaimId),
+    /// Calls the driver to provision a volume, or handles its response.
+    Provision(ClaimId),
+    /// Expands the backing volume of a PVC.
+    ControllerExpand(ClaimId),
+    /// Expands the filesystem of a PVC on the node.
+    NodeExpand(ClaimId),
+    /// Takes, completes or deletes a snapshot.
+    SyncSnapshot(SnapshotId),
+    /// Deletes a Released PV, or reports why it cannot be deleted.
+    Reclaim(VolumeId),
+    /// Selects a node for a pod.
+    Schedule(PodId),
+    /// Runs one iteration of the attach/detach reconciler.
+    ReconcileAttachments,
+    /// Completes an attach or detach call.
+    CompleteCall(AttachOperation),
+    /// The kubelet resumes its heartbeats.
+    ResumeHeartbeat(NodeId),
+    /// The kubelet reports `status.volumesInUse`.
+    ReportVolumesInUse(NodeId),
+    /// A node flushes its page cache.
+    WriteBack(NodeId),
+    /// The kubelet mounts a pod's volumes.
+    Mount(PodId),
+    /// A pod's container starts running.
+    StartContainer(PodId),
+    /// A pod's container stops.
+    StopContainer(PodId),
+    /// The kubelet unmounts a pod's volumes and removes the Pod object.
+    Unmount(PodId),
+    /// Marks a node as unreachable.
+    MarkNodeUnreachable(NodeId),
+    /// Adds the NoExecute taint to an unreachable node.
+    TaintNode(NodeId),
+    /// Evicts a pod.
+    Evict(PodId),
+    /// The pod garbage collector deletes a pod.
+    GarbageCollectPod(PodId),
+    /// A controller acquires the leader lease that was lost.
+    AcquireLeadership,
+}
+
+/// The user or component that performs an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+pub enum Actor {
+    /// A user with `kubectl`.
+    User,
+    /// Hardware, the network and chance.
+    Environment,
+    /// The clock.
+    Clock,
+    /// The Deployment and StatefulSet controllers.
+    WorkloadController,
+    /// The PersistentVolume controller.
+    PvController,
+    /// The external-provisioner and its driver.
+    Provisioner,
+    /// The external-resizer and its driver.
+    Resizer,
+    /// The snapshot-controller, and the csi-snapshotter and its driver.
+    Snapshotter,
+    /// The scheduler.
+    Scheduler,
+    /// The attach/detach controller.
+    AttachDetachController,
+    /// The external-attacher and its driver.
+    Attacher,
+    /// A node's kubelet.
+    Kubelet,
+    /// The node lifecycle controller.
+    NodeLifecycle,
+    /// The taint eviction controller.
+    TaintEviction,
+    /// The pod garbage collector.
+    PodGc,
+}
+
+impl Actor {
+    /// All actors.
+    pub const ALL: [Actor; 15] = variants();
+}
+
+impl Command {
+    /// Returns who performs this command in a real cluster.
+    #[must_use]
+    pub const fn actor(&self) -> Actor {
+        match self {
+            Command::PowerOff(_)
+            | Command::PowerOn(_)
+            | Command::Disconnect(_)
+            | Command::Connect(_)
+            | Command::DropCallResponse(..)
+            | Command::FailCall(..)
+            | Command::Stall(_)
+            | Command::Repair(_)
+            | Command::DropSchedulerEvent(_)
+            | Command::FinishPod(..)
+            | Command::Write { .. }
+            | Command::RestartControllers
+            | Command::StartApiOutage
+            | Command::EndApiOutage => Actor::Environment,
+            Command::Advance(_) | Command::Settle(_) | Command::Tick => Actor::Clock,
+            Command::RunController(action) => action.actor(),
+            _ => Actor::User,
+        }
+    }
+}
+
+impl ControllerAction {
+    /// Returns `true` if a leader-elected component performs this action through the API server.
+    pub(crate) const fn is_control_plane(self) -> bool {
+        !matches!(self.actor(), Actor::Kubelet | Actor::Environment)
+    }
+
+    /// Returns who performs this action.
+    #[must_use]
+    pub const fn actor(self) -> Actor {
+        match self {
+            ControllerAction::SyncWorkload(_) => Actor::WorkloadController,
+            ControllerAction::SyncClaim(_) => Actor::PvController,
+            ControllerAction::Provision(_) | ControllerAction::Reclaim(_) => Actor::Provisioner,
+            ControllerAction::ControllerExpand(_) => Actor::Resizer,
+            ControllerAction::SyncSnapshot(_) => Actor::Snapshotter,
+            ControllerAction::Schedule(_) => Actor::Scheduler,
+            ControllerAction::ReconcileAttachments => Actor::AttachDetachController,
+            ControllerAction::CompleteCall(_) => Actor::Attacher,
+            ControllerAction::NodeExpand(_)
+            | ControllerAction::ResumeHeartbeat(_)
+            | ControllerAction::ReportVolumesInUse(_)
+            | ControllerAction::Mount(_)
+            | ControllerAction::StartContainer(_)
+            | ControllerAction::StopContainer(_)
+            | ControllerAction::Unmount(_) => Actor::Kubelet,
+            ControllerAction::WriteBack(_) => Actor::Environment,
+            ControllerAction::MarkNodeUnreachable(_) | ControllerAction::TaintNode(_) => {
+                Actor::NodeLifecycle
+            }
+            ControllerAction::Evict(_) => Actor::TaintEviction,
+            ControllerAction::GarbageCollectPod(_) => Actor::PodGc,
+            ControllerAction::AcquireLeadership => Actor::Environment,
+        }
+    }
+}

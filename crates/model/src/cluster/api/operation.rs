@@ -1,0 +1,78 @@
+//! Operations that can be made to fail repeatedly, and their retry intervals.
+
+use super::event::ObjectRefs;
+use super::id::{ClaimId, PodId, VolumeId};
+use crate::place::NodeId;
+use crate::time::Timing;
+
+/// An operation that can fail repeatedly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Operation {
+    /// Scheduling a pod.
+    Schedule(PodId),
+    /// Provisioning or binding a volume for a PVC.
+    Provision(ClaimId),
+    /// Expanding the backing volume or filesystem of a PVC.
+    Expand(ClaimId),
+    /// Attaching a volume to this node.
+    Attach(VolumeId, NodeId),
+    /// Detaching a volume from any node.
+    Detach(VolumeId),
+    /// Mounting the volumes of a pod.
+    Mount(PodId),
+    /// Starting the containers of a pod.
+    Start(PodId),
+    /// Unmounting the volumes of a pod.
+    Unmount(PodId),
+    /// Removing a finalizer from a pod.
+    FinalizePod(PodId),
+    /// Removing a finalizer from a PVC.
+    FinalizeClaim(ClaimId),
+    /// Removing a finalizer from a PV.
+    FinalizeVolume(VolumeId),
+}
+
+impl Operation {
+    /// Returns the time from a repair to the next retry, which can be anywhere within the
+    /// component's maximum backoff.
+    pub(crate) const fn backoff(self) -> Timing {
+        match self {
+            // `podMaxBackoffSeconds` of the scheduler
+            Operation::Schedule(_) => Timing::secs(0, 5, 10),
+            // `--retry-interval-max` of the CSI sidecars, and the kubelet's maximum backoff for
+            // images and containers
+            Operation::Provision(_)
+            | Operation::Expand(_)
+            | Operation::Attach(..)
+            | Operation::Detach(_)
+            | Operation::Start(_) => Timing::secs(0, 150, 300),
+            // `pkg/util/goroutinemap/exponentialbackoff`
+            Operation::Mount(_) | Operation::Unmount(_) => Timing::secs(0, 61, 122),
+            // An estimate.
+            Operation::FinalizePod(_)
+            | Operation::FinalizeClaim(_)
+            | Operation::FinalizeVolume(_) => Timing::secs(1, 5, 30),
+        }
+    }
+
+    pub(crate) fn object_refs(self) -> ObjectRefs {
+        let object_refs = match self {
+            Operation::Schedule(pod)
+            | Operation::Mount(pod)
+            | Operation::Start(pod)
+            | Operation::Unmount(pod)
+            | Operation::FinalizePod(pod) => ObjectRefs::pod(pod),
+            Operation::Provision(claim)
+            | Operation::Expand(claim)
+            | Operation::FinalizeClaim(claim) => ObjectRefs::claim(claim),
+            Operation::Attach(volume, node) => ObjectRefs::volume(volume).with_node(Some(node)),
+            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => {
+                ObjectRefs::volume(volume)
+            }
+        };
+        ObjectRefs {
+            operation: Some(self),
+            ..object_refs
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! The ResourceQuota type, and how much of it a pod or PVC uses.
+
+use super::resources::ResourceList;
+use super::selector::Requirement;
+use super::spec::{ClaimSpec, Label, PodSpec};
+use crate::place::Name;
+use alloc::vec::Vec;
+
+/// A ResourceQuota. Compute resources use their long names: `requests.cpu`, not `cpu`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ResourceQuota {
+    /// The quota's namespace.
+    pub namespace: Name,
+    /// The quota's name.
+    pub name: Name,
+    /// `scopes` and `scopeSelector`, matched against [`QuotaUsage::scopes`].
+    pub scopes: Vec<Requirement>,
+    /// `spec.hard`
+    pub hard: ResourceList,
+    /// The part of `status.used` that belongs to objects outside the simulation.
+    pub background: ResourceList,
+}
+
+/// What quotas charge for a pod.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct QuotaUsage {
+    /// Amounts by quota resource name, such as `pods` and `limits.memory`.
+    pub amounts: ResourceList,
+    /// CPU and memory requests and limits that some container omits. A quota on one of them rejects
+    /// the pod.
+    pub unspecified: Vec<&'static str>,
+    /// The scopes that the pod is in, such as `BestEffort`. `PriorityClass` has the class as its
+    /// value.
+    pub scopes: Vec<Label>,
+}
+
+impl ResourceQuota {
+    pub(crate) fn covers(&self, pod: &PodSpec) -> bool {
+        pod.namespace == self.namespace
+            && self
+                .scopes
+                .iter()
+                .all(|scope| scope.matches(&pod.quota_usage.scopes))
+    }
+
+    /// Returns the total that this quota charges for the given pods and PVCs, counting only those
+    /// that it covers.
+    pub fn usage<'a>(
+        &self,
+        pods: impl IntoIterator<Item = &'a PodSpec>,
+        claims: impl IntoIterator<Item = &'a ClaimSpec>,
+    ) -> ResourceList {
+        let mut total = ResourceList::default();
+        pods.into_iter()
+            .filter(|pod| self.covers(pod))
+            .for_each(|pod| total.add(&pod.quota_usage.amounts));
+        let claims = claims
+            .into_iter()
+            .filter(|claim| claim.namespace == self.namespace && self.scopes.is_empty());
+        claims.for_each(|claim| total.add(&claim_usage(claim)));
+        total
+    }
+}
+
+fn claim_usage(claim: &ClaimSpec) -> ResourceList {
+    let mut usage = ResourceList::default();
+    usage.set("count/persistentvolumeclaims", ResourceList::UNIT);
+    for (name, amount) in [
+        ("persistentvolumeclaims", ResourceList::UNIT),
+        ("requests.storage", claim.size.milli_value()),
+    ] {
+        usage.set(name, amount);
+        if let Some(class) = &claim.class {
+            usage.set(
+                &[class.as_str(), ".storageclass.storage.k8s.io/", name].concat(),
+                amount,
+            );
+        }
+    }
+    usage
+}

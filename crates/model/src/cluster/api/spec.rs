@@ -1,0 +1,485 @@
+//! The specs of API objects: CSI drivers, StorageClasses, nodes, PVs, PVCs, pods and workloads.
+
+use super::access_modes::AccessModes;
+use super::quantity::Quantity;
+use super::quota::QuotaUsage;
+use super::resources::ResourceList;
+use super::rule::Rule;
+use super::scheduling::{Background, Scheduling, Taint};
+use super::selector::{NodeSelectorTerm, Requirement};
+use crate::place::{Name, Zone};
+use crate::time::Millis;
+use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+/// A Kubernetes label.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Label {
+    /// The key, such as `kubernetes.io/hostname`.
+    pub key: Arc<str>,
+    /// The value.
+    pub value: Arc<str>,
+}
+
+/// The label key for the zone of a node or volume.
+pub const ZONE: &str = "topology.kubernetes.io/zone";
+
+/// The label key for the hostname of a node. Its value defaults to the node's name.
+pub const HOSTNAME: &str = "kubernetes.io/hostname";
+
+impl Label {
+    /// Creates a label.
+    #[must_use]
+    pub fn new(key: &str, value: &str) -> Label {
+        Label {
+            key: key.into(),
+            value: value.into(),
+        }
+    }
+
+    /// Returns the value of the label with the given key.
+    #[must_use]
+    pub fn find<'l>(labels: &'l [Label], key: &str) -> Option<&'l str> {
+        labels
+            .iter()
+            .find(|label| *label.key == *key)
+            .map(|label| &*label.value)
+    }
+}
+
+/// A CSI driver and its capabilities.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct CsiDriver {
+    /// The driver's name.
+    pub name: Name,
+    /// The CSIDriver's `attachRequired`. Without attachments, nothing limits a volume to one node.
+    pub attach_required: bool,
+    /// The node label that determines where the driver's volumes are accessible. `None` means
+    /// everywhere.
+    pub topology_key: Option<Arc<str>>,
+    /// Which multi-node volumes the driver can provision.
+    pub multi_node: MultiNodeSupport,
+    /// Whether a provisioner creates and deletes volumes. If not (`kubernetes.io/no-provisioner`),
+    /// an administrator does.
+    pub has_provisioner: bool,
+    /// Whether detaching from a machine that no longer exists succeeds instead of returning an
+    /// error.
+    pub detaches_from_missing_node: bool,
+    /// When volumes can be expanded.
+    pub expansion: ExpansionSupport,
+    /// The controller's EXPAND_VOLUME capability: the backing volume is expanded before the node's
+    /// step.
+    pub controller_expand: bool,
+    /// The node's EXPAND_VOLUME capability: the filesystem is expanded on the node, after the
+    /// backing volume.
+    pub node_expand: bool,
+    /// The maximum size of a volume.
+    pub max_size: Option<Quantity>,
+    /// CREATE_DELETE_SNAPSHOT: the driver can take and restore snapshots.
+    pub snapshots: bool,
+    /// Whether a snapshot can be restored outside the topology of its source volume.
+    pub cross_zone_restore: bool,
+    /// Whether a volume cannot be deleted while it has snapshots.
+    pub snapshots_block_delete: bool,
+    /// CLONE_VOLUME: the driver can clone volumes.
+    pub clones: bool,
+    /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
+    pub stage_unstage: bool,
+    /// SINGLE_NODE_MULTI_WRITER: the driver distinguishes single-pod from single-node access.
+    pub multi_writer: bool,
+    /// Whether the driver follows the specification strictly, and limits SINGLE_NODE_WRITER to one
+    /// pod per node.
+    pub strict_single_writer: bool,
+    /// The external-attacher's `--controller-publish-readonly`: volumes that are only ReadOnlyMany
+    /// are attached read-only.
+    pub publish_read_only: bool,
+}
+
+/// When a driver can expand volumes (VolumeExpansion ONLINE or OFFLINE).
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum ExpansionSupport {
+    /// Never, because the driver has no external-resizer.
+    Never,
+    /// Only while the volume is neither attached nor mounted.
+    Offline,
+    /// At any time.
+    #[default]
+    Online,
+}
+
+/// Which multi-node volumes a driver can provision.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum MultiNodeSupport {
+    /// None.
+    #[default]
+    Never,
+    /// Only raw block volumes.
+    Block,
+    /// Any, as with a shared filesystem.
+    Always,
+}
+
+impl CsiDriver {
+    /// Creates a driver for zonal, single-node disks.
+    #[must_use]
+    pub fn disk(name: Name) -> CsiDriver {
+        CsiDriver {
+            name,
+            attach_required: true,
+            topology_key: Some(ZONE.into()),
+            multi_node: MultiNodeSupport::Never,
+            has_provisioner: true,
+            detaches_from_missing_node: true,
+            expansion: ExpansionSupport::Online,
+            controller_expand: true,
+            node_expand: true,
+            max_size: None,
+            snapshots: true,
+            cross_zone_restore: true,
+            snapshots_block_delete: false,
+            clones: true,
+            stage_unstage: true,
+            multi_writer: false,
+            strict_single_writer: false,
+            publish_read_only: false,
+        }
+    }
+
+    /// Returns why the driver can never provision a volume for this PVC, if there is a reason.
+    #[must_use]
+    pub fn provisioning_error(&self, claim: &ClaimSpec) -> Option<Rule> {
+        let multi_node = match self.multi_node {
+            MultiNodeSupport::Always => true,
+            MultiNodeSupport::Block => claim.block,
+            MultiNodeSupport::Never => false,
+        };
+        if self
+            .max_size
+            .as_ref()
+            .is_some_and(|max_size| *max_size < claim.size)
+        {
+            Some(Rule::SizeOutOfRange)
+        } else if claim.access_modes.contains(AccessMode::ReadWriteMany) && !multi_node {
+            Some(Rule::MultiNodeUnsupported)
+        } else if claim.access_modes.contains(AccessMode::ReadOnlyMany)
+            && !multi_node
+            && claim.data_source.is_none()
+        {
+            Some(Rule::ReadOnlyWithoutSource)
+        } else {
+            None
+        }
+    }
+
+    /// Creates a driver for a shared filesystem, which needs no attach, has no zone and supports
+    /// any number of nodes.
+    #[must_use]
+    pub fn file(name: Name) -> CsiDriver {
+        CsiDriver {
+            attach_required: false,
+            topology_key: None,
+            multi_node: MultiNodeSupport::Always,
+            node_expand: false,
+            stage_unstage: false,
+            ..CsiDriver::disk(name)
+        }
+    }
+
+    /// Creates a driver for node-local disks.
+    #[must_use]
+    pub fn local(name: Name) -> CsiDriver {
+        CsiDriver {
+            attach_required: false,
+            topology_key: Some(HOSTNAME.into()),
+            expansion: ExpansionSupport::Never,
+            snapshots: false,
+            clones: false,
+            stage_unstage: false,
+            ..CsiDriver::disk(name)
+        }
+    }
+}
+
+/// A StorageClass.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct StorageClass {
+    /// The name of the StorageClass.
+    pub name: Name,
+    /// The provisioner.
+    pub driver: Name,
+    /// `volumeBindingMode`: when volumes are provisioned and bound.
+    pub binding_mode: VolumeBindingMode,
+    /// The `reclaimPolicy` of provisioned PVs.
+    pub reclaim_policy: ReclaimPolicy,
+    /// `allowVolumeExpansion`
+    pub allow_volume_expansion: bool,
+    /// `storageclass.kubernetes.io/is-default-class`
+    pub is_default: bool,
+    /// `allowedTopologies`, as the allowed values of one key. An empty list allows all.
+    pub allowed_topologies: Vec<Label>,
+}
+
+/// The properties with which a node registers.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct NodeSpec {
+    /// The node's name.
+    pub name: Name,
+    /// The node's zone, which is also set as a label.
+    pub zone: Option<Zone>,
+    /// Additional labels.
+    pub labels: Vec<Label>,
+    /// The node's abstract capacity, in the unit of [`PodSpec::capacity_request`].
+    pub capacity: u32,
+    /// The volume limit of each driver (CSINode).
+    pub limits: Vec<VolumeLimit>,
+    /// `status.allocatable`; `None` if requests are not checked.
+    pub allocatable: Option<ResourceList>,
+    /// The node's taints, except those that follow from being cordoned, NotReady or out of service.
+    pub taints: Vec<Taint>,
+    /// The node's pods that are not simulated.
+    pub background: Arc<Background>,
+}
+
+impl NodeSpec {
+    /// Creates an empty node with no zone, taints or limits.
+    #[must_use]
+    pub fn new(name: Name) -> NodeSpec {
+        NodeSpec {
+            name,
+            zone: None,
+            labels: Vec::new(),
+            capacity: u32::MAX,
+            limits: Vec::new(),
+            allocatable: None,
+            taints: Vec::new(),
+            background: Arc::default(),
+        }
+    }
+}
+
+/// The maximum number of a driver's volumes on a node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VolumeLimit {
+    /// The driver.
+    pub driver: Name,
+    /// The CSINode's `allocatable.count`, or `None` if it advertises no limit.
+    pub advertised: Option<u32>,
+    /// The number that the machine can really attach, or `None` if it is unlimited.
+    pub actual: Option<u32>,
+}
+
+/// The spec of a PersistentVolume.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VolumeSpec {
+    /// The PV's name.
+    pub name: Name,
+    /// The CSI driver.
+    pub driver: Name,
+    /// The volume handle. Two PVs with the same handle share one backing volume.
+    pub handle: Arc<str>,
+    /// The StorageClass, if any.
+    pub class: Option<Name>,
+    /// `capacity.storage`
+    pub size: Quantity,
+    /// `accessModes`
+    pub access_modes: AccessModes,
+    /// `volumeMode: Block`
+    pub block: bool,
+    /// `volumeAttributesClassName`
+    pub attributes_class: Option<Name>,
+    /// A `claimRef` without a UID, which reserves the PV for the PVC with that name.
+    pub claim_ref: Option<ClaimRef>,
+    /// `nodeAffinity.required`. A node must match one of the terms. `None` matches every node.
+    pub node_affinity: Option<Vec<NodeSelectorTerm>>,
+    /// The PV's labels.
+    pub labels: Vec<Label>,
+    /// `persistentVolumeReclaimPolicy`
+    pub reclaim_policy: ReclaimPolicy,
+    /// `spec.csi.readOnly`: no pod may write.
+    pub read_only: bool,
+}
+
+/// A reference to a PVC by name, without a UID.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ClaimRef {
+    /// The PVC's namespace.
+    pub namespace: Name,
+    /// The PVC's name.
+    pub name: Name,
+}
+
+/// The spec of a PersistentVolumeClaim.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ClaimSpec {
+    /// The PVC's namespace.
+    pub namespace: Name,
+    /// The PVC's name.
+    pub name: Name,
+    /// The StorageClass. With `None`, the PVC matches PVs without a StorageClass, unless a default
+    /// is assigned.
+    pub class: Option<Name>,
+    /// `storageClassName: ""`: the PVC has no StorageClass, and the default is not assigned.
+    pub explicitly_no_class: bool,
+    /// `resources.requests.storage`: the minimum size.
+    pub size: Quantity,
+    /// `accessModes`
+    pub access_modes: AccessModes,
+    /// `volumeMode: Block`
+    pub block: bool,
+    /// `dataSource`: the snapshot or PVC to copy.
+    pub data_source: Option<DataSource>,
+    /// `volumeAttributesClassName`
+    pub attributes_class: Option<Name>,
+    /// `selector`: the labels that the PV must have.
+    pub selector: Vec<Requirement>,
+    /// `spec.volumeName`: the specific PV to bind to.
+    pub volume_name: Option<Name>,
+}
+
+impl ClaimSpec {
+    /// Validates the PVC as the API server does.
+    ///
+    /// # Errors
+    /// Returns the rule that the PVC violates.
+    pub fn validate(&self) -> Result<(), Rule> {
+        let has_rwop = self.access_modes.contains(AccessMode::ReadWriteOncePod);
+        if self.access_modes.is_empty()
+            || (has_rwop && self.access_modes != AccessMode::ReadWriteOncePod.into())
+        {
+            return Err(Rule::InvalidAccessModes);
+        }
+        if self.size.sign() <= 0 {
+            Err(Rule::InvalidSize)
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// The spec of a pod, or a pod template.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct PodSpec {
+    /// The pod's namespace.
+    pub namespace: Name,
+    /// The pod's name. In a template, the prefix of the pod names.
+    pub name: Name,
+    /// The names of the PVCs that the pod mounts.
+    pub claims: Vec<Name>,
+    /// The PVCs that are mounted `readOnly`.
+    pub read_only: Vec<Name>,
+    /// A `spec.nodeName` set by the user, which bypasses the scheduler.
+    pub node_name: Option<Name>,
+    /// `nodeSelector`
+    pub node_selector: Vec<Label>,
+    /// Required anti-affinity to the other pods of the same workload, which allows one pod per
+    /// node.
+    pub one_per_node: bool,
+    /// How much of a node's abstract capacity the pod needs.
+    pub capacity_request: u32,
+    /// The pod's priority. It may preempt pods with a lower one.
+    pub priority: i32,
+    /// How long the pod tolerates the NoExecute taints of a NotReady or unreachable node.
+    pub unreachable_toleration: NoExecuteToleration,
+    /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the
+    /// cluster's timing.
+    pub termination_grace: Millis,
+    /// The pod's labels, requests and other scheduling constraints.
+    pub scheduling: Arc<Scheduling>,
+    /// What ResourceQuotas charge for the pod.
+    pub quota_usage: Arc<QuotaUsage>,
+}
+
+/// How long a pod stays on a node with a NoExecute taint.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum NoExecuteToleration {
+    /// For this long. The API server defaults `tolerationSeconds` to 300.
+    For(Millis),
+    /// Indefinitely, like DaemonSet pods. This also tolerates the `out-of-service` taint.
+    Forever,
+}
+
+impl Default for NoExecuteToleration {
+    fn default() -> NoExecuteToleration {
+        NoExecuteToleration::For(Millis::secs(300))
+    }
+}
+
+impl PodSpec {
+    /// Creates a pod in the `default` namespace that mounts these PVCs and has no scheduling
+    /// constraints.
+    #[must_use]
+    pub fn new(name: Name, claims: Vec<Name>) -> PodSpec {
+        PodSpec {
+            namespace: Name::new_unchecked("default"),
+            name,
+            claims,
+            read_only: Vec::new(),
+            node_name: None,
+            node_selector: Vec::new(),
+            one_per_node: false,
+            capacity_request: 1,
+            priority: 0,
+            unreachable_toleration: NoExecuteToleration::default(),
+            termination_grace: Millis::ZERO,
+            scheduling: Arc::default(),
+            quota_usage: Arc::default(),
+        }
+    }
+}
+
+/// The spec of a Deployment or a StatefulSet.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct WorkloadSpec {
+    /// The kind of workload and its update strategy.
+    pub kind: WorkloadKind,
+    /// The desired number of pods.
+    pub replicas: u32,
+    /// The pod template. It also provides the workload's name and namespace.
+    pub template: PodSpec,
+    /// The `volumeClaimTemplates` of a StatefulSet, from which each pod gets its own PVCs.
+    pub claim_templates: Vec<ClaimSpec>,
+    /// What happens to a pod's PVCs when the StatefulSet is scaled down.
+    pub when_scaled: ReclaimPolicy,
+    /// What happens to the PVCs when the StatefulSet is deleted.
+    pub when_deleted: ReclaimPolicy,
+    /// How a StatefulSet orders and updates its pods.
+    pub stateful_set_policy: StatefulSetPolicy,
+}
+
+/// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with
+/// `RollingUpdate`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct StatefulSetPolicy {
+    /// `Parallel`: pods are created and scaled down without waiting for each other.
+    pub parallel: bool,
+    /// `OnDelete`: outdated pods are replaced only when someone deletes them.
+    pub on_delete: bool,
+    /// `rollingUpdate.partition`: lower ordinals keep the previous template.
+    pub partition: u32,
+}
+
+/// The kind of a workload, and how it replaces its pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum WorkloadKind {
+    /// A Deployment that replaces its pods gradually.
+    RollingUpdate {
+        /// `maxSurge`: how many pods may exist above the desired number.
+        max_surge: u32,
+        /// `maxUnavailable`: how many of the desired pods may be not Ready.
+        max_unavailable: u32,
+    },
+    /// A Deployment that terminates all old pods before it creates new ones.
+    Recreate,
+    /// A StatefulSet, which has one pod per ordinal and by default handles them in order.
+    StatefulSet,
+}
+
+/// The `dataSource` of a PVC, in the same namespace.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum DataSource {
+    /// A VolumeSnapshot.
+    Snapshot(Name),
+    /// A PVC to clone.
+    Claim(Name),
+}

@@ -1,0 +1,105 @@
+//! The durations of operations: Kubernetes v1.36 defaults, and estimates for drivers and machines.
+
+use crate::time::{Millis, Timing};
+
+/// How long the API server keeps an event (`--event-ttl`). An event that is reported only once
+/// disappears after this time, even if its cause persists.
+pub const EVENT_TTL: Millis = Millis::hours(1);
+
+/// The range of durations for each operation. Those from Kubernetes cite their source. The others
+/// are estimates, and can be overridden.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Timings {
+    /// From the last contact with a node until its Ready condition is Unknown. This is the 50 s
+    /// grace period, minus the age of the last lease (up to 10 s), checked every 5 s. The grace
+    /// period was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
+    pub node_unreachable: Timing,
+    /// From the first node's return after all were unreachable until a node is tainted again. The
+    /// return is noticed within 5 s, and the new rate limiter starts empty (10 s). Observed on
+    /// v1.33 and v1.34. Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
+    pub retaint: Timing,
+    /// Until the next run of the pod garbage collector (every 20 s). Source:
+    /// `pkg/controller/podgc`.
+    pub pod_gc: Timing,
+    /// From the deletion of a Node until its pods are garbage collected: a 40 s quarantine between
+    /// two runs.
+    pub orphaned_pod_gc: Timing,
+    /// Until the kubelet reports a change of `volumesInUse` (`nodeStatusUpdateFrequency`, 10 s).
+    pub node_status_update: Timing,
+    /// Until the kubelet reports an unchanged status (`nodeStatusReportFrequency`, 5 minutes).
+    pub node_status_report: Timing,
+    /// From the end of an API outage until the controllers have a leader again. A standby that had
+    /// already observed the old lease takes over on its next attempt (2 s). One that observes it
+    /// for the first time waits another 15 s.
+    pub leader_election: Timing,
+    /// From `CreateVolume` until the PV is bound. The maximum is the provisioner's 10 s timeout.
+    /// The other values here are estimates, as are the following timings without a source.
+    pub provision: Timing,
+    /// `ControllerPublishVolume`. The maximum is the attacher's 15 s timeout.
+    pub attach: Timing,
+    /// `ControllerUnpublishVolume`. The maximum is the attacher's 15 s timeout.
+    pub detach: Timing,
+    /// Staging, publishing and starting the container.
+    pub container_start: Timing,
+    /// Stopping a container. The maximum is the 30 s grace period.
+    pub container_stop: Timing,
+    /// Unpublishing and unstaging.
+    pub unmount: Timing,
+    /// From power-on until the kubelet sends heartbeats.
+    pub boot: Timing,
+    /// Until unsynced writes are flushed: Linux's `dirty_expire_centisecs`, plus one run of the
+    /// flusher.
+    pub write_back: Timing,
+    /// `CreateSnapshot`.
+    pub snapshot: Timing,
+    /// From cutting a snapshot until it is `readyToUse`.
+    pub snapshot_ready: Timing,
+    /// `ControllerExpandVolume`.
+    pub controller_expand: Timing,
+    /// Until the kubelet notices that a mounted volume was expanded and `NodeExpandVolume`
+    /// completes.
+    pub node_expand: Timing,
+    /// The initial delay before a failed driver call is retried.
+    pub initial_retry: Timing,
+    /// Until the PV controller resyncs a Pending PVC after another object has changed. It syncs all
+    /// PVCs every 15 s (`PVClaimBinderSyncPeriod`).
+    pub pv_controller_sync: Timing,
+    /// The additional delay for a PVC with a `volumeName`. The PV controller's two workers both
+    /// write the PV's phase, and if the PVC's worker loses the conflict, it waits for the next
+    /// resync. Observed on v1.33 and v1.34. Source:
+    /// `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and `syncVolume`.
+    pub bind_conflict: Timing,
+    /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every
+    /// 30 s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
+    pub scheduler_flush: Timing,
+}
+
+impl Default for Timings {
+    fn default() -> Timings {
+        Timings {
+            node_unreachable: Timing::secs(40, 50, 60),
+            retaint: Timing::secs(10, 12, 15),
+            pod_gc: Timing::secs(0, 10, 20),
+            orphaned_pod_gc: Timing::secs(40, 60, 80),
+            node_status_update: Timing::secs(0, 5, 10),
+            node_status_report: Timing::secs(0, 150, 300),
+            leader_election: Timing::secs(0, 2, 17),
+            provision: Timing::secs(1, 3, 10),
+            attach: Timing::secs(1, 3, 15),
+            detach: Timing::secs(1, 3, 15),
+            container_start: Timing::secs(1, 3, 10),
+            container_stop: Timing::secs(1, 2, 30),
+            unmount: Timing::secs(0, 1, 20),
+            boot: Timing::secs(10, 40, 120),
+            write_back: Timing::secs(1, 30, 35),
+            snapshot: Timing::secs(1, 3, 10),
+            snapshot_ready: Timing::secs(0, 30, 300),
+            controller_expand: Timing::secs(1, 3, 10),
+            node_expand: Timing::secs(1, 45, 90),
+            initial_retry: Timing::exact(Millis::secs(1)),
+            pv_controller_sync: Timing::secs(0, 7, 15),
+            bind_conflict: Timing::secs(0, 0, 15),
+            scheduler_flush: Timing::secs(300, 315, 330),
+        }
+    }
+}

@@ -1,0 +1,318 @@
+//! The cluster from the point of view of a CSI driver: the RPCs, their callers and order, the
+//! mapping of access modes, and the error codes.
+//!
+//! Source: CSI specification 1.11, "Volume Lifecycle" (figures 5 to 8) and "RPC"; csi-lib-utils
+//! `accessmodes/access_modes.go`.
+//!
+//! Not modeled: errors that Kubernetes callers never trigger, such as missing fields
+//! (INVALID_ARGUMENT) or a name reused with other parameters (ALREADY_EXISTS); concurrent calls for
+//! one volume (ABORTED); listing, capacity and probes.
+
+pub(crate) mod access_mode;
+
+use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::world::World;
+use crate::place::NodeId;
+use crate::variants::variants;
+use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantArray};
+
+pub use access_mode::CsiAccessMode;
+
+/// A CSI RPC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
+pub enum Rpc {
+    /// Provisions a volume.
+    CreateVolume,
+    /// Deletes a volume and its data.
+    DeleteVolume,
+    /// Attaches a volume to a node.
+    ControllerPublishVolume,
+    /// Detaches a volume from a node.
+    ControllerUnpublishVolume,
+    /// Mounts a volume at the node's staging path, once for all pods.
+    NodeStageVolume,
+    /// Unmounts a volume from the staging path.
+    NodeUnstageVolume,
+    /// Mounts a volume at a pod's target path.
+    NodePublishVolume,
+    /// Unmounts a volume from a pod's target path.
+    NodeUnpublishVolume,
+    /// Expands the backing volume.
+    ControllerExpandVolume,
+    /// Expands the filesystem on the volume.
+    NodeExpandVolume,
+    /// Takes a snapshot of a volume.
+    CreateSnapshot,
+    /// Deletes a snapshot.
+    DeleteSnapshot,
+}
+
+/// The gRPC status code of a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+pub enum Code {
+    /// The call succeeded, or its work was already done.
+    #[strum(serialize = "OK")]
+    Ok = 0,
+    /// The driver does not support the requested parameters.
+    #[strum(serialize = "INVALID_ARGUMENT")]
+    InvalidArgument = 3,
+    /// The call timed out, and its effect is unknown.
+    #[strum(serialize = "DEADLINE_EXCEEDED")]
+    DeadlineExceeded = 4,
+    /// The volume, node or data source does not exist.
+    #[strum(serialize = "NOT_FOUND")]
+    NotFound = 5,
+    /// A limit was reached, or there is no capacity in the requested topology.
+    #[strum(serialize = "RESOURCE_EXHAUSTED")]
+    ResourceExhausted = 8,
+    /// The volume is in a state that does not allow the call.
+    #[strum(serialize = "FAILED_PRECONDITION")]
+    FailedPrecondition = 9,
+    /// The requested size is not supported.
+    #[strum(serialize = "OUT_OF_RANGE")]
+    OutOfRange = 11,
+    /// The driver does not implement the RPC.
+    #[strum(serialize = "UNIMPLEMENTED")]
+    Unimplemented = 12,
+}
+
+/// The lifecycle state of a volume on a node, as named in the figures of the CSI specification.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+pub enum VolumeState {
+    /// The volume exists.
+    #[strum(serialize = "CREATED")]
+    Created,
+    /// The volume is attached to the node.
+    #[strum(serialize = "NODE_READY")]
+    NodeReady,
+    /// The volume is staged on the node.
+    #[strum(serialize = "VOL_READY")]
+    VolReady,
+    /// The volume is mounted into a pod.
+    #[strum(serialize = "PUBLISHED")]
+    Published,
+}
+
+/// A completed CSI call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct RpcCall {
+    /// The RPC that was called.
+    pub rpc: Rpc,
+    /// The volume, or `None` if no volume was created.
+    pub volume: Option<VolumeId>,
+    /// The node, for RPCs that refer to one.
+    pub node: Option<NodeId>,
+    /// The pod that owns the target path, for `NodePublishVolume` and `NodeUnpublishVolume`.
+    pub pod: Option<PodId>,
+    /// The resulting status code.
+    pub code: Code,
+}
+
+impl Rpc {
+    /// All RPCs.
+    pub const ALL: [Rpc; 12] = variants();
+
+    /// Returns the name used in the CSI specification.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the states before and after this RPC in the lifecycle diagram. Publishing to another
+    /// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
+    /// attach or stage skip those transitions.
+    #[must_use]
+    pub const fn transition(self) -> Option<(VolumeState, VolumeState)> {
+        match self {
+            Rpc::CreateVolume
+            | Rpc::DeleteVolume
+            | Rpc::ControllerExpandVolume
+            | Rpc::NodeExpandVolume
+            | Rpc::CreateSnapshot
+            | Rpc::DeleteSnapshot => None,
+            Rpc::ControllerPublishVolume => Some((VolumeState::Created, VolumeState::NodeReady)),
+            Rpc::ControllerUnpublishVolume => Some((VolumeState::NodeReady, VolumeState::Created)),
+            Rpc::NodeStageVolume => Some((VolumeState::NodeReady, VolumeState::VolReady)),
+            Rpc::NodeUnstageVolume => Some((VolumeState::VolReady, VolumeState::NodeReady)),
+            Rpc::NodePublishVolume => Some((VolumeState::VolReady, VolumeState::Published)),
+            Rpc::NodeUnpublishVolume => Some((VolumeState::Published, VolumeState::VolReady)),
+        }
+    }
+
+    /// Returns the reasons why a driver rejects this RPC, with their status codes.
+    #[must_use]
+    pub const fn errors(self) -> &'static [(Rule, Code)] {
+        match self {
+            Rpc::CreateVolume => &[
+                (Rule::MultiNodeUnsupported, Code::InvalidArgument),
+                (Rule::SourceTopologyMismatch, Code::ResourceExhausted),
+                (Rule::SizeOutOfRange, Code::OutOfRange),
+                (Rule::ReadOnlyWithoutSource, Code::InvalidArgument),
+            ],
+            Rpc::ControllerPublishVolume => &[
+                (Rule::PublishedToAnotherNode, Code::FailedPrecondition),
+                (Rule::AttachLimitReached, Code::ResourceExhausted),
+                (Rule::CallFailed, Code::DeadlineExceeded),
+            ],
+            Rpc::ControllerUnpublishVolume => &[
+                (Rule::InstanceNotFound, Code::NotFound),
+                (Rule::CallFailed, Code::DeadlineExceeded),
+            ],
+            Rpc::NodeStageVolume => &[(Rule::AttachedToOldInstance, Code::NotFound)],
+            Rpc::ControllerExpandVolume => &[
+                (Rule::SizeOutOfRange, Code::OutOfRange),
+                (Rule::OfflineExpansionOnly, Code::FailedPrecondition),
+            ],
+            Rpc::NodeExpandVolume => &[(Rule::OfflineExpansionOnly, Code::FailedPrecondition)],
+            Rpc::NodePublishVolume => &[(Rule::SecondTargetPath, Code::FailedPrecondition)],
+            Rpc::CreateSnapshot => &[(Rule::SnapshotUnsupported, Code::Unimplemented)],
+            Rpc::DeleteVolume => &[(Rule::HasSnapshots, Code::FailedPrecondition)],
+            Rpc::DeleteSnapshot | Rpc::NodeUnstageVolume | Rpc::NodeUnpublishVolume => &[],
+        }
+    }
+}
+
+impl Rule {
+    /// Returns the status code that the driver responds with, or `None` if Kubernetes itself does
+    /// not make the call.
+    #[must_use]
+    pub fn code(self) -> Option<Code> {
+        let mut errors = Rpc::ALL.iter().flat_map(|rpc| rpc.errors());
+        errors
+            .find(|(rule, _)| *rule == self)
+            .map(|(_, code)| *code)
+    }
+}
+
+impl Code {
+    /// Returns the gRPC name of the code.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl VolumeState {
+    /// Returns the name used in the CSI specification.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl World {
+    /// Returns the real lifecycle state of a volume on a node, regardless of what Kubernetes
+    /// believes. Returns `None` if the volume was detached while still mounted, a state that the
+    /// diagram does not have.
+    #[must_use]
+    pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
+        let attachable = self.is_attachable(volume);
+        let attached = self
+            .attachment_index(volume, node)
+            .is_ok_and(|index| self.attachments[index].attached_in_backend);
+        match (
+            self.is_published(volume, node, None),
+            attached || !attachable,
+        ) {
+            (true, reachable) => reachable.then_some(VolumeState::Published),
+            (false, true) if attachable => Some(VolumeState::NodeReady),
+            (false, _) => Some(VolumeState::Created),
+        }
+    }
+
+    /// Returns `true` if any pod on the node other than `except` has the volume mounted.
+    pub(crate) fn is_published(
+        &self,
+        volume: VolumeId,
+        node: NodeId,
+        except: Option<PodId>,
+    ) -> bool {
+        self.nodes[node.index()]
+            .pods
+            .iter()
+            .filter(|&&pod| Some(pod) != except)
+            .any(|pod| {
+                let pod = &self.pods[pod.index()];
+                pod.mounted_at.is_some()
+                    && pod.volumes.iter().flatten().any(|&other| other == volume)
+            })
+    }
+
+    /// Returns `true` if the volume is staged on a node before it is published to pods.
+    pub(crate) fn needs_staging(&self, volume: VolumeId) -> bool {
+        self.driver_of(volume)
+            .is_some_and(|driver| driver.stage_unstage)
+    }
+
+    /// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
+    /// make no call.
+    #[must_use]
+    pub fn csi_calls(&self, event: &Event) -> Vec<RpcCall> {
+        let ObjectRefs {
+            volume,
+            node,
+            pod,
+            rule,
+            ..
+        } = event.refs;
+        let code = match event.kind {
+            EventKind::AttachFailed
+            | EventKind::DetachFailed
+            | EventKind::ProvisioningFailed
+            | EventKind::VolumeResizeFailed
+            | EventKind::SnapshotPending
+            | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
+            _ => Some(Code::Ok),
+        };
+        let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else {
+            return Vec::new();
+        };
+        if matches!(rpc, Rpc::NodePublishVolume | Rpc::NodeUnpublishVolume) {
+            let volumes = pod
+                .and_then(|pod| self.pod(pod)?.volumes.as_deref())
+                .unwrap_or(&[]);
+            return volumes
+                .iter()
+                .map(|&id| RpcCall {
+                    rpc,
+                    volume: Some(id),
+                    node,
+                    pod,
+                    code,
+                })
+                .collect();
+        }
+        Vec::from([RpcCall {
+            rpc,
+            volume,
+            node,
+            pod: None,
+            code,
+        }])
+    }
+}
+
+impl EventKind {
+    /// Returns the RPC whose completion this event reports.
+    #[must_use]
+    pub const fn rpc(self) -> Option<Rpc> {
+        Some(match self {
+            EventKind::Provisioned | EventKind::ProvisioningFailed => Rpc::CreateVolume,
+            EventKind::VolumeDeleted | EventKind::VolumeNotDeleted => Rpc::DeleteVolume,
+            EventKind::SnapshotTaken | EventKind::SnapshotPending => Rpc::CreateSnapshot,
+            EventKind::SnapshotContentDeleted => Rpc::DeleteSnapshot,
+            EventKind::Attached | EventKind::AttachFailed => Rpc::ControllerPublishVolume,
+            EventKind::Detached | EventKind::DetachFailed => Rpc::ControllerUnpublishVolume,
+            EventKind::VolumeResized | EventKind::VolumeResizeFailed => Rpc::ControllerExpandVolume,
+            EventKind::FileSystemResized => Rpc::NodeExpandVolume,
+            EventKind::Staged => Rpc::NodeStageVolume,
+            EventKind::Unstaged => Rpc::NodeUnstageVolume,
+            EventKind::Mounted => Rpc::NodePublishVolume,
+            EventKind::Unmounted => Rpc::NodeUnpublishVolume,
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,178 @@
+//! Tracks which pods could write to a volume and when. A volume is damaged if it has concurrent
+//! writers that its access mode forbids, or if it is detached from a writer.
+
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::object::{Volume, WriteSession};
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::{Name, NodeId};
+use crate::volume::AccessMode;
+use strum::IntoStaticStr;
+
+/// Possible damage to the contents of a volume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+pub enum Damage {
+    /// The volume was detached while mounted, so unflushed writes are lost.
+    #[strum(serialize = "cut")]
+    DetachedWhileMounted,
+    /// Two processes wrote at the same time, although the access mode forbids it.
+    #[strum(serialize = "two-writers")]
+    ConcurrentWriters,
+}
+
+impl Damage {
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl WriteSession {
+    pub(crate) fn overlaps(&self, other: &WriteSession) -> bool {
+        self.end.is_none_or(|end| other.start < end) && other.end.is_none_or(|end| self.start < end)
+    }
+}
+
+impl Volume {
+    /// Returns the worst damage that the contents may have suffered so far.
+    #[must_use]
+    pub fn damage(&self) -> Option<Damage> {
+        let has_conflict = |index: usize| {
+            let session = &self.writes[index];
+            self.writes[..index]
+                .iter()
+                .any(|other| session.overlaps(other) && self.forbids_sharing(session, other))
+        };
+        if (0..self.writes.len()).any(has_conflict) {
+            Some(Damage::ConcurrentWriters)
+        } else {
+            self.writes
+                .iter()
+                .any(|session| session.interrupted)
+                .then_some(Damage::DetachedWhileMounted)
+        }
+    }
+
+    /// Returns the maximum number of concurrent writers so far.
+    #[must_use]
+    pub fn max_concurrent_writers(&self) -> usize {
+        let concurrent_with = |session: &WriteSession| {
+            self.writes
+                .iter()
+                .filter(|other| session.start >= other.start && session.overlaps(other))
+                .count()
+        };
+        self.writes.iter().map(concurrent_with).max().unwrap_or(0)
+    }
+
+    /// Returns `true` if the access mode forbids these two writers, either because they are on
+    /// different nodes or because it allows only one pod.
+    fn forbids_sharing(&self, session: &WriteSession, other: &WriteSession) -> bool {
+        if self.spec.access_modes.is_multi_attach_allowed() {
+            return false;
+        }
+        session.node != other.node
+            || self
+                .spec
+                .access_modes
+                .contains(AccessMode::ReadWriteOncePod)
+    }
+}
+
+impl World {
+    /// Records that a pod's process starts writing to its volumes.
+    pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut EventLog) {
+        let Some(node) = self.pods[id.index()].node_id() else {
+            return;
+        };
+        let session = WriteSession {
+            pod: id,
+            node,
+            start: self.now,
+            end: None,
+            interrupted: false,
+        };
+        for volume_id in self.pods[id.index()].volumes.clone().unwrap_or_default() {
+            if self.is_read_only(id, volume_id) {
+                continue;
+            }
+            let volume = &mut self.volumes[volume_id.index()];
+            let conflict = volume
+                .writes
+                .iter()
+                .find(|other| other.end.is_none() && volume.forbids_sharing(&session, other));
+            let conflict = conflict.map(|other| (other.node, other.pod));
+            volume.writes.push(session);
+            if let Some((holder, other)) = conflict {
+                let refs = ObjectRefs::pod(id)
+                    .with_volume(Some(volume_id))
+                    .with_node(Some(node))
+                    .with_holder(Some(holder), Some(other));
+                self.record_event(log, Actor::Environment, EventKind::ConcurrentWriters, refs);
+            }
+        }
+    }
+
+    /// Returns `true` if the pod mounts the volume read-only. The access mode alone never prevents
+    /// writes.
+    pub(crate) fn is_read_only(&self, pod: PodId, volume: VolumeId) -> bool {
+        let spec = &self.pods[pod.index()].spec;
+        let find_claim = |name: &Name| self.claim_named(&spec.namespace, name);
+        let mut mounted = spec
+            .read_only
+            .iter()
+            .filter_map(find_claim)
+            .map(|claim| &self.claims[claim.index()]);
+        let volume_spec = &self.volumes[volume.index()].spec;
+        let published_read_only = || {
+            let supported = self
+                .driver_of(volume)
+                .is_some_and(|driver| driver.publish_read_only);
+            supported && volume_spec.access_modes == AccessMode::ReadOnlyMany.into()
+        };
+        volume_spec.read_only
+            || mounted.any(|claim| claim.volume == Some(volume))
+            || published_read_only()
+    }
+
+    /// Records that a pod stops writing, because it exited and its writes were flushed, or because
+    /// its machine is off.
+    pub(crate) fn end_writing(&mut self, id: PodId) {
+        let now = self.now;
+        for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
+            let writes = &mut self.volumes[volume.index()].writes;
+            let open = writes
+                .iter_mut()
+                .filter(|session| session.pod == id && session.end.is_none());
+            open.for_each(|session| session.end = Some(now));
+        }
+    }
+
+    /// Records that a volume was detached from a node. A pod that has it mounted there may or may
+    /// not still be able to write, so its write session stays open until the process ends.
+    pub(crate) fn interrupt_writers(
+        &mut self,
+        volume_id: VolumeId,
+        node: NodeId,
+        log: &mut EventLog,
+    ) {
+        self.discard_cached_writes(volume_id, node, log);
+        let writes = &mut self.volumes[volume_id.index()].writes;
+        let open = writes
+            .iter_mut()
+            .find(|session| session.node == node && session.end.is_none() && !session.interrupted);
+        let Some(session) = open else { return };
+        session.interrupted = true;
+        let refs = ObjectRefs::pod(session.pod)
+            .with_volume(Some(volume_id))
+            .with_node(Some(node));
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::DetachedWhileWriting,
+            refs,
+        );
+    }
+}

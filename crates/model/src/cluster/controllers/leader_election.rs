@@ -1,0 +1,123 @@
+//! An API server that accepts no writes, as when etcd has no quorum. Heartbeats are not recorded
+//! and controllers do nothing, but running pods keep running.
+//!
+//! Kubelets continue with their last known state. A machine that boots during the outage runs no
+//! pods. After a short outage, the controllers are still the leaders. After a longer one, a standby
+//! or a restarted instance takes over, and in-memory timers start again.
+//!
+//! Source: client-go `tools/leaderelection/leaderelection.go` and component-base
+//! `config/v1alpha1/defaults.go` (a 15 s lease, a 10 s renew deadline and a 2 s retry period);
+//! Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, "Assuming now as a
+//! timestamp".
+//!
+//! Not modeled: reads, which also need an etcd quorum (see `quorum::CACHED_READS`); the backoff of
+//! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
+//! their result can be written.
+
+use super::work_queue::WorkQueue;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::state::world::{EventLog, World};
+use crate::time::Millis;
+
+/// How long a leader continues without renewing its lease.
+const LEASE_RENEW_DEADLINE: Millis = Millis::secs(10);
+
+impl World {
+    /// Returns when the API server stopped accepting writes, or `None` if it accepts them.
+    #[must_use]
+    pub fn api_outage_since(&self) -> Option<Millis> {
+        self.api_outage_since
+    }
+
+    /// Returns `true` if there is no leader that can write, so that only kubelets act.
+    pub(crate) fn is_control_plane_idle(&self) -> bool {
+        self.api_outage_since.is_some() || self.next_leader_at.is_some()
+    }
+
+    pub(crate) fn enqueue_leader_election(&self, queue: &mut WorkQueue) {
+        queue.add(
+            self.leader_elected_at(),
+            ControllerAction::AcquireLeadership,
+        );
+    }
+
+    pub(crate) fn leader_elected_at(&self) -> Option<Millis> {
+        self.next_leader_at
+            .filter(|_| self.api_outage_since.is_none())
+    }
+
+    pub(crate) fn acquire_leadership(&mut self, log: &mut EventLog) {
+        self.next_leader_at = None;
+        self.restart_controllers(log);
+    }
+
+    pub(crate) fn start_api_outage(&mut self, log: &mut EventLog) {
+        let now = self.now;
+        if self.api_outage_since.is_some() {
+            return self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::NothingToDo,
+                ObjectRefs::default(),
+            );
+        }
+        self.api_outage_since = Some(now);
+        for node in &mut self.nodes {
+            node.api_writable = false;
+            node.unreachable_since.get_or_insert(now);
+        }
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ApiOutageStarted,
+            ObjectRefs::default(),
+        );
+    }
+
+    pub(crate) fn end_api_outage(&mut self, log: &mut EventLog) {
+        let now = self.now;
+        let Some(since) = self.api_outage_since.take() else {
+            return self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::NothingToDo,
+                ObjectRefs::default(),
+            );
+        };
+        for node in &mut self.nodes {
+            node.api_writable = true;
+            if node.powered && node.connected {
+                node.heartbeat_resumes_at.get_or_insert(now);
+            }
+        }
+        if now - since > LEASE_RENEW_DEADLINE {
+            self.next_leader_at = Some(now + self.duration_of(|timings| timings.leader_election));
+        }
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ApiOutageEnded,
+            ObjectRefs::default(),
+        );
+    }
+
+    /// Resets all in-memory state of the controllers.
+    pub(crate) fn restart_controllers(&mut self, log: &mut EventLog) {
+        let now = self.now;
+        self.leader_since = now;
+        self.controller.restart();
+        for node in &mut self.nodes {
+            node.no_execute_since = node.no_execute_since.map(|_| now);
+            node.removed_at = node.removed_at.map(|_| now);
+        }
+        self.record_event(
+            log,
+            Actor::Environment,
+            EventKind::ControllersRestarted,
+            ObjectRefs::default(),
+        );
+        self.request_reconcile();
+        self.bump_generation();
+    }
+}

@@ -1,0 +1,213 @@
+//! The node lifecycle controller, which detects unreachable nodes, taints them, and handles zone
+//! outages.
+//!
+//! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
+
+use super::work_queue::WorkQueue;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::object::{Node, PodPhase};
+use crate::cluster::state::world::{EventLog, World};
+use crate::cluster::state::zones::DisruptionChange;
+use crate::place::{NodeId, Zone};
+use crate::time::Millis;
+use alloc::vec::Vec;
+
+/// How often the queue of nodes waiting for the NoExecute taint is processed.
+const NODE_EVICTION_PERIOD: Millis = Millis(100);
+
+impl World {
+    pub(crate) fn enqueue_node_lifecycle(&self, queue: &mut WorkQueue) {
+        for (id, _) in self.nodes() {
+            queue.add(
+                self.unreachable_at(id),
+                ControllerAction::MarkNodeUnreachable(id),
+            );
+            queue.add(self.taint_at(id), ControllerAction::TaintNode(id));
+        }
+    }
+
+    pub(crate) fn unreachable_at(&self, id: NodeId) -> Option<Millis> {
+        let node = &self.nodes[id.index()];
+        let since = self
+            .heartbeat_missing_since(node)
+            .filter(|_| node.ready())?;
+        Some(since + self.duration_of(|timings| timings.node_unreachable))
+    }
+
+    /// Returns since when the current leader has missed the node's heartbeats. A new leader counts
+    /// from its own start.
+    pub(crate) fn heartbeat_missing_since(&self, node: &Node) -> Option<Millis> {
+        node.unreachable_since
+            .map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
+    }
+
+    pub(crate) fn taint_at(&self, id: NodeId) -> Option<Millis> {
+        let node = &self.nodes[id.index()];
+        let queued = node.taint_queued_at?;
+        let zone_status = self
+            .zones
+            .all()
+            .iter()
+            .find(|zone_status| zone_status.zone == node.spec.zone)?;
+        zone_status.eviction_interval?;
+        // Nodes are tainted in FIFO order.
+        let is_ahead = |(other, other_node): (NodeId, &Node)| {
+            let queued = other_node
+                .taint_queued_at
+                .is_some_and(|time| (time, other) < (queued, id));
+            queued && other_node.spec.zone == node.spec.zone
+        };
+        (!self.nodes().any(is_ahead))
+            .then_some((queued + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
+    }
+
+    pub(crate) fn mark_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
+        let now = self.now;
+        let node = &mut self.nodes[id.index()];
+        (node.not_ready_since, node.taint_queued_at) = (Some(now), Some(now));
+        for pod in node.pods.clone() {
+            self.pods[pod.index()].ready = false;
+        }
+        self.controller.set_node_ready(id, false);
+        self.record_event(
+            log,
+            Actor::NodeLifecycle,
+            EventKind::NodeUnreachable,
+            ObjectRefs::node(id),
+        );
+        self.update_zone_states(log);
+        self.request_reconcile();
+        self.bump_generation();
+    }
+
+    pub(crate) fn taint_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
+        let now = self.now;
+        let node = &mut self.nodes[id.index()];
+        (node.taint_queued_at, node.no_execute_since) = (None, Some(now));
+        let zone = node.spec.zone.clone();
+        if let Some(zone_status) = self.zones.get_mut(&zone) {
+            zone_status.next_taint_at = now + zone_status.eviction_interval.unwrap_or_default();
+        }
+        self.record_event(
+            log,
+            Actor::NodeLifecycle,
+            EventKind::NodeTainted,
+            ObjectRefs::node(id),
+        );
+    }
+
+    /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
+    /// unreachable taint.
+    pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
+        let now = self.now;
+        let node = &mut self.nodes[id.index()];
+        (
+            node.heartbeat_resumes_at,
+            node.unreachable_since,
+            node.connected_since,
+        ) = (None, None, now);
+        let was_unreachable = node.not_ready_since.take().is_some();
+        node.taint_queued_at = None;
+        let tainted = node.no_execute_since.take().is_some();
+        let removed = node.removed_at.is_some();
+        self.resync_pod_statuses(id);
+        if removed {
+            return;
+        }
+        self.controller.set_node_ready(id, true);
+        self.record_event(
+            log,
+            Actor::Kubelet,
+            EventKind::NodeReady,
+            ObjectRefs::node(id).with_count(usize::from(was_unreachable)),
+        );
+        if tainted {
+            self.record_event(
+                log,
+                Actor::NodeLifecycle,
+                EventKind::NodeUntainted,
+                ObjectRefs::node(id),
+            );
+        }
+        self.update_zone_states(log);
+        self.mark_node_status_dirty(id);
+        self.request_reconcile();
+        self.bump_generation();
+    }
+
+    /// Updates the status of the node's pods after its kubelet reconnects.
+    pub(crate) fn resync_pod_statuses(&mut self, id: NodeId) {
+        let now = self.now;
+        for id in self.nodes[id.index()].pods.clone() {
+            let pod = &mut self.pods[id.index()];
+            pod.ready = pod.process_running && pod.is_active();
+            if pod.process_running {
+                pod.phase = PodPhase::Running;
+                pod.running_since.get_or_insert(now);
+            } else if pod.phase == PodPhase::Running {
+                let terminating = pod.deletion_timestamp.is_some();
+                pod.phase = if terminating {
+                    PodPhase::Stopped
+                } else {
+                    PodPhase::Pending
+                };
+                pod.running_since = None;
+            }
+            self.sync_desired_state(id);
+        }
+    }
+
+    /// Counts the Ready nodes in each zone. If all zones are down, removes the taints and stops
+    /// evicting.
+    pub(crate) fn update_zone_states(&mut self, log: &mut EventLog) {
+        let mut counts: Vec<(Option<Zone>, u32, u32)> = Vec::new();
+        for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
+            let index = counts.iter().position(|zone| zone.0 == node.spec.zone);
+            let index = index.unwrap_or_else(|| {
+                counts.push((node.spec.zone.clone(), 0, 0));
+                counts.len() - 1
+            });
+            let count = if node.not_ready_since.is_none() {
+                &mut counts[index].1
+            } else {
+                &mut counts[index].2
+            };
+            *count += 1;
+        }
+        let now = self.now;
+        match self.zones.observe(&counts) {
+            DisruptionChange::None => {}
+            DisruptionChange::Entered => {
+                self.record_event(
+                    log,
+                    Actor::NodeLifecycle,
+                    EventKind::EvictionStopped,
+                    ObjectRefs::default(),
+                );
+                for index in 0..self.nodes.len() {
+                    let node = &mut self.nodes[index];
+                    if node.no_execute_since.take().is_some() {
+                        node.taint_queued_at = Some(now);
+                        let refs = ObjectRefs::node(NodeId(index as u32));
+                        self.record_event(
+                            log,
+                            Actor::NodeLifecycle,
+                            EventKind::NodeUntainted,
+                            refs,
+                        );
+                    }
+                }
+            }
+            DisruptionChange::Exited => {
+                self.zones
+                    .hold_until(now + self.duration_of(|timings| timings.retaint));
+                let waiting = self
+                    .nodes
+                    .iter_mut()
+                    .filter(|node| node.not_ready_since.is_some());
+                waiting.for_each(|node| node.taint_queued_at = Some(now));
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! ResourceQuota admission for the pods and PVCs that workload controllers create.
+//!
+//! Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core` and the `resourcequota` admission
+//! plugin.
+//!
+//! Not modeled: the controller's backoff after a rejection, and that a pod stuck in Terminating
+//! stops counting at the first resync after its grace period.
+
+use crate::cluster::api::quota::ResourceQuota;
+use crate::cluster::api::spec::{ClaimSpec, PodSpec};
+use crate::cluster::state::world::World;
+use alloc::vec::Vec;
+
+impl World {
+    /// Returns the first quota that rejects a new pod or the PVCs that are created for it.
+    #[must_use]
+    pub fn rejecting_quota(
+        &self,
+        pod: &PodSpec,
+        new_claims: &[ClaimSpec],
+    ) -> Option<&ResourceQuota> {
+        // The DefaultStorageClass admission plugin runs first.
+        let with_default_class = |claim: &ClaimSpec| {
+            let default = self
+                .default_class_for(claim)
+                .map(|class| self.classes[class.index()].name.clone());
+            ClaimSpec {
+                class: default.or_else(|| claim.class.clone()),
+                ..claim.clone()
+            }
+        };
+        let new_claims: Vec<ClaimSpec> = new_claims.iter().map(with_default_class).collect();
+        self.quotas
+            .iter()
+            .filter(|quota| quota.namespace == pod.namespace)
+            .find(|quota| {
+                let pods = self
+                    .pods
+                    .iter()
+                    .filter(|pod| !pod.is_finished_or_removed())
+                    .map(|pod| &*pod.spec);
+                let claims = self
+                    .claims
+                    .iter()
+                    .filter(|claim| !claim.removed)
+                    .map(|claim| &claim.spec);
+                let mut used = quota.usage(pods, claims);
+                used.add(&quota.background);
+                let requested = quota.usage([pod], &new_claims);
+                quota.hard.iter().any(|(name, hard)| {
+                    requested.amount(name) > hard.saturating_sub(used.amount(name))
+                        || quota.covers(pod) && pod.quota_usage.unspecified.contains(&name)
+                })
+            })
+    }
+}

@@ -1,0 +1,454 @@
+//! The scheduler: filtering, volume binding and preemption.
+//!
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins`. Each node is excluded by the first
+//! filter that rejects it, in the order of the default plugins.
+//!
+//! A pending pod can miss the event that would make it schedulable, if the event races with its
+//! scheduling attempt. This was observed on a real control plane. Here it happens only when
+//! injected with [`Command::DropSchedulerEvent`](crate::cluster::Command::DropSchedulerEvent).
+//!
+//! Not modeled: exact scores (see `World::rank`); the backoff queue, so a pod is retried as soon as
+//! anything changes; CSIStorageCapacity; the 600 s timeout after which a pod whose volumes are not
+//! provisioned is requeued.
+
+pub(crate) mod node_fit;
+pub(crate) mod node_volume_limits;
+pub(crate) mod topology;
+pub(crate) mod volume_restrictions;
+pub(crate) mod volume_zone;
+
+use super::work_queue::WorkQueue;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Pod, Volume};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::selector::{Requirement, matches_any_term};
+use crate::cluster::api::spec::{Label, VolumeSpec};
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::{EventLog, World};
+use crate::hash::fnv_1a;
+use crate::place::NodeId;
+use crate::time::Millis;
+use alloc::vec::Vec;
+use core::cell::OnceCell;
+use core::cmp::Reverse;
+use topology::Topology;
+use volume_restrictions::VolumeRestrictions;
+use volume_zone::{VolumeLookup, VolumeZones};
+
+/// A pod's requirements, computed once for all nodes.
+struct PreFilterState<'w> {
+    pod: &'w Pod,
+    /// The PVs of the pod's bound PVCs.
+    bound: Vec<VolumeId>,
+    /// The unbound PVCs, smallest first, each with the PVs that it could bind to on some node.
+    unbound: Vec<(&'w Quantity, ClaimId, Vec<VolumeId>)>,
+    rwop: VolumeRestrictions<'w>,
+    zones: VolumeZones<'w>,
+    /// Visits every pod, so it is computed only once a node has passed the cheaper filters.
+    topology: OnceCell<Topology<'w>>,
+}
+
+/// For each unbound PVC, the available PV that it would bind to, or `None` if one would be
+/// provisioned.
+type VolumeBindings = Vec<(ClaimId, Option<VolumeId>)>;
+
+impl World {
+    pub(crate) fn enqueue_scheduler(&self, work_queue: &mut WorkQueue) {
+        let order = |id: PodId| {
+            (
+                Reverse(self.pods[id.index()].spec.priority),
+                self.placement_hash(id, u32::MAX),
+                id,
+            )
+        };
+        let mut pending = Vec::new();
+        for &id in &self.live_pods {
+            if let Some(due_at) = self.schedule_at(id) {
+                insert_sorted(&mut pending, (order(id), due_at));
+            }
+        }
+        pending.into_iter().for_each(|((.., id), due_at)| {
+            work_queue.add(Some(due_at), ControllerAction::Schedule(id))
+        });
+    }
+
+    /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
+    /// a placement seed.
+    pub(crate) fn placement_hash(&self, pod: PodId, decision: u32) -> Option<u32> {
+        let input = [decision, pod.0, self.placement_seed?].map(u32::to_le_bytes);
+        // FNV mixes nearby inputs poorly in one round.
+        Some(fnv_1a(&fnv_1a(input.as_flattened()).to_be_bytes()))
+    }
+
+    pub(crate) fn schedule_at(&self, id: PodId) -> Option<Millis> {
+        let pod = &self.pods[id.index()];
+        let pending = pod.node.is_none() && pod.is_active() && pod.spec.node_name.is_none();
+        if let Some(since) = pod.missed_event_at.filter(|_| pending) {
+            return Some(since + self.duration_of(|timings| timings.scheduler_flush));
+        }
+        let due = pending
+            && match pod.selected_node {
+                None => pod.last_attempt_generation != self.generation,
+                Some(_) => self.pre_bind_result(pod).is_some(),
+            };
+        due.then_some(self.now)
+    }
+
+    pub(crate) fn schedule(&mut self, id: PodId, log: &mut EventLog) {
+        if let Some(node) = self.pods[id.index()].selected_node {
+            match self.pre_bind_result(&self.pods[id.index()]) {
+                Some(true) => self.bind_pod(id, node, log),
+                Some(false) => {
+                    self.pods[id.index()].selected_node = None;
+                    self.nodes[node.index()].pods.retain(|&pod| pod != id);
+                    self.record_event(
+                        log,
+                        Actor::Scheduler,
+                        EventKind::SelectedNodeCleared,
+                        ObjectRefs::pod(id).with_node(Some(node)),
+                    );
+                    self.bump_generation();
+                }
+                None => {}
+            }
+            return;
+        }
+        let result = self.find_node(id);
+        let pod = &mut self.pods[id.index()];
+        (pod.last_attempt_generation, pod.missed_event_at) = (self.generation, None);
+        match result {
+            Ok((node, bindings)) => self.reserve_node(id, node, bindings, log),
+            Err(reasons) => {
+                let pod = &mut self.pods[id.index()];
+                if pod.unschedulable != reasons {
+                    pod.unschedulable = reasons;
+                    let (rule, count) = pod
+                        .unschedulable
+                        .first()
+                        .copied()
+                        .unwrap_or((Rule::InsufficientResources, 0));
+                    let refs = ObjectRefs::pod(id)
+                        .with_rule(rule)
+                        .with_count(count as usize);
+                    self.record_event(log, Actor::Scheduler, EventKind::Unschedulable, refs);
+                }
+                self.preempt(id, log);
+            }
+        }
+    }
+
+    /// Returns whether a pod with a selected node can now be bound to it. `None` means that
+    /// provisioning is still in progress, and `Some(false)` that the selection is no longer valid.
+    fn pre_bind_result(&self, pod: &Pod) -> Option<bool> {
+        let mut all_bound = true;
+        for claim in self.claims_of(pod).flatten() {
+            let claim = &self.claims[claim.index()];
+            if !claim.bound {
+                all_bound = false;
+                if claim.selected_node != pod.selected_node {
+                    return Some(false);
+                }
+            }
+        }
+        let node_exists = pod
+            .selected_node
+            .is_some_and(|node| self.nodes[node.index()].removed_at.is_none());
+        match (all_bound, node_exists) {
+            (true, _) => Some(node_exists),
+            (false, _) => None,
+        }
+    }
+
+    /// Returns the best feasible node, or the number of nodes that each reason excludes.
+    pub(crate) fn find_node(
+        &self,
+        id: PodId,
+    ) -> Result<(NodeId, VolumeBindings), Vec<(Rule, u32)>> {
+        let existing_nodes = || self.nodes().filter(|(_, node)| node.removed_at.is_none());
+        let state = self
+            .pre_filter(id)
+            .map_err(|rule| Vec::from([(rule, existing_nodes().count() as u32)]))?;
+        let mut best: Option<([u64; 4], NodeId, VolumeBindings)> = None;
+        let mut reasons: Vec<(Rule, u32)> = Vec::new();
+        for (node, _) in existing_nodes() {
+            match self.filter_node(&state, node, &[]) {
+                Ok(bindings) => {
+                    let rank = self.rank(id, node);
+                    if best.as_ref().is_none_or(|best| {
+                        rank < best.0 || self.reverse_tie_break && rank == best.0
+                    }) {
+                        best = Some((rank, node, bindings));
+                    }
+                }
+                Err(rule) => match reasons.binary_search_by_key(&rule, |reason| reason.0) {
+                    Ok(index) => reasons[index].1 += 1,
+                    Err(index) => reasons.insert(index, (rule, 1)),
+                },
+            }
+        }
+        best.map(|(_, node, bindings)| (node, bindings))
+            .ok_or(reasons)
+    }
+
+    /// Runs the checks that do not depend on a node (PreFilter).
+    fn pre_filter(&self, id: PodId) -> Result<PreFilterState<'_>, Rule> {
+        let pod = &self.pods[id.index()];
+        let rwop = self.volume_restrictions(pod)?;
+        let (mut bound, mut unbound) = (Vec::new(), Vec::new());
+        for claim in self.claims_of(pod) {
+            let id = claim.ok_or(Rule::ClaimMissing)?;
+            let claim = &self.claims[id.index()];
+            if claim.deletion_timestamp.is_some() {
+                return Err(Rule::ClaimTerminating);
+            }
+            if self.is_claim_lost(id) {
+                return Err(Rule::VolumeLost);
+            }
+            match self.resolve_volume_name(claim) {
+                VolumeLookup::NotFound if claim.bound => return Err(Rule::VolumeLost),
+                VolumeLookup::Found(volume) if claim.bound => bound.push(volume),
+                VolumeLookup::Unset if self.waits_for_consumer(claim) => {
+                    insert_sorted(
+                        &mut unbound,
+                        (&claim.spec.size, id, self.candidate_volumes(id)),
+                    );
+                }
+                _ => return Err(Rule::UnboundImmediateClaim),
+            }
+        }
+        Ok(PreFilterState {
+            pod,
+            bound,
+            unbound,
+            rwop,
+            zones: self.volume_zones(pod)?,
+            topology: OnceCell::new(),
+        })
+    }
+
+    /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
+    fn filter_node<'w>(
+        &'w self,
+        state: &PreFilterState<'w>,
+        id: NodeId,
+        excluded: &[PodId],
+    ) -> Result<VolumeBindings, Rule> {
+        let (pod, node) = (state.pod, &self.nodes[id.index()]);
+        self.filter_node_local(&pod.spec, node, excluded)?;
+        let removed_pods = excluded.iter().map(|id| &self.pods[id.index()]);
+        removed_pods
+            .fold(state.rwop.clone(), |rwop, victim| rwop.without_pod(victim))
+            .check()?;
+        if !node.spec.limits.is_empty() {
+            self.check_volume_limits(pod, id, excluded)?;
+        }
+        let bindings = self.find_pod_volumes(state, id)?;
+        state.zones.check(&node.labels)?;
+        match excluded {
+            [] => state
+                .topology
+                .get_or_init(|| self.topology(&pod.spec, &[]))
+                .filter(node)?,
+            _ => self.topology(&pod.spec, excluded).filter(node)?,
+        }
+        let mut others = self.pods_on(node, excluded);
+        let owner = pod.owner.map(|owner| owner.workload);
+        if pod.spec.one_per_node
+            && others.any(|other| other.owner.map(|owner| owner.workload) == owner)
+        {
+            return Err(Rule::PodAntiAffinity);
+        }
+        Ok(bindings)
+    }
+
+    /// Returns the PVs that an unbound PVC could bind to on some node. They must have its
+    /// StorageClass, and there are none once a node has been selected for it.
+    fn candidate_volumes(&self, id: ClaimId) -> Vec<VolumeId> {
+        let (matcher, claim) = (self.claim_matcher(id), &self.claims[id.index()]);
+        let is_candidate = |volume: &Volume| {
+            matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class
+        };
+        let node_selected = claim.selected_node.is_some();
+        let volumes = self
+            .volumes()
+            .filter(|(_, volume)| !node_selected && is_candidate(volume));
+        volumes.map(|(id, _)| id).collect()
+    }
+
+    /// Runs the VolumeBinding filter for a node.
+    fn find_pod_volumes(
+        &self,
+        state: &PreFilterState,
+        node: NodeId,
+    ) -> Result<VolumeBindings, Rule> {
+        let labels = &self.nodes[node.index()].labels;
+        if !state
+            .bound
+            .iter()
+            .all(|volume| self.volumes[volume.index()].spec.is_accessible_from(labels))
+        {
+            return Err(Rule::VolumeNodeAffinityConflict);
+        }
+        let mut bindings: VolumeBindings = Vec::new();
+        for (_, id, candidates) in &state.unbound {
+            let claim = &self.claims[id.index()];
+            if claim.selected_node.is_some_and(|selected| selected != node) {
+                return Err(Rule::NoVolumeToBind);
+            }
+            let taken =
+                |volume: &VolumeId| bindings.iter().any(|binding| binding.1 == Some(*volume));
+            let volumes = candidates.iter().filter(|volume| !taken(volume));
+            let volumes = volumes.map(|&volume| (volume, &self.volumes[volume.index()]));
+            let matched = self.claim_matcher(*id).find_match_on_node(volumes, labels);
+            let allowed = self.class_of(claim).is_some_and(|class| {
+                self.can_provision(class) && topology_allows(&class.allowed_topologies, labels)
+            });
+            if matched.is_none() && !allowed {
+                return Err(Rule::NoVolumeToBind);
+            }
+            bindings.push((*id, matched));
+        }
+        Ok(bindings)
+    }
+
+    /// Runs Reserve and PreBind. PVCs that need provisioning are annotated with the selected node.
+    fn reserve_node(
+        &mut self,
+        id: PodId,
+        node: NodeId,
+        bindings: VolumeBindings,
+        log: &mut EventLog,
+    ) {
+        self.pods[id.index()].unschedulable.clear();
+        let mut to_provision = 0;
+        for (claim, volume) in bindings {
+            match volume {
+                Some(volume) => self.bind_claim(claim, volume, Actor::Scheduler, log),
+                None => {
+                    self.claims[claim.index()].selected_node = Some(node);
+                    to_provision += 1;
+                }
+            }
+        }
+        if to_provision == 0 {
+            self.bind_pod(id, node, log);
+            return;
+        }
+        self.pods[id.index()].selected_node = Some(node);
+        self.nodes[node.index()].pods.push(id);
+        self.record_event(
+            log,
+            Actor::Scheduler,
+            EventKind::NodeSelected,
+            ObjectRefs::pod(id)
+                .with_node(Some(node))
+                .with_count(to_provision),
+        );
+        self.bump_generation();
+    }
+
+    /// Binds a pod to a node.
+    pub(crate) fn bind_pod(&mut self, id: PodId, node: NodeId, log: &mut EventLog) {
+        let pod = &mut self.pods[id.index()];
+        pod.node = Some((node, self.now));
+        pod.selected_node = None;
+        let pods = &mut self.nodes[node.index()].pods;
+        if !pods.contains(&id) {
+            pods.push(id);
+        }
+        self.record_event(
+            log,
+            Actor::Scheduler,
+            EventKind::Scheduled,
+            ObjectRefs::pod(id).with_node(Some(node)),
+        );
+        self.resolve_pod_volumes(id);
+        self.mark_node_status_dirty(node);
+        self.bump_generation();
+    }
+
+    /// Finds a node on which the pod would fit without some lower-priority pods, and terminates
+    /// them. As many as possible are spared, starting with the highest priority.
+    fn preempt(&mut self, id: PodId, log: &mut EventLog) {
+        let Some((node, victims)) = self.select_victims(id) else {
+            return;
+        };
+        for victim in victims {
+            if self.pods[victim.index()].is_active() {
+                let refs = ObjectRefs::pod(victim)
+                    .with_node(Some(node))
+                    .with_holder(None, Some(id));
+                self.record_event(log, Actor::Scheduler, EventKind::Preempted, refs);
+                self.terminate_pod(victim, Actor::Scheduler, log);
+            }
+        }
+    }
+
+    fn select_victims(&self, id: PodId) -> Option<(NodeId, Vec<PodId>)> {
+        let state = self
+            .pre_filter(id)
+            .ok()
+            .filter(|state| !state.pod.spec.scheduling.never_preempts)?;
+        let mut best: Option<(NodeId, Vec<PodId>)> = None;
+        for (node, node_object) in self.nodes().filter(|(_, node)| node.removed_at.is_none()) {
+            let has_lower_priority = |pod: &&PodId| {
+                let other = &self.pods[pod.index()];
+                !other.is_finished_or_removed() && other.spec.priority < state.pod.spec.priority
+            };
+            // Sort by descending priority.
+            let mut victims: Vec<PodId> = Vec::new();
+            for &pod in node_object.pods.iter().filter(has_lower_priority) {
+                let priority = |pod: PodId| self.pods[pod.index()].spec.priority;
+                let index = victims.partition_point(|&other| priority(other) >= priority(pod));
+                victims.insert(index, pod);
+            }
+            if victims.is_empty() || self.filter_node(&state, node, &victims).is_err() {
+                continue;
+            }
+            for pod in victims.clone() {
+                let reduced: Vec<PodId> = victims
+                    .iter()
+                    .copied()
+                    .filter(|&other| other != pod)
+                    .collect();
+                if self.filter_node(&state, node, &reduced).is_ok() {
+                    victims = reduced;
+                }
+            }
+            if best
+                .as_ref()
+                .is_none_or(|best| victims.len() < best.1.len())
+            {
+                best = Some((node, victims));
+            }
+        }
+        best
+    }
+}
+
+/// Returns `true` if the node has one of the allowed labels, which all share one key. An empty list
+/// allows every node.
+fn topology_allows(allowed: &[Label], node: &[Label]) -> bool {
+    let matches_label = |label: &Label| Label::find(node, &label.key) == Some(&*label.value);
+    allowed.is_empty() || allowed.iter().any(matches_label)
+}
+
+impl VolumeSpec {
+    /// Returns `true` if a node with these labels can use the volume. Only labels are checked,
+    /// never the node's name.
+    #[must_use]
+    pub fn is_accessible_from(&self, node: &[Label]) -> bool {
+        matches_any_term(self.node_affinity.as_deref(), node)
+    }
+
+    /// Returns all requirements in the volume's node affinity.
+    pub fn requirements(&self) -> impl Iterator<Item = &Requirement> {
+        self.node_affinity
+            .iter()
+            .flatten()
+            .flat_map(|term| &term.expressions)
+    }
+}

@@ -1,0 +1,150 @@
+//! The filters that look at one node (taints, node affinity, ports, resources), and scoring.
+//!
+//! Source: Kubernetes v1.36, `pkg/scheduler/framework/plugins`.
+
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Node, Pod, TaintEffect};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::scheduling::Taint;
+use crate::cluster::api::spec::{Label, PodSpec};
+use crate::cluster::state::world::World;
+use crate::place::NodeId;
+
+impl PodSpec {
+    /// Returns `true` if a node matches the `nodeSelector` and the required node affinity.
+    pub(crate) fn selects(&self, node: &Node) -> bool {
+        self.node_selector
+            .iter()
+            .all(|label| Label::find(&node.labels, &label.key) == Some(&*label.value))
+            && self
+                .scheduling
+                .matches_node(node.spec.name.as_str(), &node.labels)
+    }
+
+    /// Returns `true` if the pod tolerates a node's own taints and those that follow from its
+    /// state.
+    pub(crate) fn tolerates_taints(&self, node: &Node) -> bool {
+        let state = [
+            node.cordoned
+                .then_some((Taint::UNSCHEDULABLE, "", TaintEffect::NoSchedule)),
+            node.not_ready_since
+                .map(|_| (Taint::UNREACHABLE, "", TaintEffect::NoSchedule)),
+            node.out_of_service
+                .map(|(effect, _)| (Taint::OUT_OF_SERVICE, "nodeshutdown", effect)),
+        ];
+        let tolerated =
+            |(key, value, effect)| self.scheduling.toleration(key, value, effect).is_some();
+        state.into_iter().flatten().all(tolerated)
+            && node
+                .spec
+                .taints
+                .iter()
+                .all(|taint| self.scheduling.tolerates(taint))
+    }
+}
+
+impl World {
+    /// Returns the simulated pods that hold resources on a node, except for the preemption victims
+    /// in `excluded`.
+    pub(crate) fn pods_on<'w>(
+        &'w self,
+        node: &'w Node,
+        excluded: &[PodId],
+    ) -> impl Iterator<Item = &'w Pod> {
+        let ids = node.pods.iter().filter(|id| !excluded.contains(id));
+        ids.map(|id| &self.pods[id.index()])
+            .filter(|pod| !pod.is_finished_or_removed())
+    }
+
+    pub(crate) fn filter_node_local(
+        &self,
+        pod: &PodSpec,
+        node: &Node,
+        excluded: &[PodId],
+    ) -> Result<(), Rule> {
+        let scheduling = &pod.scheduling;
+        if !pod.tolerates_taints(node) {
+            return Err(Rule::NodeUnavailable);
+        }
+        if !pod.selects(node) || scheduling.excluded_nodes.contains(&node.spec.name) {
+            return Err(Rule::NodeAffinityMismatch);
+        }
+        let mut residents = self.residents(node, excluded);
+        if !scheduling.host_ports.is_empty()
+            && residents.any(|other| scheduling.has_port_conflict(other.scheduling))
+        {
+            return Err(Rule::HostPortConflict);
+        }
+        let insufficient = node.spec.allocatable.as_ref().is_some_and(|allocatable| {
+            let free = |name| {
+                allocatable
+                    .amount(name)
+                    .saturating_sub(self.requested(node, name, excluded))
+            };
+            scheduling
+                .requests
+                .iter()
+                .any(|(name, amount)| amount > free(name))
+        });
+        if insufficient
+            || self.capacity_used(node, excluded) + pod.capacity_request > node.spec.capacity
+        {
+            return Err(Rule::InsufficientResources);
+        }
+        Ok(())
+    }
+
+    fn requested(&self, node: &Node, resource: &str, excluded: &[PodId]) -> u64 {
+        let amounts = self
+            .pods_on(node, excluded)
+            .map(|pod| pod.spec.scheduling.requests.amount(resource));
+        amounts.fold(
+            node.spec.background.requests.amount(resource),
+            u64::saturating_add,
+        )
+    }
+
+    fn capacity_used(&self, node: &Node, excluded: &[PodId]) -> u32 {
+        self.pods_on(node, excluded)
+            .map(|pod| pod.spec.capacity_request)
+            .sum()
+    }
+
+    /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in
+    /// order: preferred node affinity, fewest pods of the same workload, and least allocated.
+    pub(crate) fn rank(&self, id: PodId, node_id: NodeId) -> [u64; 4] {
+        if let Some(hash) = self.placement_hash(id, node_id.0) {
+            return [hash.into(), 0, 0, 0];
+        }
+        let (pod, node) = (&self.pods[id.index()], &self.nodes[node_id.index()]);
+        let scheduling = &pod.spec.scheduling;
+        let unmet = scheduling
+            .preferred_nodes
+            .iter()
+            .filter(|(_, term)| !term.matches(&node.labels));
+        // Default spreading finds the pods of a workload by their labels.
+        let workload = |pod: &Pod| {
+            pod.owner
+                .filter(|_| !scheduling.labels.is_empty())
+                .map(|owner| owner.workload)
+        };
+        let sibling = |other: &&Pod| {
+            other.is_active() && workload(pod).is_some() && workload(other) == workload(pod)
+        };
+        let percent_used = |resource| {
+            let requested = self
+                .requested(node, resource, &[])
+                .saturating_add(scheduling.requests.amount(resource));
+            requested.checked_div(node.spec.allocatable.as_ref()?.amount(resource) / 100)
+        };
+        [
+            unmet.map(|(weight, _)| u64::from(*weight)).sum(),
+            self.pods_on(node, &[]).filter(sibling).count() as u64,
+            ["cpu", "memory"]
+                .into_iter()
+                .filter_map(percent_used)
+                .fold(0, u64::saturating_add),
+            self.capacity_used(node, &[]).into(),
+        ]
+    }
+}

@@ -1,0 +1,113 @@
+//! The VolumeZone plugin, which compares the zone and region labels of a PV with those of a node.
+//!
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/volumezone`.
+
+use crate::cluster::api::object::{Claim, Pod};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::{Label, ZONE};
+use crate::cluster::state::world::World;
+use crate::volume::VolumeBindingMode;
+use alloc::vec::Vec;
+
+/// Each label key, with the key to fall back to on a node. Only the deprecated keys have a
+/// different fallback.
+const TOPOLOGY_LABELS: [(&str, &str); 4] = [
+    ("failure-domain.beta.kubernetes.io/zone", ZONE),
+    (
+        "failure-domain.beta.kubernetes.io/region",
+        "topology.kubernetes.io/region",
+    ),
+    (ZONE, ZONE),
+    (
+        "topology.kubernetes.io/region",
+        "topology.kubernetes.io/region",
+    ),
+];
+
+/// The zones that a pod's volumes require, as keys from `TOPOLOGY_LABELS` and their values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct VolumeZones<'w>(Vec<((&'static str, &'static str), &'w str)>);
+
+impl World {
+    /// Returns the zones that the pod's volumes require.
+    ///
+    /// # Errors
+    /// Fails if a PVC or its PV does not exist, or if a PVC with immediate binding is unbound.
+    pub fn volume_zones(&self, pod: &Pod) -> Result<VolumeZones<'_>, Rule> {
+        let mut zones = VolumeZones::default();
+        for claim in self.claims_of(pod) {
+            let claim = claim
+                .and_then(|id| self.claim(id))
+                .ok_or(Rule::ClaimMissing)?;
+            match self.resolve_volume_name(claim) {
+                VolumeLookup::Found(volume) => {
+                    let labels = &self.volumes[volume.index()].spec.labels;
+                    for keys in TOPOLOGY_LABELS {
+                        let value = Label::find(labels, keys.0);
+                        // A label with an empty element is not a valid set of zones.
+                        let is_valid =
+                            |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
+                        zones
+                            .0
+                            .extend(value.filter(is_valid).map(|value| (keys, value)));
+                    }
+                }
+                VolumeLookup::NotFound => return Err(Rule::VolumeLost),
+                VolumeLookup::Unset if self.waits_for_consumer(claim) => {}
+                VolumeLookup::Unset => return Err(Rule::UnboundImmediateClaim),
+            }
+        }
+        Ok(zones)
+    }
+
+    pub(crate) fn waits_for_consumer(&self, claim: &Claim) -> bool {
+        self.class_of(claim)
+            .is_some_and(|class| class.binding_mode == VolumeBindingMode::WaitForFirstConsumer)
+    }
+
+    /// Looks up the PV that a PVC's `spec.volumeName` refers to.
+    pub(crate) fn resolve_volume_name(&self, claim: &Claim) -> VolumeLookup {
+        match (claim.volume, &claim.spec.volume_name) {
+            (Some(volume), _) if self.volumes[volume.index()].exists() => {
+                VolumeLookup::Found(volume)
+            }
+            (Some(_), _) => VolumeLookup::NotFound,
+            (None, Some(name)) => self
+                .volume_named(name)
+                .map_or(VolumeLookup::NotFound, VolumeLookup::Found),
+            (None, None) => VolumeLookup::Unset,
+        }
+    }
+}
+
+/// The result of looking up a PVC's `spec.volumeName`.
+pub(crate) enum VolumeLookup {
+    Found(crate::cluster::VolumeId),
+    NotFound,
+    Unset,
+}
+
+impl VolumeZones<'_> {
+    /// Checks that a node with these labels is in the zone of every volume. A node without any
+    /// topology labels always passes.
+    ///
+    /// # Errors
+    /// Fails if the node is in a different zone or region.
+    pub fn check(&self, node: &[Label]) -> Result<(), Rule> {
+        if TOPOLOGY_LABELS
+            .iter()
+            .all(|keys| Label::find(node, keys.0).is_none())
+        {
+            return Ok(());
+        }
+        for ((key, fallback), values) in &self.0 {
+            let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
+            if !node_value.is_some_and(|node_value| {
+                values.split("__").any(|value| value.trim() == node_value)
+            }) {
+                return Err(Rule::VolumeZoneConflict);
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,44 @@
+//! The taint eviction controller, which evicts pods that no longer tolerate a node's NoExecute
+//! taints.
+//!
+//! Source: Kubernetes v1.36 `pkg/controller/tainteviction/taint_eviction.go`. The controller only
+//! sets a deletion timestamp and never removes a pod. Its timers are held in memory, so a restart
+//! resets them.
+
+use super::work_queue::WorkQueue;
+use crate::cluster::api::command::ControllerAction;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::TaintEffect;
+use crate::cluster::api::spec::NoExecuteToleration;
+use crate::cluster::state::world::World;
+use crate::time::Millis;
+
+impl World {
+    pub(crate) fn enqueue_taint_eviction(&self, queue: &mut WorkQueue) {
+        for (_, node) in self.nodes() {
+            let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
+            if has_no_execute || node.no_execute_since.is_some() {
+                node.pods.iter().for_each(|&pod| {
+                    queue.add(self.eviction_at(pod), ControllerAction::Evict(pod))
+                });
+            }
+        }
+    }
+
+    pub(crate) fn eviction_at(&self, id: PodId) -> Option<Millis> {
+        let pod = &self.pods[id.index()];
+        let (node, bound_at) = pod.node.filter(|_| pod.is_active())?;
+        let node = &self.nodes[node.index()];
+        let NoExecuteToleration::For(toleration) = pod.spec.unreachable_toleration else {
+            return None;
+        };
+        let unreachable = node
+            .no_execute_since
+            .map(|since| since.max(bound_at) + toleration);
+        let out_of_service = node
+            .out_of_service
+            .filter(|taint| taint.0 == TaintEffect::NoExecute);
+        let out_of_service = out_of_service.map(|(_, since)| since.max(bound_at));
+        unreachable.into_iter().chain(out_of_service).min()
+    }
+}

@@ -1,0 +1,520 @@
+//! The PV controller, which binds PVCs to PVs, and the external-provisioner, which creates PVs.
+//!
+//! Source: Kubernetes v1.36 `pkg/controller/volume/persistentvolume`; external-provisioner
+//! `pkg/controller`.
+//!
+//! Not modeled: a volume that is still provisioned after its PVC has bound to another PV.
+
+use super::matching::ClaimMatcher;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::{ClaimId, VolumeId};
+use crate::cluster::api::object::{Claim, DriverCall, Volume, VolumePhase};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::selector::{matches_any_term, terms_for_any_label};
+use crate::cluster::api::spec::{Label, StorageClass, VolumeSpec};
+use crate::cluster::controllers::csi::Code;
+use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
+use crate::cluster::controllers::work_queue::WorkQueue;
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::Name;
+use crate::time::Millis;
+use alloc::vec::Vec;
+
+/// The errors that the external-provisioner reports without calling the driver.
+const PROVISIONER_ERRORS: [Rule; 8] = [
+    Rule::SelectorUnsupported,
+    Rule::SourceUnsupported,
+    Rule::SourceMissing,
+    Rule::SourceNotReady,
+    Rule::SourceDriverMismatch,
+    Rule::SourceTooLarge,
+    Rule::SourceVolumeModeMismatch,
+    Rule::TopologyNotAllowed,
+];
+
+impl World {
+    pub(crate) fn enqueue_volumes(&self, queue: &mut WorkQueue) {
+        for (id, claim) in self.claims() {
+            if !claim.removed
+                && (!claim.bound || claim.deletion_timestamp.is_some() || claim.claim_ref_mismatch)
+            {
+                queue.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
+                queue.add(self.provision_at(id), ControllerAction::Provision(id));
+            }
+            self.enqueue_expansion(id, claim, queue);
+        }
+        for (id, volume) in self.volumes() {
+            if volume.phase == VolumePhase::Released || volume.deletion_timestamp.is_some() {
+                queue.add(self.reclaim_at(id), ControllerAction::Reclaim(id));
+            }
+        }
+    }
+
+    /// Returns when a PVC is next synced. A Terminating PVC is removed after its last user. An
+    /// unbound PVC is bound if a PV matches, and otherwise the reason is reported once.
+    pub(crate) fn claim_sync_at(&self, id: ClaimId) -> Option<Millis> {
+        let claim = &self.claims[id.index()];
+        let is_unreported = || claim.last_error != self.claim_pending_reason(id);
+        let due = if claim.deletion_timestamp.is_some() {
+            let in_use = self
+                .pods_protecting_claim(&claim.spec.namespace, &claim.spec.name)
+                .next()
+                .is_some();
+            !in_use && !self.is_data_source(id)
+        } else if claim.bound {
+            claim.claim_ref_mismatch && (self.volume_to_rebind(id).is_some() || is_unreported())
+        } else {
+            let default = || {
+                claim.spec.volume_name.is_none() && self.default_class_for(&claim.spec).is_some()
+            };
+            self.find_matching_volume(id).is_some() || default() || is_unreported()
+        };
+        (due && !claim.removed).then_some(claim.next_sync_at.unwrap_or(self.now))
+    }
+
+    pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut EventLog) {
+        let claim = &self.claims[id.index()];
+        if claim.deletion_timestamp.is_some() {
+            self.remove_claim(id, log);
+            return;
+        }
+        // The controller notices changes to other objects only at its periodic resync, but is
+        // notified when the scheduler updates the PVC itself.
+        let notified = claim
+            .last_error
+            .is_none_or(|rule| rule == Rule::WaitForFirstConsumer);
+        let mut sync_at = self.now;
+        if !notified {
+            sync_at += self.duration_of(|timings| timings.pv_controller_sync);
+        }
+        if claim.spec.volume_name.is_some()
+            && !claim.bound
+            && self.find_matching_volume(id).is_some()
+        {
+            sync_at += self.duration_of(|timings| timings.bind_conflict);
+        }
+        if claim.next_sync_at.is_none() && sync_at > self.now {
+            self.claims[id.index()].next_sync_at = Some(sync_at);
+            return;
+        }
+        self.claims[id.index()].next_sync_at = None;
+        let claim = &self.claims[id.index()];
+        if let Some(volume) = if claim.bound {
+            self.volume_to_rebind(id)
+        } else {
+            self.find_matching_volume(id)
+        } {
+            self.bind_claim(id, volume, Actor::PvController, log);
+            return;
+        }
+        if let Some(class) = self
+            .default_class_for(&claim.spec)
+            .filter(|_| claim.spec.volume_name.is_none())
+        {
+            self.assign_default_class(id, class, Actor::PvController, log);
+            return;
+        }
+        let blocker = self.claim_pending_reason(id);
+        self.claims[id.index()].last_error = blocker;
+        let kind = match blocker {
+            Some(Rule::WaitForFirstConsumer) => EventKind::WaitForFirstConsumer,
+            Some(Rule::VolumeLost) if self.is_claim_lost(id) => EventKind::ClaimLost,
+            _ => EventKind::ClaimPending,
+        };
+        if let Some(rule) = blocker {
+            self.record_event(
+                log,
+                Actor::PvController,
+                kind,
+                ObjectRefs::claim(id).with_rule(rule),
+            );
+        }
+    }
+
+    /// Returns the PV that a PVC would bind to now.
+    fn find_matching_volume(&self, id: ClaimId) -> Option<VolumeId> {
+        let claim = &self.claims[id.index()];
+        match self.resolve_volume_name(claim) {
+            VolumeLookup::Found(volume) => self
+                .prebound_mismatch(id, volume)
+                .is_none()
+                .then_some(volume),
+            VolumeLookup::NotFound => None,
+            VolumeLookup::Unset => self
+                .claim_matcher(id)
+                .find_best_match(self.volumes(), self.waits_for_consumer(claim)),
+        }
+    }
+
+    /// Returns why each existing PV does not match a Pending PVC without a `volumeName`. This
+    /// applies the checks of the PV controller, which ignores nodes.
+    pub fn mismatched_volumes(&self, id: ClaimId) -> impl Iterator<Item = (&Volume, Rule)> {
+        let needs_match =
+            |claim: &&Claim| !claim.bound && !claim.removed && claim.spec.volume_name.is_none();
+        let matcher = self
+            .claim(id)
+            .filter(needs_match)
+            .map(|claim| ClaimMatcher {
+                id,
+                spec: &claim.spec,
+            });
+        let volumes = self.volumes.iter().filter(|volume| volume.exists());
+        volumes.filter_map(move |volume| Some((volume, matcher?.check_match(volume, None).err()?)))
+    }
+
+    pub(crate) fn claim_matcher(&self, id: ClaimId) -> ClaimMatcher<'_> {
+        ClaimMatcher {
+            id,
+            spec: &self.claims[id.index()].spec,
+        }
+    }
+
+    /// Returns why a PVC cannot bind to the PV that it names. A PV that is reserved for the PVC is
+    /// not checked.
+    fn prebound_mismatch(&self, id: ClaimId, volume: VolumeId) -> Option<Rule> {
+        let volume = &self.volumes[volume.index()];
+        if volume.is_unclaimed() {
+            return self.claim_matcher(id).check_prebound(volume).err();
+        }
+        (!volume.is_reserved_for(self.claim_matcher(id))).then_some(Rule::VolumeAlreadyBound)
+    }
+
+    /// Returns why a PVC stays Pending, or `None` while it is being provisioned.
+    pub(crate) fn claim_pending_reason(&self, id: ClaimId) -> Option<Rule> {
+        let claim = &self.claims[id.index()];
+        if claim.bound {
+            return self.is_claim_lost(id).then_some(Rule::VolumeLost);
+        }
+        match (self.resolve_volume_name(claim), self.class_of(claim)) {
+            (VolumeLookup::Found(volume), _) => self.prebound_mismatch(id, volume),
+            (VolumeLookup::NotFound, _) => Some(Rule::VolumeLost),
+            (VolumeLookup::Unset, None) if claim.spec.class.is_some() => {
+                Some(Rule::StorageClassNotFound)
+            }
+            (VolumeLookup::Unset, None) => Some(Rule::NoStorageClass),
+            (VolumeLookup::Unset, Some(class))
+                if !self.can_provision(class) && !self.waits_for_consumer(claim) =>
+            {
+                Some(Rule::NoProvisioner)
+            }
+            (VolumeLookup::Unset, Some(_)) => {
+                // The last provisioning error, if there is one.
+                let error = claim
+                    .last_error
+                    .filter(|rule| PROVISIONER_ERRORS.contains(rule) || rule.code().is_some());
+                let waits_for_consumer =
+                    self.waits_for_consumer(claim) && claim.selected_node.is_none();
+                error.or(waits_for_consumer.then_some(Rule::WaitForFirstConsumer))
+            }
+        }
+    }
+
+    pub(crate) fn provision_at(&self, id: ClaimId) -> Option<Millis> {
+        let claim = &self.claims[id.index()];
+        let needs_provisioning = !claim.bound
+            && !claim.removed
+            && claim.deletion_timestamp.is_none()
+            && matches!(self.resolve_volume_name(claim), VolumeLookup::Unset)
+            && self
+                .class_of(claim)
+                .is_some_and(|class| self.can_provision(class))
+            && (claim.selected_node.is_some() || !self.waits_for_consumer(claim));
+        match claim.driver_call {
+            _ if !needs_provisioning => None,
+            // Wait until the PV controller has requested provisioning.
+            None => (claim.next_sync_at.is_none() && self.find_matching_volume(id).is_none())
+                .then_some(self.now),
+            Some(DriverCall::Backoff(..))
+                if self.is_provisioning_error_resolved(claim)
+                    || self.is_selection_abandoned(id) =>
+            {
+                Some(self.now)
+            }
+            Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) => Some(time),
+        }
+    }
+
+    /// Calls the driver, or handles its response.
+    pub(crate) fn provision(&mut self, id: ClaimId, log: &mut EventLog) {
+        let is_deleted =
+            |selected: crate::place::NodeId| self.nodes[selected.index()].removed_at.is_some();
+        let claim = &self.claims[id.index()];
+        if claim.selected_node.is_some_and(is_deleted) {
+            let claim = &mut self.claims[id.index()];
+            let node = claim.selected_node.take();
+            (claim.driver_call, claim.last_error) = (None, None);
+            self.record_event(
+                log,
+                Actor::Provisioner,
+                EventKind::SelectedNodeCleared,
+                ObjectRefs::claim(id).with_node(node),
+            );
+            self.bump_generation();
+            return;
+        }
+        let failures = match claim.driver_call {
+            Some(DriverCall::InFlight(_)) => {
+                self.complete_provisioning(id, log);
+                return;
+            }
+            Some(DriverCall::Backoff(_, failures))
+                if self.is_provisioning_error_resolved(claim) =>
+            {
+                return self.retry_provision(id, failures);
+            }
+            Some(DriverCall::Backoff(_, failures)) => failures,
+            None => 0,
+        };
+        match self.provisioning_error(claim) {
+            Some(rule) => {
+                let retry = self.schedule_retry(failures);
+                let claim = &mut self.claims[id.index()];
+                (claim.driver_call, claim.last_error) = (Some(retry), Some(rule));
+                self.record_event(
+                    log,
+                    Actor::Provisioner,
+                    EventKind::ProvisioningFailed,
+                    ObjectRefs::claim(id).with_rule(rule),
+                );
+                self.reschedule(id, rule, log);
+            }
+            None => {
+                let end = self.now + self.duration_of(|timings| timings.provision);
+                self.claims[id.index()].driver_call = Some(DriverCall::InFlight(end));
+                self.record_event(
+                    log,
+                    Actor::Provisioner,
+                    EventKind::Provisioning,
+                    ObjectRefs::claim(id),
+                );
+            }
+        }
+    }
+
+    /// If there is no capacity for the volume, lets the scheduler select another node.
+    ///
+    /// Source: external-provisioner `pkg/controller/controller.go`, `checkError`.
+    fn reschedule(&mut self, id: ClaimId, rule: Rule, log: &mut EventLog) {
+        if rule.code() == Some(Code::ResourceExhausted)
+            && let Some(node) = self.claims[id.index()].selected_node.take()
+        {
+            self.record_event(
+                log,
+                Actor::Provisioner,
+                EventKind::SelectedNodeCleared,
+                ObjectRefs::claim(id).with_node(Some(node)),
+            );
+            self.bump_generation();
+        }
+    }
+
+    /// Returns `true` if the reason for the last provisioning failure no longer applies.
+    fn is_provisioning_error_resolved(&self, claim: &Claim) -> bool {
+        claim.last_error.is_some() && self.provisioning_error(claim).is_none()
+    }
+
+    /// Returns `true` if a rescheduled PVC still has the node that was selected for a pod that is
+    /// now gone.
+    fn is_selection_abandoned(&self, id: ClaimId) -> bool {
+        let mut waiting = self
+            .live_pods
+            .iter()
+            .map(|pod| &self.pods[pod.index()])
+            .filter(|pod| pod.selected_node.is_some());
+        is_rescheduled(&self.claims[id.index()])
+            && !waiting.any(|pod| self.claims_of(pod).any(|claim| claim == Some(id)))
+    }
+
+    /// Schedules the retry that will succeed.
+    fn retry_provision(&mut self, id: ClaimId, failures: u32) {
+        let claim = &self.claims[id.index()];
+        let time = if is_rescheduled(claim) {
+            self.now
+        } else {
+            self.next_retry(self.retry_interval(failures))
+        };
+        let claim = &mut self.claims[id.index()];
+        (claim.driver_call, claim.last_error) = (Some(DriverCall::Backoff(time, failures)), None);
+    }
+
+    /// Returns `true` if the StorageClass has a provisioner.
+    pub(crate) fn can_provision(&self, class: &StorageClass) -> bool {
+        self.driver_named(&class.driver)
+            .is_some_and(|driver| driver.has_provisioner)
+    }
+
+    fn provisioning_error(&self, claim: &Claim) -> Option<Rule> {
+        if !claim.spec.selector.is_empty() {
+            return Some(Rule::SelectorUnsupported);
+        }
+        let class = self.class_of(claim)?;
+        let driver = self.driver_named(&class.driver)?;
+        if let Some(rule) = self.data_source_error(claim, driver) {
+            return Some(rule);
+        }
+        if let Some(rule) = driver.provisioning_error(&claim.spec) {
+            return Some(rule);
+        }
+        // The allowed topologies do not apply if the driver has no topology key.
+        let has_topology = driver.topology_key.is_none()
+            || class.allowed_topologies.is_empty()
+            || self.choose_topology(claim).is_some();
+        (!has_topology).then_some(Rule::TopologyNotAllowed)
+    }
+
+    /// Chooses the topology of a new volume: that of the selected node, or else one picked by
+    /// hashing the PVC's name. Pods are not considered.
+    pub(crate) fn choose_topology(&self, claim: &Claim) -> Option<Label> {
+        let class = self.class_of(claim)?;
+        let key = self.driver_named(&class.driver)?.topology_key.clone()?;
+        let allowed = |value: &&str| {
+            let is_match = |label: &Label| label.key == key && *label.value == **value;
+            class.allowed_topologies.is_empty() || class.allowed_topologies.iter().any(is_match)
+        };
+        let mut values: Vec<&str> = Vec::new();
+        for (id, node) in self.nodes() {
+            let eligible = claim
+                .selected_node
+                .map_or(node.removed_at.is_none(), |selected| selected == id);
+            if let Some(value) =
+                Label::find(&node.labels, &key).filter(|value| eligible && allowed(value))
+            {
+                insert_sorted(&mut values, value);
+            }
+        }
+        // If the driver is free to choose, it prefers the topology of the data source.
+        let source = self
+            .resolve_data_source(claim)
+            .ok()
+            .flatten()
+            .filter(|_| claim.selected_node.is_none());
+        let source_topology = source.and_then(|source| source.topology);
+        let is_near_source = |value: &&str| {
+            source_topology.is_some()
+                && matches_any_term(
+                    source_topology,
+                    &[Label {
+                        key: key.clone(),
+                        value: (*value).into(),
+                    }],
+                )
+        };
+        if let Some(value) = values.iter().copied().find(is_near_source) {
+            return Some(Label {
+                key: key.clone(),
+                value: value.into(),
+            });
+        }
+        let index = zone_spread_hash(&claim.spec.name) as usize % values.len().max(1);
+        values.get(index).map(|value| Label {
+            key: key.clone(),
+            value: (*value).into(),
+        })
+    }
+
+    fn complete_provisioning(&mut self, id: ClaimId, log: &mut EventLog) {
+        let claim = &self.claims[id.index()];
+        let Some(class) = self.class_of(claim) else {
+            return;
+        };
+        let name = Name::first_unused("pv-", self.volumes.len() + 1, |name| {
+            self.volume_named(name).is_some()
+        });
+        let spec = VolumeSpec {
+            handle: name.as_str().into(),
+            name,
+            driver: class.driver.clone(),
+            class: Some(class.name.clone()),
+            size: claim.spec.size.clone(),
+            access_modes: claim.spec.access_modes,
+            block: claim.spec.block,
+            attributes_class: claim.spec.attributes_class.clone(),
+            claim_ref: None,
+            node_affinity: terms_for_any_label(self.choose_topology(claim).into_iter().collect()),
+            labels: Vec::new(),
+            reclaim_policy: class.reclaim_policy,
+            read_only: false,
+        };
+        let volume = VolumeId(self.volumes.len() as u32);
+        self.volumes.push(Volume::new(spec));
+        self.copy_data_source(id, volume);
+        let refs = ObjectRefs::claim(id).with_volume(Some(volume));
+        self.record_event(log, Actor::Provisioner, EventKind::Provisioned, refs);
+        self.bind_claim(id, volume, Actor::PvController, log);
+    }
+
+    pub(crate) fn bind_claim(
+        &mut self,
+        id: ClaimId,
+        volume: VolumeId,
+        actor: Actor,
+        log: &mut EventLog,
+    ) {
+        let claim = &mut self.claims[id.index()];
+        (claim.volume, claim.bound, claim.claim_ref_mismatch) = (Some(volume), true, false);
+        (claim.driver_call, claim.last_error) = (None, None);
+        let pv = &mut self.volumes[volume.index()];
+        claim.capacity.get_or_insert_with(|| pv.spec.size.clone());
+        (pv.claim, pv.phase, pv.delete_blocker) = (Some(id), VolumePhase::Bound, None);
+        self.record_event(
+            log,
+            actor,
+            EventKind::Bound,
+            ObjectRefs::claim(id).with_volume(Some(volume)),
+        );
+        // Update the pods that were bound to a node before their PVC was bound.
+        for pod in self.live_pods.clone() {
+            if self.pods[pod.index()].node.is_some() && self.pods[pod.index()].volumes.is_none() {
+                self.resolve_pod_volumes(pod);
+            }
+        }
+        self.bump_generation();
+    }
+
+    /// Records the PVs of a scheduled pod once all its PVCs are bound.
+    pub(crate) fn resolve_pod_volumes(&mut self, id: crate::cluster::PodId) {
+        let pod = &self.pods[id.index()];
+        let mut volumes: Vec<VolumeId> = Vec::new();
+        for claim in self.claims_of(pod) {
+            let claim = claim
+                .map(|id| &self.claims[id.index()])
+                .filter(|claim| claim.bound);
+            let Some(volume) = claim.and_then(|claim| claim.volume) else {
+                return;
+            };
+            if !volumes.contains(&volume) {
+                volumes.push(volume);
+            }
+        }
+        self.pods[id.index()].volumes = Some(volumes);
+        self.sync_desired_state(id);
+        if let Some(node) = self.pods[id.index()].node_id() {
+            self.mark_node_status_dirty(node);
+        }
+    }
+}
+
+/// Returns `true` if the provisioner handed a PVC back to the scheduler, which selected a node
+/// again. That resets the backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The
+/// model delays only those retries that change nothing.
+fn is_rescheduled(claim: &Claim) -> bool {
+    claim.selected_node.is_some()
+        && claim.last_error.and_then(Rule::code) == Some(Code::ResourceExhausted)
+}
+
+/// Hashes a PVC's name and adds its StatefulSet ordinal, so that replicas are spread across zones.
+/// Source: external-provisioner `pkg/controller/topology.go`.
+fn zone_spread_hash(name: &Name) -> u32 {
+    let text = name.as_str();
+    let (mut stem, mut ordinal) = (text, 0);
+    if let Some((before, last)) = text.rsplit_once('-')
+        && let Ok(number) = last.parse::<u32>()
+    {
+        ordinal = number;
+        stem = before.rsplit_once('-').map_or(before, |(_, set)| set);
+    }
+    let fnv = |hash: u32, byte: u8| hash.wrapping_mul(16_777_619) ^ u32::from(byte);
+    stem.bytes().fold(2_166_136_261, fnv).wrapping_add(ordinal)
+}

@@ -1,0 +1,203 @@
+//! Deletion protection for PVCs that pods use, PVs that are bound, and volumes that are attached.
+//! Also reclaims a PV after its PVC is deleted.
+//!
+//! Source: Kubernetes v1.36 `pkg/controller/volume/pvcprotection` and `pvprotection`;
+//! sig-storage-lib-external-provisioner `controller/controller.go` (`shouldDelete` and its
+//! finalizer); external-attacher (its finalizer on PVs).
+//!
+//! Not modeled: finalizers as strings that users can remove; the Recycle reclaim policy.
+
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::HOSTNAME;
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::Name;
+use crate::time::Millis;
+use crate::volume::ReclaimPolicy;
+
+impl World {
+    /// Returns the pods for which pvc-protection keeps a PVC: all scheduled pods that use it,
+    /// including finished ones.
+    pub(crate) fn pods_protecting_claim<'w>(
+        &'w self,
+        namespace: &'w Name,
+        name: &'w Name,
+    ) -> impl Iterator<Item = PodId> + 'w {
+        self.live_pods.iter().copied().filter(move |id| {
+            let pod = &self.pods[id.index()];
+            let scheduled = pod.node.is_some() && !pod.removed;
+            scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
+        })
+    }
+
+    /// Returns `true` if the PVC is Lost, because its PV is gone or bound to another PVC. A PV that
+    /// has only lost its `claimRef` is bound again instead.
+    #[must_use]
+    pub fn is_claim_lost(&self, id: ClaimId) -> bool {
+        self.claim(id)
+            .is_some_and(|claim| claim.claim_ref_mismatch && !claim.removed)
+            && self.volume_to_rebind(id).is_none()
+    }
+
+    pub(crate) fn volume_to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
+        let claim = &self.claims[id.index()];
+        let volume = claim.volume.filter(|_| claim.claim_ref_mismatch)?;
+        let pv = &self.volumes[volume.index()];
+        (pv.exists() && pv.is_unclaimed()).then_some(volume)
+    }
+
+    /// Removes an unused PVC and releases its PV.
+    pub(crate) fn remove_claim(&mut self, id: ClaimId, log: &mut EventLog) {
+        let claim = &mut self.claims[id.index()];
+        claim.removed = true;
+        let volume = claim.volume.filter(|_| claim.bound);
+        self.record_event(
+            log,
+            Actor::PvController,
+            EventKind::ClaimDeleted,
+            ObjectRefs::claim(id),
+        );
+        self.record_missed_deletion(id);
+        if let Some(volume) = volume
+            && self.volumes[volume.index()].claim == Some(id)
+        {
+            self.volumes[volume.index()].phase = VolumePhase::Released;
+            self.record_event(
+                log,
+                Actor::PvController,
+                EventKind::Released,
+                ObjectRefs::volume(volume),
+            );
+        }
+        self.bump_generation();
+    }
+
+    /// Returns when a PV that should be deleted is next processed: to delete it, or to report a new
+    /// blocker once.
+    pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
+        let volume = &self.volumes[id.index()];
+        let due = volume.exists()
+            && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume());
+        let blocker = self.volume_delete_blocker(id);
+        (due && (blocker.is_none() || blocker != volume.delete_blocker))
+            .then_some(volume.delete_retry.unwrap_or(self.now))
+    }
+
+    /// Returns what blocks the deletion of a PV.
+    pub(crate) fn volume_delete_blocker(&self, id: VolumeId) -> Option<Rule> {
+        let volume = &self.volumes[id.index()];
+        if volume.phase == VolumePhase::Bound {
+            return Some(Rule::VolumeBound);
+        }
+        if volume.should_delete_backing_volume()
+            && volume.deletion_timestamp.is_none()
+            && !self.has_provisioner(id)
+        {
+            return Some(Rule::NoDeleter);
+        }
+        if self.attachments_of(id).next().is_some() {
+            return Some(Rule::StillAttached);
+        }
+        if volume.should_delete_backing_volume()
+            && self
+                .driver_of(id)
+                .is_some_and(|driver| driver.snapshots_block_delete)
+            && self.has_snapshots(id)
+        {
+            return Some(Rule::HasSnapshots);
+        }
+        let local = volume
+            .spec
+            .requirements()
+            .any(|requirement| *requirement.key == *HOSTNAME);
+        let mut nodes = self.nodes.iter().filter(|node| node.removed_at.is_none());
+        let missing = local
+            && volume.should_delete_backing_volume()
+            && !nodes.any(|node| volume.spec.is_accessible_from(&node.labels));
+        missing.then_some(Rule::NodeMissing)
+    }
+
+    /// Returns `true` if the volume's driver has a provisioner that creates and deletes volumes.
+    fn has_provisioner(&self, id: VolumeId) -> bool {
+        self.driver_of(id)
+            .is_some_and(|driver| driver.has_provisioner)
+    }
+
+    pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut EventLog) {
+        let blocker = self.volume_delete_blocker(id);
+        let deletes_disk =
+            self.volumes[id.index()].should_delete_backing_volume() && self.has_provisioner(id);
+        let failing_since = self.volumes[id.index()]
+            .delete_failing_since
+            .filter(|_| deletes_disk);
+        // With exponential backoff, the current interval is about as long as all earlier ones
+        // together.
+        let retry = failing_since
+            .filter(|_| blocker.is_none())
+            .map(|since| self.next_retry(self.now - since));
+        let volume = &mut self.volumes[id.index()];
+        (volume.delete_blocker, volume.delete_retry) = (blocker, retry);
+        volume.delete_failing_since =
+            (deletes_disk && blocker.is_some()).then(|| failing_since.unwrap_or(self.now));
+        let actor = if deletes_disk {
+            Actor::Provisioner
+        } else {
+            Actor::PvController
+        };
+        let refs = ObjectRefs::volume(id);
+        match blocker {
+            Some(rule) => {
+                if rule == Rule::NoDeleter {
+                    volume.phase = VolumePhase::Failed;
+                }
+                self.record_event(
+                    log,
+                    actor,
+                    EventKind::VolumeNotDeleted,
+                    refs.with_rule(rule),
+                );
+            }
+            None if retry.is_some_and(|time| time > self.now) => {}
+            None => {
+                volume.phase = VolumePhase::Deleted;
+                if deletes_disk {
+                    self.erase_disk(id);
+                }
+                let kind = if deletes_disk {
+                    EventKind::VolumeDeleted
+                } else {
+                    EventKind::VolumeObjectDeleted
+                };
+                self.record_event(log, actor, kind, refs);
+                self.bump_generation();
+            }
+        }
+    }
+}
+
+impl Rule {
+    /// Returns the finalizer that remains on an object blocked by this rule.
+    #[must_use]
+    pub const fn finalizer(self) -> Option<&'static str> {
+        Some(match self {
+            Rule::ClaimInUse => "kubernetes.io/pvc-protection",
+            Rule::ClaimIsSource => "snapshot.storage.kubernetes.io/pvc-as-source-protection",
+            Rule::VolumeBound => "kubernetes.io/pv-protection",
+            Rule::StillAttached => "external-attacher",
+            Rule::HasSnapshots | Rule::NodeMissing => {
+                "external-provisioner.volume.kubernetes.io/finalizer"
+            }
+            _ => return None,
+        })
+    }
+}
+
+impl Volume {
+    /// Returns `true` if the PV is Released and its reclaim policy is Delete.
+    pub(crate) fn should_delete_backing_volume(&self) -> bool {
+        self.phase == VolumePhase::Released && self.spec.reclaim_policy == ReclaimPolicy::Delete
+    }
+}

@@ -1,0 +1,237 @@
+//! Applies a StatefulSet's `persistentVolumeClaimRetentionPolicy` on scale-down and deletion, and
+//! cascades the deletion of a workload to its pods.
+//!
+//! Source: Kubernetes v1.36 `pkg/controller/statefulset/stateful_set_utils.go` and
+//! `stateful_pod_control.go` (`PodClaimIsStale`). Garbage collection through `ownerReferences`
+//! happens immediately here.
+//!
+//! Not modeled: changing the policy; foreground deletion; adoption of a Deployment's orphaned pods
+//! by a ReplicaSet.
+
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
+use crate::cluster::api::object::{MissedDeletion, Owner, SyncTriggers, Workload};
+use crate::cluster::api::spec::ClaimSpec;
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::Name;
+use crate::volume::ReclaimPolicy;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl World {
+    /// Returns the PVCs created from the workload's templates for the pod with this name.
+    fn template_claims<'w>(
+        &'w self,
+        workload: &'w Workload,
+        pod: &'w Name,
+    ) -> impl Iterator<Item = ClaimId> + 'w {
+        let namespace = &workload.spec.template.namespace;
+        let templates = workload.spec.claim_templates.iter();
+        templates
+            .filter_map(|template| self.claim_named(namespace, &template_claim_name(template, pod)))
+    }
+
+    /// Makes a scaled-down pod the owner of its PVCs if `whenScaled` is Delete.
+    pub(crate) fn condemn_claims(&mut self, id: WorkloadId, pod: PodId) {
+        let workload = &self.workloads[id.index()];
+        if workload.spec.when_scaled == ReclaimPolicy::Delete {
+            let claims: Vec<ClaimId> = self
+                .template_claims(workload, &self.pods[pod.index()].name)
+                .collect();
+            claims
+                .into_iter()
+                .for_each(|claim| self.claims[claim.index()].owning_pod = Some(pod));
+        }
+    }
+
+    /// Returns a stale PVC that must be removed before the pod with this name is recreated.
+    pub(crate) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
+        let stale = self
+            .template_claims(workload, pod)
+            .find(|claim| self.claims[claim.index()].owning_pod.is_some());
+        stale.or(workload.missed_deletion.as_ref().map(|missed| missed.claim))
+    }
+
+    /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
+    pub(crate) fn record_missed_deletion(&mut self, id: ClaimId) {
+        let claim = &self.claims[id.index()];
+        let outlived = claim
+            .owning_pod
+            .filter(|_| claim.deletion_timestamp.is_some_and(|time| time < self.now));
+        let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else {
+            return;
+        };
+        let workload = &self.workloads[owner.workload.index()];
+        if owner.ordinal < workload.spec.replicas {
+            let missed = MissedDeletion {
+                claim: id,
+                sync_triggers: self.sync_triggers(workload),
+            };
+            self.workloads[owner.workload.index()].missed_deletion = Some(missed);
+        }
+    }
+
+    /// Returns `true` if anything has triggered a sync since the StatefulSet missed a deletion.
+    pub(crate) fn has_resynced(&self, id: WorkloadId) -> bool {
+        let workload = &self.workloads[id.index()];
+        workload
+            .missed_deletion
+            .as_ref()
+            .is_some_and(|missed| missed.sync_triggers != self.sync_triggers(workload))
+    }
+
+    fn sync_triggers(&self, workload: &Workload) -> SyncTriggers {
+        let status = |&id: &PodId| {
+            (
+                id,
+                self.pods[id.index()].ready,
+                self.pods[id.index()].is_active(),
+            )
+        };
+        SyncTriggers {
+            controller_start: self.leader_since,
+            revision: workload.revision,
+            pods: workload.pods.iter().map(status).collect(),
+        }
+    }
+
+    /// Deletes the PVCs that are owned by a removed pod.
+    pub(crate) fn delete_claims_owned_by(&mut self, pod: PodId, log: &mut EventLog) {
+        for index in 0..self.claims.len() {
+            if self.claims[index].owning_pod == Some(pod) && !self.claims[index].removed {
+                self.delete_owned_claim(ClaimId(index as u32), log);
+            }
+        }
+    }
+
+    /// Terminates the pods of a deleted workload. If `whenDeleted` is Delete, also deletes all PVCs
+    /// from its templates, including those of pods that no longer exist. With `orphan`, deletes
+    /// neither.
+    pub(crate) fn cascade_workload_deletion(
+        &mut self,
+        id: WorkloadId,
+        orphan: bool,
+        log: &mut EventLog,
+    ) {
+        let workload = &mut self.workloads[id.index()];
+        workload.removed = true;
+        let pods = core::mem::take(&mut workload.pods);
+        if orphan {
+            let stateful = workload.spec.kind == WorkloadKind::StatefulSet;
+            let name = Some(workload.name().clone()).filter(|_| stateful);
+            for pod in pods {
+                let pod = &mut self.pods[pod.index()];
+                (pod.owner, pod.orphaned_by) = (None, name.clone());
+            }
+            return;
+        }
+        for pod in pods {
+            if self.pods[pod.index()].is_active() {
+                self.terminate_pod(pod, Actor::WorkloadController, log);
+            }
+        }
+        for index in 0..self.claims.len() {
+            if self.claims[index].owning_workload == Some(id) {
+                self.delete_owned_claim(ClaimId(index as u32), log);
+            }
+        }
+        let workload = &self.workloads[id.index()];
+        if workload.spec.when_deleted == ReclaimPolicy::Delete {
+            let is_owned = |claim: ClaimId| {
+                let spec = &self.claims[claim.index()].spec;
+                let ordinal_of = |template: &Name| {
+                    let rest = spec
+                        .name
+                        .as_str()
+                        .strip_prefix(template.as_str())?
+                        .strip_prefix('-')?;
+                    let number = rest
+                        .strip_prefix(workload.name().as_str())?
+                        .strip_prefix('-')?;
+                    number.parse::<u32>().ok()
+                };
+                let from_template = workload
+                    .spec
+                    .claim_templates
+                    .iter()
+                    .any(|template| ordinal_of(&template.name).is_some());
+                from_template && spec.namespace == workload.spec.template.namespace
+            };
+            let claims = self
+                .claims()
+                .filter(|(id, claim)| !claim.removed && is_owned(*id));
+            let claims: Vec<ClaimId> = claims.map(|(id, _)| id).collect();
+            claims
+                .into_iter()
+                .for_each(|claim| self.delete_owned_claim(claim, log));
+        }
+    }
+
+    /// Returns the pod with this ordinal that an earlier StatefulSet with the same name orphaned.
+    pub(crate) fn find_orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
+        let name = Name::numbered(
+            &(String::from(workload.name().as_str()) + "-"),
+            ordinal as usize,
+        );
+        let pod = self.pod_named(&workload.spec.template.namespace, &name)?;
+        let pod_object = &self.pods[pod.index()];
+        let orphaned_by_workload = pod_object.orphaned_by.as_ref() == Some(workload.name());
+        (orphaned_by_workload && pod_object.is_active() && pod_object.owner.is_none())
+            .then_some(pod)
+    }
+
+    /// Adopts an orphaned pod unchanged. It counts as up to date, because the revision covers only
+    /// the pod template and not the PVC templates.
+    pub(crate) fn adopt_pod(
+        &mut self,
+        id: WorkloadId,
+        pod: PodId,
+        ordinal: u32,
+        log: &mut EventLog,
+    ) {
+        let revision = self.workloads[id.index()].revision;
+        let pod_object = &mut self.pods[pod.index()];
+        pod_object.owner = Some(Owner {
+            workload: id,
+            revision,
+            ordinal,
+        });
+        pod_object.orphaned_by = None;
+        self.add_to_workload(id, pod, ordinal);
+        self.record_event(
+            log,
+            Actor::WorkloadController,
+            EventKind::Adopted,
+            ObjectRefs {
+                workload: Some(id),
+                ..ObjectRefs::pod(pod)
+            },
+        );
+    }
+
+    fn delete_owned_claim(&mut self, id: ClaimId, log: &mut EventLog) {
+        let now = self.now;
+        let claim = &mut self.claims[id.index()];
+        if claim.deletion_timestamp.is_none() {
+            claim.deletion_timestamp = Some(now);
+            let spec = &self.claims[id.index()].spec;
+            let user_count = self
+                .pods_protecting_claim(&spec.namespace, &spec.name)
+                .count();
+            self.record_event(
+                log,
+                Actor::WorkloadController,
+                EventKind::ClaimTerminating,
+                ObjectRefs::claim(id).with_count(user_count),
+            );
+            self.bump_generation();
+        }
+    }
+}
+
+/// Returns the name of a pod's PVC from a template, such as `data-web-0`.
+pub(crate) fn template_claim_name(template: &ClaimSpec, pod: &Name) -> Name {
+    Name::new_unchecked(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
+}

@@ -1,0 +1,397 @@
+//! A node failure scenario with two nodes, one volume and one workload.
+
+use crate::Model;
+use crate::cluster::api::access_modes::AccessModes;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Pod, TaintEffect};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::spec::{
+    ClaimSpec, CsiDriver, NodeSpec, PodSpec, StorageClass, WorkloadKind, WorkloadSpec,
+};
+use crate::cluster::controllers::kubelet::writers::Damage;
+use crate::cluster::simulation::initial_state::InitialState;
+use crate::cluster::state::world::World;
+use crate::place::Name;
+use crate::time::{Millis, Pace};
+use crate::variants::variants;
+use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+
+/// The kind of workload that owns the pod.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
+pub enum Workload {
+    /// A Deployment with the default strategy.
+    #[strum(serialize = "Deployment")]
+    Deployment,
+    /// A StatefulSet.
+    #[strum(serialize = "StatefulSet")]
+    StatefulSet,
+    /// A bare pod, which no controller replaces.
+    #[strum(serialize = "Pod")]
+    Pod,
+}
+
+/// How the node fails.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
+pub enum Failure {
+    /// The node loses power.
+    #[strum(serialize = "power")]
+    Power,
+    /// The node loses its connection to the API server, and its pods keep running.
+    #[strum(serialize = "network")]
+    Network,
+}
+
+/// How the user responds to the failure.
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
+pub enum Fix {
+    /// Do nothing.
+    #[strum(serialize = "wait")]
+    Wait,
+    /// Delete the pod with `--force`.
+    #[strum(serialize = "force delete")]
+    ForceDelete,
+    /// Add the out-of-service taint to the node.
+    #[strum(serialize = "out-of-service")]
+    Taint,
+    /// Delete the Node object.
+    #[strum(serialize = "delete Node")]
+    DeleteNode,
+    /// Bring the node back.
+    #[strum(serialize = "repair")]
+    Repair,
+}
+
+impl Workload {
+    /// All workload kinds.
+    pub const ALL: [Workload; 3] = variants();
+
+    /// Returns the stable name.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl Failure {
+    /// All failures.
+    pub const ALL: [Failure; 2] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl Fix {
+    /// All fixes.
+    pub const ALL: [Fix; 5] = variants();
+
+    /// Returns the stable name.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// The default time from the failure to the fix. It is late enough that the pod is Terminating by
+/// then.
+pub const DEFAULT_FIX_DELAY: Millis = Millis::minutes(10);
+
+/// How long to simulate. Nothing changes after this time.
+pub const HORIZON: Millis = Millis::hours(24);
+
+/// A node failure and the user's response.
+///
+/// ```
+/// use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
+///
+/// // A StatefulSet pod does not recover without action.
+/// let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait);
+/// assert_eq!(outage.outcome().recovery, None);
+/// ```
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub struct Outage {
+    /// The kind of workload that owns the pod.
+    pub workload: Workload,
+    /// `true` for a ReadWriteMany file share, `false` for a ReadWriteOnce disk.
+    pub shared: bool,
+    /// How the node fails.
+    pub failure: Failure,
+    /// How the user responds.
+    pub fix: Fix,
+    /// The time from the failure to the fix.
+    pub fix_delay: Millis,
+}
+
+/// The result of an outage. Times are relative to the failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Outcome {
+    /// The earliest and latest time at which the pod or its replacement is Ready, or `None` if it
+    /// never is.
+    pub recovery: Option<(Millis, Millis)>,
+    /// Whether the result is the same with early, typical and late timing.
+    pub certain: bool,
+    /// The maximum number of processes that could write to the volume at the same time.
+    pub writers: usize,
+    /// The possible damage to the volume's contents.
+    pub damage: Option<Damage>,
+}
+
+/// Returns a stable cluster with two nodes, a StorageClass for single-node disks, and one running
+/// pod with its PVC.
+#[must_use]
+pub fn world(workload: Workload, pace: Pace) -> World {
+    settle(unsettled_world(workload, pace, false))
+}
+
+fn settle(mut world: World) -> World {
+    let _ = world.apply(&Command::Settle(Millis::minutes(5)));
+    world
+}
+
+/// Returns the StorageClass `disk`, which provisions single-node disks with WaitForFirstConsumer.
+#[must_use]
+pub fn storage_class() -> StorageClass {
+    StorageClass {
+        name: Name::new_unchecked("disk"),
+        driver: Name::new_unchecked("disk"),
+        binding_mode: VolumeBindingMode::WaitForFirstConsumer,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
+    }
+}
+
+/// Returns a ReadWriteOnce PVC of the StorageClass `disk`.
+#[must_use]
+pub fn claim(name: &str) -> ClaimSpec {
+    ClaimSpec {
+        namespace: Name::new_unchecked("default"),
+        name: Name::new_unchecked(name),
+        class: Some(Name::new_unchecked("disk")),
+        size: Quantity::from_gib(20),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
+        block: false,
+        data_source: None,
+        explicitly_no_class: false,
+        attributes_class: None,
+        selector: Vec::new(),
+        volume_name: None,
+    }
+}
+
+/// Returns the same cluster as `world`, before any controller has run. `disable_force_detach` is
+/// `--disable-force-detach-on-timeout`.
+#[must_use]
+pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: bool) -> World {
+    build_world(workload, false, pace, disable_force_detach)
+}
+
+fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detach: bool) -> World {
+    let driver = if shared {
+        CsiDriver::file
+    } else {
+        CsiDriver::disk
+    };
+    let node = |name: &str| NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(Name::new_unchecked(name))
+    };
+    let initial_state = InitialState {
+        drivers: [driver(Name::new_unchecked("disk"))].into(),
+        classes: [storage_class()].into(),
+        nodes: [node("node-a"), node("node-b")].into(),
+        pace,
+        disable_force_detach,
+        ..InitialState::default()
+    };
+    let mut claim = claim("data");
+    if shared {
+        claim.access_modes = AccessModes::from(AccessMode::ReadWriteMany);
+    }
+    let controller = |kind, name, claim_template: Option<ClaimSpec>| {
+        let mounted = if claim_template.is_none() {
+            Vec::from([Name::new_unchecked("data")])
+        } else {
+            Vec::new()
+        };
+        let template = PodSpec::new(Name::new_unchecked(name), mounted);
+        Command::CreateWorkload(WorkloadSpec {
+            kind,
+            replicas: 1,
+            template,
+            claim_templates: claim_template.into_iter().collect(),
+            when_scaled: ReclaimPolicy::Retain,
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: Default::default(),
+        })
+    };
+    let (shared, create_workload) = match workload {
+        Workload::Deployment => {
+            let kind = WorkloadKind::RollingUpdate {
+                max_surge: 1,
+                max_unavailable: 0,
+            };
+            (Some(claim), controller(kind, "web", None))
+        }
+        Workload::StatefulSet => (
+            None,
+            controller(WorkloadKind::StatefulSet, "web", Some(claim)),
+        ),
+        Workload::Pod => {
+            let pod = PodSpec::new(
+                Name::new_unchecked("web"),
+                Vec::from([Name::new_unchecked("data")]),
+            );
+            (Some(claim), Command::CreatePod(pod))
+        }
+    };
+    // This cannot fail, because there are no duplicate or unknown names.
+    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    let claim = shared.map(Command::CreateClaim);
+    for command in claim.into_iter().chain([create_workload]) {
+        let _ = world.apply(&command);
+    }
+    world
+}
+
+impl Outage {
+    /// Creates an outage with a ReadWriteOnce disk and a fix after [`DEFAULT_FIX_DELAY`].
+    #[must_use]
+    pub const fn new(workload: Workload, failure: Failure, fix: Fix) -> Outage {
+        Outage {
+            workload,
+            shared: false,
+            failure,
+            fix,
+            fix_delay: DEFAULT_FIX_DELAY,
+        }
+    }
+
+    /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
+    #[must_use]
+    pub fn world(&self, pace: Pace) -> World {
+        settle(build_world(self.workload, self.shared, pace, false))
+    }
+
+    /// Returns the commands for the failure, the delay and the fix.
+    #[must_use]
+    pub fn commands(&self, world: &World) -> Vec<Command> {
+        let Some((pod, node)) = world
+            .pods()
+            .next()
+            .and_then(|(id, pod)| Some((id, pod.node_id()?)))
+        else {
+            return Vec::new();
+        };
+        let (fail, restore) = match self.failure {
+            Failure::Power => (Command::PowerOff(node), Command::PowerOn(node)),
+            Failure::Network => (Command::Disconnect(node), Command::Connect(node)),
+        };
+        let fix_command = match self.fix {
+            Fix::Wait => None,
+            Fix::ForceDelete => Some(Command::ForceDeletePod(pod)),
+            Fix::Taint => Some(Command::TaintOutOfService(node, TaintEffect::NoExecute)),
+            Fix::DeleteNode => Some(Command::DeleteNode(node)),
+            Fix::Repair => Some(restore),
+        };
+        [fail, Command::Advance(self.fix_delay)]
+            .into_iter()
+            .chain(fix_command)
+            .collect()
+    }
+
+    /// Returns the result, combined over all timings.
+    #[must_use]
+    pub fn outcome(&self) -> Outcome {
+        let outcomes = Pace::ALL.map(|pace| self.outcome_at(pace));
+        let recoveries = || outcomes.iter().filter_map(|run| run.recovery);
+        let recovery = recoveries()
+            .map(|recovery| recovery.0)
+            .min()
+            .zip(recoveries().map(|recovery| recovery.1).max());
+        Outcome {
+            recovery,
+            certain: matches!(recoveries().count(), 0 | 3),
+            writers: outcomes.iter().map(|run| run.writers).max().unwrap_or(0),
+            damage: outcomes.iter().filter_map(|run| run.damage).max(),
+        }
+    }
+
+    fn outcome_at(&self, pace: Pace) -> Outcome {
+        let mut world = self.world(pace);
+        let failed_at = world.now();
+        for command in self.commands(&world) {
+            let _ = world.apply(&command);
+        }
+        let _ = world.apply(&Command::Advance(HORIZON));
+        // A pod that never stopped recovers when its node is reachable again.
+        let ready_after = |(_, pod): (PodId, &Pod)| {
+            let since = pod.running_since.filter(|_| pod.is_active() && pod.ready)?;
+            Some(if since > failed_at {
+                since - failed_at
+            } else {
+                self.fix_delay
+            })
+        };
+        let recovery = world.pods().filter_map(ready_after).min();
+        Outcome {
+            recovery: recovery.map(|recovery| (recovery, recovery)),
+            certain: true,
+            writers: world
+                .volumes()
+                .map(|(_, volume)| volume.max_concurrent_writers())
+                .max()
+                .unwrap_or(0),
+            damage: world
+                .volumes()
+                .filter_map(|(_, volume)| volume.damage())
+                .max(),
+        }
+    }
+}

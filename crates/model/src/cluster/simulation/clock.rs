@@ -1,0 +1,243 @@
+//! The event loop, which finds the actions that are due, advances time and executes commands.
+
+use crate::Model;
+use crate::cluster::api::command::{Actor, Command, ControllerAction};
+use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
+use crate::cluster::api::rule::Rejection;
+use crate::cluster::controllers::work_queue::WorkQueue;
+use crate::cluster::state::world::{EventLog, World};
+use crate::time::Millis;
+use alloc::vec::Vec;
+
+/// Adds the upcoming actions of one controller to a work queue.
+type Enqueue = fn(&World, &mut WorkQueue);
+
+/// The controllers, in the order in which [`World::due_actions`] lists their actions.
+const CONTROLLERS: [Enqueue; 10] = [
+    World::enqueue_leader_election,
+    World::enqueue_node_lifecycle,
+    World::enqueue_taint_eviction,
+    World::enqueue_pod_gc,
+    World::enqueue_workloads,
+    World::enqueue_volumes,
+    World::enqueue_snapshots,
+    World::enqueue_scheduler,
+    World::enqueue_attach_detach,
+    World::enqueue_kubelets,
+];
+
+/// The maximum number of rounds at one instant. More would mean that the controllers are in a
+/// livelock.
+const MAX_ROUNDS: usize = 1000;
+
+impl World {
+    /// Returns the state without the details that cannot affect the future, so that equivalent
+    /// states compare equal.
+    #[must_use]
+    pub fn canonicalize(&self) -> World {
+        let mut world = self.clone();
+        for pod in &mut world.pods {
+            pod.last_attempt_generation =
+                u64::from(pod.last_attempt_generation == world.generation);
+        }
+        world.generation = 1;
+        world
+    }
+
+    fn work_queue(&self, enqueue: Enqueue) -> WorkQueue<'_> {
+        let mut queue = WorkQueue {
+            world: self,
+            idle: self.is_control_plane_idle(),
+            due: Vec::new(),
+            next_wakeup: None,
+        };
+        enqueue(self, &mut queue);
+        queue
+    }
+
+    /// Returns all controller actions that are due now, in a fixed order.
+    #[must_use]
+    pub fn due_actions(&self) -> Vec<ControllerAction> {
+        CONTROLLERS
+            .iter()
+            .flat_map(|&enqueue| self.work_queue(enqueue).due)
+            .collect()
+    }
+
+    /// Returns when the next action becomes due unless something changes earlier, or `None` if none
+    /// will.
+    #[must_use]
+    pub fn next_wakeup(&self) -> Option<Millis> {
+        CONTROLLERS
+            .iter()
+            .filter_map(|&enqueue| self.work_queue(enqueue).next_wakeup)
+            .min()
+    }
+
+    /// Runs the controllers and advances time until `end`, or until the cluster is stable.
+    pub(crate) fn run(&mut self, end: Millis, log: &mut EventLog) {
+        loop {
+            let mut wakeup = None;
+            for _ in 0..MAX_ROUNDS {
+                wakeup = None;
+                let mut is_stable = true;
+                for enqueue in CONTROLLERS {
+                    let queue = self.work_queue(enqueue);
+                    wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
+                    for action in queue.due {
+                        // An earlier action in this round may have made this one obsolete.
+                        is_stable &= !self.run_action(action, log);
+                    }
+                }
+                if is_stable {
+                    break;
+                }
+            }
+            match wakeup {
+                Some(next) if next <= end => self.now = next,
+                _ => return,
+            }
+        }
+    }
+
+    /// Returns when an action is due, or `None` if it is not due in the current state.
+    fn action_due_at(&self, action: ControllerAction) -> Option<Millis> {
+        match action {
+            ControllerAction::SyncWorkload(id) => self.workload_sync_at(id),
+            ControllerAction::SyncClaim(id) => self.claim_sync_at(id),
+            ControllerAction::Provision(id) => self.provision_at(id),
+            ControllerAction::ControllerExpand(id) => self.controller_expand_at(id),
+            ControllerAction::NodeExpand(id) => self.node_expand_at(id),
+            ControllerAction::SyncSnapshot(id) => self.snapshot_sync_at(id),
+            ControllerAction::Reclaim(id) => self.reclaim_at(id),
+            ControllerAction::Schedule(id) => self.schedule_at(id),
+            ControllerAction::ReconcileAttachments => self.next_reconcile_at(),
+            ControllerAction::CompleteCall(call) => self.call_end_at(&call),
+            ControllerAction::ResumeHeartbeat(id) => self.heartbeat_resumes_at(id),
+            ControllerAction::ReportVolumesInUse(id) => self.volume_report_at(id),
+            ControllerAction::WriteBack(id) => self.write_back_at(id),
+            ControllerAction::Mount(id) => self.mount_at(id),
+            ControllerAction::StartContainer(id) => self.start_at(id),
+            ControllerAction::StopContainer(id) => self.stop_at(id),
+            ControllerAction::Unmount(id) => self.unmount_at(id),
+            ControllerAction::MarkNodeUnreachable(id) => self.unreachable_at(id),
+            ControllerAction::TaintNode(id) => self.taint_at(id),
+            ControllerAction::Evict(id) => self.eviction_at(id),
+            ControllerAction::GarbageCollectPod(id) => self.pod_gc_at(id),
+            ControllerAction::AcquireLeadership => self.leader_elected_at(),
+        }
+    }
+
+    /// Runs an action if it is still due. Returns whether it ran.
+    fn run_action(&mut self, action: ControllerAction, log: &mut EventLog) -> bool {
+        let due_at = || self.delayed_by_stalls(action, self.action_due_at(action)?);
+        if (self.is_control_plane_idle() && action.is_control_plane())
+            || due_at().is_none_or(|time| time > self.now)
+        {
+            return false;
+        }
+        match action {
+            ControllerAction::SyncWorkload(id) => self.sync_workload(id, log),
+            ControllerAction::SyncClaim(id) => self.sync_claim(id, log),
+            ControllerAction::Provision(id) => self.provision(id, log),
+            ControllerAction::ControllerExpand(id) => self.controller_expand(id, log),
+            ControllerAction::NodeExpand(id) => self.node_expand(id, log),
+            ControllerAction::SyncSnapshot(id) => self.sync_snapshot(id, log),
+            ControllerAction::Reclaim(id) => self.reclaim(id, log),
+            ControllerAction::Schedule(id) => self.schedule(id, log),
+            ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),
+            ControllerAction::CompleteCall(call) => self.complete_call(&call, log),
+            ControllerAction::ResumeHeartbeat(id) => self.resume_heartbeat(id, log),
+            ControllerAction::ReportVolumesInUse(id) => self.report_volumes_in_use(id, log),
+            ControllerAction::WriteBack(id) => self.write_back(id, log),
+            ControllerAction::Mount(id) => self.mount(id, log),
+            ControllerAction::StartContainer(id) => self.start_container(id, log),
+            ControllerAction::StopContainer(id) => self.stop_container(id, log),
+            ControllerAction::Unmount(id) => self.unmount(id, log),
+            ControllerAction::MarkNodeUnreachable(id) => self.mark_unreachable(id, log),
+            ControllerAction::TaintNode(id) => self.taint_unreachable(id, log),
+            ControllerAction::Evict(id) => self.terminate_pod(id, Actor::TaintEviction, log),
+            ControllerAction::GarbageCollectPod(id) => self.garbage_collect_pod(id, log),
+            ControllerAction::AcquireLeadership => self.acquire_leadership(log),
+        }
+        true
+    }
+
+    fn execute(&mut self, command: &Command, log: &mut EventLog) -> Result<(), Rejection> {
+        match *command {
+            Command::Advance(duration) => {
+                let end = self.now + duration;
+                self.run(end, log);
+                self.now = end;
+                if log.is_empty() {
+                    self.record_event(
+                        log,
+                        Actor::Clock,
+                        EventKind::TimePassed,
+                        ObjectRefs::default(),
+                    );
+                }
+                Ok(())
+            }
+            Command::Settle(duration) => {
+                self.run(self.now + duration, log);
+                if log.is_empty() {
+                    self.record_event(
+                        log,
+                        Actor::Clock,
+                        EventKind::NothingToDo,
+                        ObjectRefs::default(),
+                    );
+                }
+                Ok(())
+            }
+            Command::Tick => {
+                self.now = self.next_wakeup().unwrap_or(self.now);
+                self.record_event(
+                    log,
+                    Actor::Clock,
+                    EventKind::TimePassed,
+                    ObjectRefs::default(),
+                );
+                Ok(())
+            }
+            Command::RunController(action) => {
+                if !self.run_action(action, log) || log.is_empty() {
+                    self.record_event(
+                        log,
+                        action.actor(),
+                        EventKind::NothingToDo,
+                        ObjectRefs::default(),
+                    );
+                }
+                Ok(())
+            }
+            _ => self.handle_command(command, log),
+        }
+    }
+}
+
+impl Model for World {
+    type Command = Command;
+    type Event = Event;
+    type Rejection = Rejection;
+
+    /// Runs the command on a copy, because advancing time can trigger many actions.
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        self.clone().apply(command)
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        let mut log = EventLog::new();
+        self.execute(command, &mut log)?;
+        Ok(log)
+    }
+
+    fn violated_invariant(&self) -> Option<&'static str> {
+        self.check_invariants()
+    }
+
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule.as_str()
+    }
+}

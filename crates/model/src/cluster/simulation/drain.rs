@@ -1,0 +1,134 @@
+//! The eviction loop of `kubectl drain`, and the PodDisruptionBudgets that hold it back.
+//!
+//! Source: Kubernetes v1.36, `pkg/registry/core/pod/storage/eviction.go` and `kubectl/pkg/drain`.
+
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Pod, PodPhase};
+use crate::cluster::api::scheduling::PodSelector;
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::Name;
+use crate::time::Millis;
+use alloc::vec::Vec;
+
+/// How long kubectl waits before it retries a rejected eviction.
+const RETRY_INTERVAL: Millis = Millis::secs(5);
+
+/// A PodDisruptionBudget.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DisruptionBudget {
+    /// The name of the PodDisruptionBudget.
+    pub name: Name,
+    /// The pods that it covers.
+    pub pods: PodSelector,
+    /// `status.desiredHealthy`. `None` if the controller cannot compute it, which allows no
+    /// disruption.
+    pub desired_healthy: Option<u32>,
+    /// The number of Ready pods that it covers outside the simulation.
+    pub background_healthy: u32,
+    /// `unhealthyPodEvictionPolicy: AlwaysAllow`
+    pub always_evicts_unhealthy: bool,
+}
+
+/// Why a drain never gets past a pod.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DrainBlocker {
+    /// Evicting it would violate this PodDisruptionBudget.
+    Budget(Name),
+    /// Several PodDisruptionBudgets cover it, which the eviction API does not support.
+    MultipleBudgets,
+    /// It was evicted or deleted, but stays Terminating.
+    StuckTerminating,
+}
+
+impl DisruptionBudget {
+    fn covers(&self, pod: &Pod) -> bool {
+        self.pods
+            .matches(pod.spec.namespace.as_str(), &pod.spec.scheduling.labels)
+    }
+}
+
+impl World {
+    /// Evicts `pods` as the budgets allow, until all are evicted, nothing changes any more, or
+    /// `deadline`.
+    pub(crate) fn evict_all(
+        &mut self,
+        pods: &[PodId],
+        budgets: &[DisruptionBudget],
+        deadline: Millis,
+        log: &mut EventLog,
+    ) {
+        let mut remaining = pods.to_vec();
+        remaining.sort_by_key(|id| self.placement_hash(*id, u32::MAX));
+        loop {
+            for &id in &remaining {
+                if self.pods[id.index()].is_active() && self.check_eviction(id, budgets).is_ok() {
+                    self.terminate_pod(id, Actor::User, log);
+                }
+            }
+            remaining.retain(|id| self.pods[id.index()].is_active());
+            self.run(self.now, log);
+            let Some(wakeup) = self
+                .next_wakeup()
+                .filter(|wakeup| !remaining.is_empty() && *wakeup <= deadline)
+            else {
+                return;
+            };
+            let retry = wakeup.max(self.now + RETRY_INTERVAL);
+            self.run(retry, log);
+            self.now = retry;
+        }
+    }
+
+    /// Returns what keeps a drain waiting for a pod, or `None` once the pod is gone.
+    pub(crate) fn drain_blocker(
+        &self,
+        id: PodId,
+        budgets: &[DisruptionBudget],
+    ) -> Option<DrainBlocker> {
+        let rejection = || {
+            self.check_eviction(id, budgets)
+                .err()
+                .unwrap_or(DrainBlocker::StuckTerminating)
+        };
+        (!self.pods[id.index()].removed).then(rejection)
+    }
+
+    fn check_eviction(&self, id: PodId, budgets: &[DisruptionBudget]) -> Result<(), DrainBlocker> {
+        let pod = &self.pods[id.index()];
+        if pod.phase != PodPhase::Running || !pod.is_active() {
+            return Ok(());
+        }
+        let budget = match budgets
+            .iter()
+            .filter(|budget| budget.covers(pod))
+            .collect::<Vec<_>>()[..]
+        {
+            [] => return Ok(()),
+            [budget] => budget,
+            _ => return Err(DrainBlocker::MultipleBudgets),
+        };
+        let simulated = self
+            .pods
+            .iter()
+            .filter(|pod| pod.ready && pod.is_active() && budget.covers(pod));
+        let healthy = budget
+            .background_healthy
+            .saturating_add(simulated.count() as u32);
+        let allowed = if pod.ready {
+            budget
+                .desired_healthy
+                .is_some_and(|desired| healthy > desired)
+        } else {
+            budget.always_evicts_unhealthy
+                || budget
+                    .desired_healthy
+                    .is_some_and(|desired| healthy >= desired.max(1))
+        };
+        if allowed {
+            Ok(())
+        } else {
+            Err(DrainBlocker::Budget(budget.name.clone()))
+        }
+    }
+}

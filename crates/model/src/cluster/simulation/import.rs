@@ -1,0 +1,679 @@
+//! Restores a simulated cluster from a snapshot of an observed one.
+//!
+//! Controllers are assumed to have already reported and concluded whatever they would immediately,
+//! so a stable cluster stays stable after it is restored.
+
+use crate::cluster::api::call::OperationKind;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object;
+use crate::cluster::api::object::{Owner, PodPhase, ReplicaSet, VolumePhase, WriteSession};
+use crate::cluster::api::observed::{
+    Attachment, Claim, ClaimOwner, ClaimPhase, ClusterSnapshot, InvalidSnapshot, Node, Pod,
+    SnapshotProblem, Volume, Workload,
+};
+use crate::cluster::api::spec::{ClaimRef, VolumeSpec, WorkloadKind};
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::{EventLog, InFlightCall, World};
+use crate::place::{Name, NodeId};
+use crate::time::Millis;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+type RestoreResult<T = ()> = Result<T, InvalidSnapshot>;
+
+fn invalid<T>(kind: &'static str, name: &Name, problem: SnapshotProblem) -> RestoreResult<T> {
+    Err(InvalidSnapshot {
+        kind,
+        name: name.clone(),
+        problem,
+    })
+}
+
+/// Returns the referenced object, or an error that names both it and the referrer.
+fn require_reference<T>(
+    found: Option<T>,
+    referrer: (&'static str, &Name),
+    kind: &'static str,
+    name: &Name,
+) -> RestoreResult<T> {
+    found.map_or_else(
+        || {
+            invalid(
+                referrer.0,
+                referrer.1,
+                SnapshotProblem::MissingReference(kind, name.clone()),
+            )
+        },
+        Ok,
+    )
+}
+
+/// Checks that no two objects of a kind have the same name.
+fn require_unique<'n, K: Ord>(
+    kind: &'static str,
+    names: impl Iterator<Item = (K, &'n Name)>,
+) -> RestoreResult {
+    let mut keys = Vec::new();
+    for (namespace, name) in names {
+        if !insert_sorted(&mut keys, (namespace, name)) {
+            return invalid(kind, name, SnapshotProblem::Duplicate);
+        }
+    }
+    Ok(())
+}
+
+impl World {
+    /// Creates a cluster from a snapshot, ready for its controllers to continue.
+    ///
+    /// # Errors
+    /// Fails if an object is duplicated, refers to a missing object, or is in an impossible state.
+    pub fn from_snapshot(observed: ClusterSnapshot) -> Result<World, InvalidSnapshot> {
+        observed.validate_unique_names()?;
+        let mut world = World {
+            now: observed.now,
+            drivers: observed.drivers,
+            classes: observed.classes,
+            snapshot_classes: observed.snapshot_classes,
+            snapshots: observed.snapshots,
+            quotas: observed.quotas,
+            leader_since: observed.leader_since,
+            next_leader_at: Some(observed.leader_since).filter(|&since| since > observed.now),
+            api_outage_since: observed.api_outage_since,
+            ..World::empty(
+                observed.pace,
+                observed.timings,
+                observed.disable_force_detach,
+            )
+        };
+        for class in &world.classes {
+            let driver = world.driver_named(&class.driver);
+            require_reference(
+                driver,
+                ("storageclass", &class.name),
+                "csidriver",
+                &class.driver,
+            )?;
+        }
+        observed
+            .nodes
+            .iter()
+            .for_each(|node| world.restore_node(node));
+        for volume in &observed.volumes {
+            let driver = world.driver_named(&volume.spec.driver);
+            require_reference(
+                driver,
+                ("pv", &volume.spec.name),
+                "csidriver",
+                &volume.spec.driver,
+            )?;
+            world.volumes.push(object::Volume::new(volume.spec.clone()));
+        }
+        observed
+            .claims
+            .iter()
+            .try_for_each(|claim| world.restore_claim(claim))?;
+        observed
+            .volumes
+            .iter()
+            .enumerate()
+            .try_for_each(|(index, volume)| world.restore_volume(index, volume))?;
+        observed
+            .workloads
+            .iter()
+            .for_each(|workload| world.restore_workload(workload));
+        observed
+            .pods
+            .iter()
+            .try_for_each(|pod| world.restore_pod(pod))?;
+        world.restore_claim_owners(&observed.claims);
+        world.restore_replica_sets(&observed.workloads);
+        observed
+            .attachments
+            .iter()
+            .try_for_each(|attachment| world.restore_attachment(attachment))?;
+        world.restore_volume_usage(&observed.nodes);
+        world.restore_controller_state();
+        Ok(world)
+    }
+
+    fn restore_node(&mut self, observed: &Node) {
+        let id = NodeId(self.nodes.len() as u32);
+        let exists = observed.removed.is_none();
+        // If the power state is unknown, assume that the machine's processes are still running.
+        let powered = observed.powered.unwrap_or(true);
+        let not_ready = Some(observed.last_transition_time).filter(|_| exists && !observed.ready);
+        // While the API is not writable, no node's heartbeat is recorded, whether or not it can
+        // reach the API server.
+        let partitioned = observed.unreachable_since.is_some_and(|since| {
+            self.api_outage_since
+                .is_none_or(|outage_start| since < outage_start)
+        });
+        self.nodes.push(object::Node {
+            removed_at: observed.removed,
+            powered,
+            connected: !(partitioned && powered && observed.heartbeat_resumes_at.is_none()),
+            api_writable: self.api_outage_since.is_none(),
+            unreachable_since: observed.unreachable_since,
+            heartbeat_resumes_at: observed.heartbeat_resumes_at,
+            connected_since: if observed.ready {
+                observed.last_transition_time
+            } else {
+                Millis::ZERO
+            },
+            not_ready_since: not_ready,
+            taint_queued_at: not_ready.filter(|_| observed.no_execute_since.is_none()),
+            no_execute_since: observed.no_execute_since.filter(|_| exists),
+            cordoned: observed.cordoned,
+            out_of_service: observed.out_of_service.filter(|_| exists),
+            ..object::Node::new(observed.spec.clone())
+        });
+        if exists {
+            self.controller.set_node_ready(id, observed.ready);
+            self.controller
+                .set_node_out_of_service(id, observed.out_of_service.is_some());
+        } else {
+            self.controller.delete_node(id);
+        }
+    }
+
+    fn restore_claim(&mut self, observed: &Claim) -> RestoreResult {
+        let (spec, referrer) = (&observed.spec, ("pvc", &observed.spec.name));
+        let volume = spec
+            .volume_name
+            .as_ref()
+            .and_then(|name| self.volume_named(name));
+        let (volume, bound) = match (observed.phase, &spec.volume_name) {
+            (ClaimPhase::Pending, _) => (None, false),
+            (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
+            (ClaimPhase::Bound, Some(name)) => {
+                (Some(require_reference(volume, referrer, "pv", name)?), true)
+            }
+            (ClaimPhase::Lost, Some(name)) => (
+                Some(volume.unwrap_or_else(|| self.add_deleted_volume(name))),
+                true,
+            ),
+        };
+        let selected = observed.selected_node.as_ref();
+        let selected = selected.and_then(|name| self.node_named(name));
+        let capacity = observed
+            .capacity
+            .clone()
+            .or_else(|| Some(spec.size.clone()))
+            .filter(|_| bound);
+        let claim = object::Claim {
+            volume,
+            bound,
+            claim_ref_mismatch: bound,
+            capacity,
+            selected_node: selected,
+            fs_resize_pending_since: observed.fs_resize_pending_since,
+            driver_call: observed.driver_call,
+            last_error: observed.last_error,
+            deletion_timestamp: observed.deletion_timestamp,
+            ..self.new_claim(spec.clone())
+        };
+        self.claims.push(claim);
+        Ok(())
+    }
+
+    fn restore_claim_owners(&mut self, claims: &[Claim]) {
+        for (index, Claim { spec, owner, .. }) in claims.iter().enumerate() {
+            match owner {
+                Some(ClaimOwner::Pod(name)) => {
+                    self.claims[index].owning_pod = self.pod_named(&spec.namespace, name)
+                }
+                Some(ClaimOwner::Workload(name)) => {
+                    self.claims[index].owning_workload = self.workload_named(&spec.namespace, name);
+                }
+                None => {}
+            }
+        }
+    }
+
+    /// Adds a placeholder for a deleted PV that is still referenced.
+    fn add_deleted_volume(&mut self, name: &Name) -> VolumeId {
+        let id = VolumeId(self.volumes.len() as u32);
+        let spec = VolumeSpec {
+            name: name.clone(),
+            ..Volume::bound(name.clone(), name.clone(), name.clone(), name.clone()).spec
+        };
+        self.volumes.push(object::Volume {
+            phase: VolumePhase::Deleted,
+            ..object::Volume::new(spec)
+        });
+        id
+    }
+
+    /// Adds a placeholder for a deleted PVC that a PV still refers to.
+    fn add_deleted_claim(&mut self, name: &ClaimRef) -> ClaimId {
+        let id = ClaimId(self.claims.len() as u32);
+        let spec = Claim::pending(name.namespace.clone(), name.name.clone()).spec;
+        let claim = object::Claim {
+            removed: true,
+            ..self.new_claim(spec)
+        };
+        self.claims.push(claim);
+        id
+    }
+
+    fn restore_volume(&mut self, index: usize, observed: &Volume) -> RestoreResult {
+        let referrer = ("pv", &observed.spec.name);
+        let claim = match (observed.phase, &observed.spec.claim_ref) {
+            (VolumePhase::Available, _) => None,
+            (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
+            (VolumePhase::Bound, Some(name)) => Some(require_reference(
+                self.claim_named(&name.namespace, &name.name),
+                referrer,
+                "pvc",
+                &name.name,
+            )?),
+            (_, Some(name)) => Some(self.add_deleted_claim(name)),
+        };
+        let volume = &mut self.volumes[index];
+        (volume.phase, volume.deletion_timestamp, volume.claim) =
+            (observed.phase, observed.deletion_timestamp, claim);
+        if let Some(claim) = claim {
+            volume.spec.claim_ref = None;
+            let claim = &mut self.claims[claim.index()];
+            claim.claim_ref_mismatch &= claim.volume != Some(VolumeId(index as u32));
+        }
+        Ok(())
+    }
+
+    fn restore_workload(&mut self, observed: &Workload) {
+        self.workloads.push(object::Workload {
+            missed_deletion: None,
+            spec: observed.spec.clone(),
+            template: Arc::new(observed.spec.template.clone()),
+            revision: observed.revision,
+            replica_sets: observed.replica_sets.clone().unwrap_or_default(),
+            old_templates: observed.old_templates.clone(),
+            pods_created: observed.pods_created,
+            pods: Vec::new(),
+            removed: false,
+        });
+    }
+
+    fn restore_pod(&mut self, observed: &Pod) -> RestoreResult {
+        let (spec, referrer) = (&observed.spec, ("pod", &observed.spec.name));
+        let id = PodId(self.pods.len() as u32);
+        let node = match &observed.node {
+            Some((name, since)) => Some((
+                require_reference(self.node_named(name), referrer, "node", name)?,
+                *since,
+            )),
+            None if observed.phase != PodPhase::Pending => {
+                return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding);
+            }
+            None => None,
+        };
+        let owner = match &observed.owner {
+            Some(owner) => {
+                let found = self.workload_named(&spec.namespace, &owner.workload);
+                let workload = require_reference(found, referrer, "workload", &owner.workload)?;
+                Some(Owner {
+                    workload,
+                    revision: owner.revision,
+                    ordinal: owner.ordinal,
+                })
+            }
+            None => None,
+        };
+        let powered = node.is_some_and(|(node, _)| self.nodes[node.index()].powered);
+        let process_running = powered
+            && observed
+                .process_running
+                .unwrap_or(observed.phase == PodPhase::Running);
+        let since = observed
+            .started_at
+            .or(node.map(|(_, since)| since))
+            .filter(|_| process_running);
+        let stopped_at = observed
+            .deletion_requested_at
+            .filter(|_| observed.phase == PodPhase::Stopped && powered);
+        self.pods.push(object::Pod {
+            spec: Arc::new(spec.clone()),
+            name: spec.name.clone(),
+            owner,
+            orphaned_by: observed.orphaned_by.clone(),
+            node,
+            selected_node: None,
+            phase: observed.phase,
+            ready: observed.ready,
+            deletion_timestamp: observed.deletion_requested_at,
+            removed: observed.removed,
+            volumes: None,
+            in_desired_state: false,
+            process_running,
+            mounted_at: observed
+                .mounted_at
+                .filter(|_| powered)
+                .or(since)
+                .or(stopped_at),
+            running_since: since,
+            unschedulable: Vec::new(),
+            multi_attach_events: observed.multi_attach_events,
+            last_multi_attach_at: observed.last_multi_attach_at,
+            missed_event_at: observed.missed_event_at,
+            last_attempt_generation: 0,
+        });
+        self.live_pods.push(id);
+        if let Some(owner) = owner.filter(|_| !observed.removed) {
+            self.add_to_workload(owner.workload, id, owner.ordinal);
+        }
+        if let Some((node, _)) = node {
+            self.nodes[node.index()].pods.push(id);
+            self.resolve_pod_volumes(id);
+        }
+        Ok(())
+    }
+
+    fn restore_attachment(&mut self, observed: &Attachment) -> RestoreResult {
+        let referrer = ("volumeattachment", &observed.volume);
+        let volume = require_reference(
+            self.volume_named(&observed.volume),
+            referrer,
+            "pv",
+            &observed.volume,
+        )?;
+        let node = require_reference(
+            self.node_named(&observed.node),
+            referrer,
+            "node",
+            &observed.node,
+        )?;
+        let Err(index) = self.attachment_index(volume, node) else {
+            return invalid(referrer.0, referrer.1, SnapshotProblem::Duplicate);
+        };
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+        let attached_in_backend = observed.attached_in_backend.unwrap_or(observed.attached);
+        if let Some(other) = self.attachments_of(volume).find(|attachment| {
+            attachment.attached_in_backend && attached_in_backend && !multi_attach_allowed
+        }) {
+            let other = self.nodes[other.node.index()].spec.name.clone();
+            return invalid(
+                referrer.0,
+                referrer.1,
+                SnapshotProblem::MultiAttached(other),
+            );
+        }
+        let node_object = &mut self.nodes[node.index()];
+        node_object.machine_generation = node_object
+            .machine_generation
+            .max(u32::from(observed.on_old_machine));
+        self.attachments.insert(
+            index,
+            object::VolumeAttachment {
+                volume,
+                node,
+                machine_generation: 0,
+                attached: observed.attached,
+                deleting: observed.deleting,
+                attached_in_backend,
+                last_error: observed.error.map(|error| error.rule),
+            },
+        );
+        let entry = (volume, node, multi_attach_allowed);
+        let kind = if observed.attached || observed.deleting {
+            OperationKind::Detach
+        } else {
+            OperationKind::Attach
+        };
+        let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
+        if !is_first_attach {
+            self.controller.restore_attachment(
+                entry,
+                observed.attached && observed.error.is_none(),
+                observed.deleting,
+            );
+            self.controller
+                .set_detach_requested_at(volume, node, observed.detach_requested_at);
+        }
+        let last_failure = observed.error.map(|error| (error.at, error.count.max(1)));
+        if observed.call_started_at.is_some() || last_failure.is_some() {
+            let call = self.controller.restore_operation(
+                entry,
+                kind,
+                observed.call_started_at.is_some(),
+                last_failure,
+            );
+            if let Some(started_at) = observed.call_started_at {
+                let duration = self.duration_of(|timings| kind.duration(timings));
+                self.in_flight_calls.push(InFlightCall {
+                    call,
+                    started_at,
+                    ends_at: started_at + duration,
+                    fault: None,
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Restores each node's volumes in use and attached, and the open write sessions.
+    fn restore_volume_usage(&mut self, observed: &[Node]) {
+        for (index, node) in observed.iter().enumerate() {
+            let id = NodeId(index as u32);
+            let mut in_use = Vec::new();
+            match &node.volumes_in_use {
+                // A node may still list a deleted volume.
+                Some(names) => {
+                    let existing = names.iter().filter_map(|name| self.volume_named(name));
+                    existing.for_each(|volume| _ = insert_sorted(&mut in_use, volume));
+                }
+                None => {
+                    in_use = self.volumes_in_use(id);
+                    let attachments = self.attachments.iter().filter(|attachment| {
+                        attachment.node == id && node.unreachable_since.is_some()
+                    });
+                    attachments
+                        .for_each(|attachment| _ = insert_sorted(&mut in_use, attachment.volume));
+                }
+            }
+            self.controller.set_volumes_in_use(id, &in_use);
+            let attached = self.controller.volumes_attached(id).to_vec();
+            let node_object = &mut self.nodes[index];
+            (node_object.volumes_in_use, node_object.volumes_attached) = (in_use, attached);
+            self.mark_node_status_dirty(id);
+            // The kubelet has known about a volume since the pod that needs it was scheduled.
+            let node_object = &self.nodes[index];
+            let has_unreported_volume = |pod: &&object::Pod| {
+                let mut volumes = pod.volumes.iter().flatten();
+                volumes.any(|volume| {
+                    !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume)
+                })
+            };
+            let pods = node_object
+                .pods
+                .iter()
+                .map(|id| &self.pods[id.index()])
+                .filter(has_unreported_volume);
+            let since = pods
+                .filter_map(|pod| pod.node)
+                .map(|(_, since)| since)
+                .min();
+            if let (Some(_), Some(since)) = (node_object.status_dirty_since, since) {
+                self.nodes[index].status_dirty_since = Some(since);
+            }
+        }
+        for id in self.live_pods.clone() {
+            let pod = &self.pods[id.index()];
+            let Some((node, start)) = pod
+                .node_id()
+                .zip(pod.running_since)
+                .filter(|_| pod.process_running)
+            else {
+                continue;
+            };
+            for volume in pod.volumes.clone().unwrap_or_default() {
+                if !self.is_read_only(id, volume) {
+                    let interrupted = !self.is_disk_reachable(volume, node);
+                    let session = WriteSession {
+                        pod: id,
+                        node,
+                        start,
+                        end: None,
+                        interrupted,
+                    };
+                    self.volumes[volume.index()].writes.push(session);
+                }
+            }
+        }
+    }
+
+    /// Infers ReplicaSets that were not observed, with their current pod count as the desired
+    /// count.
+    fn restore_replica_sets(&mut self, observed: &[Workload]) {
+        let lacks_replica_sets = |observed: &Workload| {
+            observed.replica_sets.is_none() && observed.spec.kind != WorkloadKind::StatefulSet
+        };
+        for (index, _) in observed
+            .iter()
+            .enumerate()
+            .filter(|(_, observed)| lacks_replica_sets(observed))
+        {
+            let workload = &self.workloads[index];
+            let active = workload
+                .pods
+                .iter()
+                .map(|id| &self.pods[id.index()])
+                .filter(|pod| pod.is_active());
+            let revisions: Vec<u32> = active.filter_map(|pod| Some(pod.owner?.revision)).collect();
+            let mut sets: Vec<ReplicaSet> = Vec::new();
+            for &revision in &revisions {
+                let replicas = revisions.iter().filter(|&&other| other == revision).count() as u32;
+                insert_sorted(&mut sets, ReplicaSet { revision, replicas });
+            }
+            self.workloads[index].replica_sets = sets;
+        }
+    }
+
+    /// Restores what the controllers have already concluded and reported.
+    fn restore_controller_state(&mut self) {
+        self.update_zone_states(&mut EventLog::new());
+        for index in 0..self.nodes.len() {
+            let (zone, tainted) = (
+                self.nodes[index].spec.zone.clone(),
+                self.nodes[index].no_execute_since,
+            );
+            if let (Some(zone_status), Some(tainted)) = (self.zones.get_mut(&zone), tainted) {
+                zone_status.next_taint_at = zone_status
+                    .next_taint_at
+                    .max(tainted + zone_status.eviction_interval.unwrap_or_default());
+            }
+        }
+        for index in 0..self.claims.len() {
+            let id = ClaimId(index as u32);
+            if !self.claims[index].removed && (!self.claims[index].bound || self.is_claim_lost(id))
+            {
+                self.claims[index].last_error = self.claims[index]
+                    .last_error
+                    .or(self.claim_pending_reason(id));
+            }
+        }
+        for index in 0..self.volumes.len() {
+            let volume = &self.volumes[index];
+            if volume.exists()
+                && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume())
+            {
+                let blocker = self.volume_delete_blocker(VolumeId(index as u32));
+                // No object records when the failures began, so assume the earliest.
+                self.volumes[index].delete_failing_since = (blocker.is_some()
+                    && volume.should_delete_backing_volume())
+                .then_some(Millis::ZERO);
+                self.volumes[index].delete_blocker = blocker;
+            }
+        }
+        for id in self.live_pods.clone() {
+            self.restore_pending_pod(id);
+        }
+        self.request_reconcile();
+    }
+
+    /// Restores what has already been reported about a waiting pod.
+    fn restore_pending_pod(&mut self, id: PodId) {
+        let pod = &self.pods[id.index()];
+        if let Some(node) = pod.node_id() {
+            if pod.multi_attach_events > 0 {
+                let volumes = pod.volumes.clone().unwrap_or_default();
+                volumes
+                    .into_iter()
+                    .for_each(|volume| self.controller.mark_multi_attach_reported(volume, node));
+            }
+            return;
+        }
+        let mut unbound = self
+            .claims_of(pod)
+            .flatten()
+            .map(|claim| &self.claims[claim.index()]);
+        let selected = unbound.find_map(|claim| claim.selected_node.filter(|_| !claim.bound));
+        drop(unbound);
+        let exists = |node: NodeId| self.nodes[node.index()].removed_at.is_none();
+        match self.find_node(id) {
+            // As far as the scheduler knows, the pod's volumes are being provisioned on that node.
+            Ok((node, _)) if selected == Some(node) => self.restore_selected_node(id, node),
+            Err(_) if selected.is_some_and(|node| !exists(node)) => {
+                selected
+                    .into_iter()
+                    .for_each(|node| self.restore_selected_node(id, node));
+            }
+            Err(reasons) => self.pods[id.index()].unschedulable = reasons,
+            Ok(_) => {}
+        }
+    }
+
+    fn restore_selected_node(&mut self, id: PodId, node: NodeId) {
+        self.pods[id.index()].selected_node = Some(node);
+        self.nodes[node.index()].pods.push(id);
+    }
+}
+
+impl ClusterSnapshot {
+    fn validate_unique_names(&self) -> RestoreResult {
+        let cluster_scoped = |name| ((), name);
+        require_unique(
+            "csidriver",
+            self.drivers.iter().map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "storageclass",
+            self.classes.iter().map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "volumesnapshotclass",
+            self.snapshot_classes
+                .iter()
+                .map(|item| cluster_scoped(&item.name)),
+        )?;
+        require_unique(
+            "node",
+            self.nodes
+                .iter()
+                .map(|item| cluster_scoped(&item.spec.name)),
+        )?;
+        require_unique(
+            "pv",
+            self.volumes
+                .iter()
+                .map(|item| cluster_scoped(&item.spec.name)),
+        )?;
+        require_unique(
+            "pvc",
+            self.claims
+                .iter()
+                .map(|item| (&item.spec.namespace, &item.spec.name)),
+        )?;
+        let namespace_of = |item: &'_ Workload| item.spec.template.namespace.clone();
+        require_unique(
+            "workload",
+            self.workloads
+                .iter()
+                .map(|item| (namespace_of(item), &item.spec.template.name)),
+        )?;
+        let pods = self.pods.iter().filter(|pod| !pod.removed);
+        require_unique(
+            "pod",
+            pods.map(|item| (&item.spec.namespace, &item.spec.name)),
+        )
+    }
+}

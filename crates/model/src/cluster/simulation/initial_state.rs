@@ -1,0 +1,134 @@
+//! Creates a cluster from a description of its initial objects.
+
+use crate::cluster::api::id::ClaimId;
+use crate::cluster::api::object::{Claim, Node, Volume, VolumePhase};
+use crate::cluster::api::snapshot::SnapshotClass;
+use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, VolumeSpec};
+use crate::cluster::api::timings::Timings;
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::{EventLog, World};
+use crate::place::Name;
+use crate::time::Pace;
+use alloc::vec::Vec;
+
+/// The initial state of a cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct InitialState {
+    /// The CSI drivers.
+    pub drivers: Vec<CsiDriver>,
+    /// The StorageClasses.
+    pub classes: Vec<StorageClass>,
+    /// The nodes.
+    pub nodes: Vec<NodeSpec>,
+    /// The statically provisioned PVs.
+    pub volumes: Vec<VolumeSpec>,
+    /// The PVCs. One that names a PV is bound to it from the start, without the matching checks
+    /// that apply to PVCs created later.
+    pub claims: Vec<ClaimSpec>,
+    /// The VolumeSnapshotClasses.
+    pub snapshot_classes: Vec<SnapshotClass>,
+    /// The volumes that are attached to a node although no pod needs them there, as PV and node
+    /// names.
+    pub attached: Vec<(Name, Name)>,
+    /// Whether the simulation uses early, typical or late timing.
+    pub pace: Pace,
+    /// The durations of operations.
+    pub timings: Timings,
+    /// `--disable-force-detach-on-timeout`
+    pub disable_force_detach: bool,
+}
+
+/// An error in the initial state.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum InvalidInitialState {
+    /// Two objects of the same kind have this name.
+    DuplicateName(Name),
+    /// No driver, PV or node has this name.
+    UnknownName(Name),
+}
+
+fn check_unique<'n>(names: impl Iterator<Item = &'n Name>) -> Result<(), InvalidInitialState> {
+    let mut seen = Vec::new();
+    for name in names {
+        if !insert_sorted(&mut seen, name) {
+            return Err(InvalidInitialState::DuplicateName(name.clone()));
+        }
+    }
+    Ok(())
+}
+
+impl World {
+    /// Creates a cluster in its initial state.
+    ///
+    /// # Errors
+    /// Fails if a name is duplicated among the drivers, StorageClasses, nodes, PVs or PVCs, or
+    /// refers to an object that does not exist. A PVC may name a missing PV, which counts as lost.
+    pub fn new(initial: InitialState) -> Result<World, InvalidInitialState> {
+        check_unique(initial.drivers.iter().map(|driver| &driver.name))?;
+        check_unique(initial.classes.iter().map(|class| &class.name))?;
+        check_unique(initial.snapshot_classes.iter().map(|class| &class.name))?;
+        check_unique(initial.nodes.iter().map(|node| &node.name))?;
+        check_unique(initial.volumes.iter().map(|volume| &volume.name))?;
+        let mut world = World {
+            drivers: initial.drivers,
+            classes: initial.classes,
+            snapshot_classes: initial.snapshot_classes,
+            ..World::empty(initial.pace, initial.timings, initial.disable_force_detach)
+        };
+        for class in &world.classes {
+            world
+                .driver_named(&class.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+        }
+        for class in &world.snapshot_classes {
+            world
+                .driver_named(&class.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+        }
+        initial
+            .nodes
+            .into_iter()
+            .for_each(|spec| world.nodes.push(Node::new(spec)));
+        for spec in initial.volumes {
+            world
+                .driver_named(&spec.driver)
+                .ok_or_else(|| InvalidInitialState::UnknownName(spec.driver.clone()))?;
+            world.volumes.push(Volume::new(spec));
+        }
+        for spec in initial.claims {
+            if world.claim_named(&spec.namespace, &spec.name).is_some() {
+                return Err(InvalidInitialState::DuplicateName(spec.name));
+            }
+            let volume = spec
+                .volume_name
+                .as_ref()
+                .and_then(|name| world.volume_named(name));
+            let id = ClaimId(world.claims.len() as u32);
+            let claim = world.new_claim(spec);
+            let capacity = volume.map(|id| world.volumes[id.index()].spec.size.clone());
+            let pv = volume.map(|id| &mut world.volumes[id.index()]);
+            let already_claimed = pv.as_ref().is_some_and(|volume| volume.claim.is_some());
+            world.claims.push(Claim {
+                bound: volume.is_some(),
+                claim_ref_mismatch: already_claimed,
+                volume,
+                capacity,
+                ..claim
+            });
+            if let Some(volume) = pv.filter(|_| !already_claimed) {
+                (volume.claim, volume.phase) = (Some(id), VolumePhase::Bound);
+            }
+        }
+        for (volume, node) in initial.attached {
+            let volume = world
+                .volume_named(&volume)
+                .ok_or(InvalidInitialState::UnknownName(volume))?;
+            let node = world
+                .node_named(&node)
+                .ok_or(InvalidInitialState::UnknownName(node))?;
+            world.add_initial_attachment(volume, node);
+        }
+        world.update_zone_states(&mut EventLog::new());
+        Ok(world)
+    }
+}

@@ -1,0 +1,67 @@
+//! Invariants that hold in every reachable state.
+
+use crate::cluster::api::object::VolumePhase;
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::World;
+use alloc::vec::Vec;
+
+impl World {
+    /// Returns the first violated invariant.
+    ///
+    /// These are deliberately not checked, because they do not hold: a volume has one writer at a
+    /// time; every attachment is desired; a deleted pod has stopped. The state space exploration
+    /// tests find counterexamples.
+    pub(crate) fn check_invariants(&self) -> Option<&'static str> {
+        let mut desired = Vec::new();
+        for (id, pod) in self.pods() {
+            if pod.needs_volumes() && pod.volumes.is_some() {
+                let volumes = pod
+                    .volumes
+                    .iter()
+                    .flatten()
+                    .filter(|&&volume| self.is_attachable(volume));
+                for entry in volumes.filter_map(|&volume| Some((pod.node_id()?, volume, id))) {
+                    insert_sorted(&mut desired, entry);
+                }
+            }
+            if pod.is_fully_removed() && self.live_pods.contains(&id) {
+                return Some("a fully removed pod is still in the list of live pods");
+            }
+            if pod.process_running && pod.node.is_none() {
+                return Some("a running pod has no node");
+            }
+        }
+        if !self.controller.desired_state().eq(desired) {
+            return Some("the attach/detach controller's desired state does not match the pods");
+        }
+        for (id, volume) in self.volumes() {
+            let confirmed = self
+                .controller
+                .entries(id)
+                .filter(|entry| entry.confirmed)
+                .count();
+            if confirmed > 1 && !volume.spec.access_modes.is_multi_attach_allowed() {
+                return Some("a single-node volume has confirmed attachments on two nodes");
+            }
+            let attached = self
+                .attachments_of(id)
+                .filter(|attachment| attachment.attached_in_backend)
+                .count();
+            if attached > 1 && !volume.spec.access_modes.is_multi_attach_allowed() {
+                return Some(
+                    "a single-node volume is attached to two nodes in the storage backend",
+                );
+            }
+            if volume.phase == VolumePhase::Deleted && attached > 0 {
+                return Some("a deleted volume is attached");
+            }
+        }
+        for claim in &self.claims {
+            let volume = claim.volume.and_then(|id| self.volume(id));
+            if claim.bound && !claim.removed && volume.is_none() {
+                return Some("a Bound PVC has no PV");
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,140 @@
+//! Failures whose cause is outside the model, such as a storage backend error, a missing Secret, or
+//! a controller that does not remove its finalizer.
+//!
+//! The model does not know the cause. It knows which action is blocked, what waits for that action,
+//! and when it is retried after a repair.
+//!
+//! Not modeled: individual retries. A stalled call stays in flight.
+
+use super::world::{EventLog, World, reject};
+use crate::cluster::api::call::OperationKind;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{EventKind, ObjectRefs};
+use crate::cluster::api::id::ClaimId;
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::{Rejection, Rule};
+use crate::time::Millis;
+
+/// An operation that keeps failing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Stall {
+    pub(crate) operation: Operation,
+    pub(crate) repaired_at: Option<Millis>,
+}
+
+impl World {
+    pub(crate) fn stall(
+        &mut self,
+        operation: Operation,
+        log: &mut EventLog,
+    ) -> Result<(), Rejection> {
+        let refs = operation.object_refs();
+        let unknown = [
+            (
+                refs.node.is_some_and(|id| self.node(id).is_none()),
+                Rule::NodeNotFound,
+            ),
+            (
+                refs.pod.is_some_and(|id| self.pod(id).is_none()),
+                Rule::PodNotFound,
+            ),
+            (
+                refs.claim.is_some_and(|id| self.claim(id).is_none()),
+                Rule::ClaimNotFound,
+            ),
+            (
+                refs.volume.is_some_and(|id| self.volume(id).is_none()),
+                Rule::VolumeNotFound,
+            ),
+        ];
+        if let Some(&(_, rule)) = unknown.iter().find(|(unknown, _)| *unknown) {
+            return reject(rule, refs);
+        }
+        self.stalls.retain(|stall| stall.operation != operation);
+        self.stalls.push(Stall {
+            operation,
+            repaired_at: None,
+        });
+        self.record_event(log, Actor::Environment, EventKind::Stalled, refs);
+        Ok(())
+    }
+
+    pub(crate) fn repair(&mut self, operation: Operation, log: &mut EventLog) {
+        match self.stalls.iter_mut().find(|stall| {
+            **stall
+                == Stall {
+                    operation,
+                    repaired_at: None,
+                }
+        }) {
+            Some(stall) => {
+                stall.repaired_at = Some(self.now);
+                self.record_event(
+                    log,
+                    Actor::Environment,
+                    EventKind::Repaired,
+                    operation.object_refs(),
+                );
+            }
+            None => self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::NothingToDo,
+                ObjectRefs::default(),
+            ),
+        }
+    }
+
+    /// Returns when an action that is due at `due` really runs, or `None` if it needs a repair
+    /// first.
+    pub(crate) fn delayed_by_stalls(
+        &self,
+        action: ControllerAction,
+        due: Millis,
+    ) -> Option<Millis> {
+        let mut stalls = self
+            .stalls
+            .iter()
+            .filter(|stall| self.is_part_of(action, stall.operation));
+        stalls.try_fold(due, |due, stall| {
+            Some(due.max(stall.repaired_at? + stall.operation.backoff().at(self.pace)))
+        })
+    }
+
+    fn is_part_of(&self, action: ControllerAction, operation: Operation) -> bool {
+        let deleted = |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
+        match (operation, action) {
+            (Operation::Schedule(stalled), ControllerAction::Schedule(target))
+            | (Operation::Mount(stalled), ControllerAction::Mount(target))
+            | (Operation::Start(stalled), ControllerAction::StartContainer(target))
+            | (Operation::Unmount(stalled), ControllerAction::Unmount(target))
+            | (
+                Operation::FinalizePod(stalled),
+                ControllerAction::Unmount(target) | ControllerAction::GarbageCollectPod(target),
+            ) => stalled == target,
+            (
+                Operation::Provision(stalled),
+                ControllerAction::Provision(target) | ControllerAction::SyncClaim(target),
+            ) => stalled == target && !deleted(stalled),
+            (Operation::FinalizeClaim(stalled), ControllerAction::SyncClaim(target)) => {
+                stalled == target && deleted(stalled)
+            }
+            (
+                Operation::Expand(stalled),
+                ControllerAction::ControllerExpand(target) | ControllerAction::NodeExpand(target),
+            ) => stalled == target,
+            (Operation::FinalizeVolume(stalled), ControllerAction::Reclaim(target)) => {
+                stalled == target
+            }
+            (Operation::Detach(volume), ControllerAction::CompleteCall(call)) => {
+                (call.kind, call.volume) == (OperationKind::Detach, volume)
+            }
+            // The controller gives up on the attach once no pod on the node needs the volume.
+            (Operation::Attach(volume, node), ControllerAction::CompleteCall(call)) => {
+                (call.kind, call.volume, call.node) == (OperationKind::Attach, volume, node)
+                    && !self.controller.scheduled_pods(node, volume).is_empty()
+            }
+            _ => false,
+        }
+    }
+}

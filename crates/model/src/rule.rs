@@ -1,0 +1,43 @@
+//! The macro that declares the rules of a simulator.
+
+/// Declares an enum of rules, in order of precedence.
+///
+/// Each row holds the variant, its slug, and the document and location of its
+/// [`Source`](crate::Source). Slugs appear in stories and `data-*` attributes, so they must not
+/// change.
+#[macro_export]
+macro_rules! rules {
+    (
+        $(#[$enum_doc:meta])*
+        pub enum $name:ident;
+        $($(#[$doc:meta])* $rule:ident $slug:literal $document:literal $location:literal;)*
+    ) => {
+        $(#[$enum_doc])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum $name {
+            $($(#[$doc])* $rule,)*
+        }
+
+        impl $name {
+            /// All rules, in order of precedence.
+            pub const ALL: &'static [$name] = &[$($name::$rule),*];
+
+            /// Returns the rule's slug.
+            #[must_use]
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $($name::$rule => $slug,)*
+                }
+            }
+
+            /// Returns where the rule is documented or implemented upstream.
+            #[must_use]
+            pub const fn source(self) -> $crate::Source {
+                let (document, location) = match self {
+                    $($name::$rule => ($document, $location),)*
+                };
+                $crate::Source { document, location }
+            }
+        }
+    };
+}

@@ -1,0 +1,7 @@
+//! The objects, commands, events and rules of the sandbox simulator.
+
+pub(crate) mod command;
+pub(crate) mod event;
+pub(crate) mod object;
+pub(crate) mod rule;
+pub(crate) mod spec;

@@ -1,0 +1,296 @@
+//! The commands of the sandbox model, and the actors that issue them.
+
+use super::rule::Rule;
+use super::spec::{
+    Cascade, ClaimId, ClaimSpec, MountMode, MountTarget, PodId, ReadyLocation, SandboxId,
+    TamperAction, Template, UpdateStrategy, VolumeId, VolumeSpec,
+};
+use crate::place::NodeId;
+use strum::IntoStaticStr;
+
+/// An action by a user, the orchestrator, an agent, a controller or the environment.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[allow(
+    missing_docs,
+    reason = "the field names and types are self-explanatory"
+)]
+pub enum Command {
+    /// Bypasses a guard from now on, or enforces it again.
+    #[strum(serialize = "pass")]
+    BypassGuard { guard: Rule, bypass: bool },
+    /// Runs the actions that are due until there are none left.
+    #[strum(serialize = "settle")]
+    Settle,
+
+    /// Changes the template. Existing sandboxes keep the template that they were created from.
+    #[strum(serialize = "edit-template")]
+    EditTemplate { template: Template },
+    /// Changes the size and update strategy of the pool.
+    #[strum(serialize = "edit-pool")]
+    EditPool {
+        replicas: u32,
+        strategy: UpdateStrategy,
+    },
+    /// Deletes the pool.
+    #[strum(serialize = "delete-pool")]
+    DeletePool,
+    /// Creates a SandboxClaim.
+    #[strum(serialize = "claim")]
+    CreateClaim { spec: ClaimSpec },
+    /// Creates a PersistentVolumeClaim for a session.
+    #[strum(serialize = "provision")]
+    CreateVolume { spec: VolumeSpec },
+    /// Selects the volume for a claim: a new one, or that of an earlier session.
+    #[strum(serialize = "select")]
+    SelectVolume { claim: ClaimId, volume: VolumeId },
+    /// Adds the finalizer to the pod.
+    #[strum(serialize = "protect")]
+    AddFinalizer { pod: PodId },
+    /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
+    #[strum(serialize = "bind")]
+    BindMount {
+        pod: PodId,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+    },
+    /// Asks the daemon to write `.ready`.
+    #[strum(serialize = "signal")]
+    SignalReady { pod: PodId, location: ReadyLocation },
+    /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
+    #[strum(serialize = "verify")]
+    VerifyMount { pod: PodId },
+    /// Deletes the claim, which pauses or ends the session.
+    #[strum(serialize = "delete-claim")]
+    DeleteClaim { claim: ClaimId, cascade: Cascade },
+    /// Tells the agent to exit.
+    #[strum(serialize = "stop-agent")]
+    StopAgent { pod: PodId },
+    /// Asks the daemon to unmount the topmost mount, immediately or lazily (`umount -l`).
+    #[strum(serialize = "unbind")]
+    Unmount { pod: PodId, lazy: bool },
+    /// Removes the finalizers of the claim and its pod.
+    #[strum(serialize = "release")]
+    RemoveFinalizers { claim: ClaimId },
+    /// Removes the finalizer of a pod.
+    #[strum(serialize = "release-pod")]
+    RemovePodFinalizer { pod: PodId },
+    /// Deletes a volume's PersistentVolumeClaim.
+    #[strum(serialize = "delete-volume")]
+    DeleteVolume { volume: VolumeId },
+
+    /// The agent writes a line to its session's file.
+    #[strum(serialize = "write")]
+    Write { pod: PodId },
+    /// The agent removes all files that it sees in `user_data`.
+    #[strum(serialize = "remove-files")]
+    RemoveFiles { pod: PodId },
+    /// The agent replaces or removes the mount point.
+    #[strum(serialize = "tamper")]
+    Tamper { pod: PodId, action: TamperAction },
+    /// The agent unmounts the volume that it sees.
+    #[strum(serialize = "unmount-inside")]
+    UnmountInside { pod: PodId },
+
+    /// Sets `operatingMode: Suspended`.
+    #[strum(serialize = "suspend")]
+    Suspend { sandbox: SandboxId },
+    /// Sets `operatingMode: Running`.
+    #[strum(serialize = "resume")]
+    Resume { sandbox: SandboxId },
+    /// The sandbox's `shutdownTime` passes.
+    #[strum(serialize = "expire-sandbox")]
+    ExpireSandbox { sandbox: SandboxId },
+    /// The claim expires.
+    #[strum(serialize = "expire-claim")]
+    ExpireClaim { claim: ClaimId },
+    /// Deletes a sandbox.
+    #[strum(serialize = "delete-sandbox")]
+    DeleteSandbox { sandbox: SandboxId },
+    /// Deletes a pod. With `force`, the Pod object is removed without waiting for its node.
+    #[strum(serialize = "delete-pod")]
+    DeletePod { pod: PodId, force: bool },
+    /// Cordons a node and evicts all its pods through the API.
+    #[strum(serialize = "drain")]
+    Drain { node: NodeId },
+    /// The kubelet evicts a pod under node pressure, or its process exits and is not restarted.
+    #[strum(serialize = "evict")]
+    Evict { pod: PodId },
+    /// The container crashes and restarts in the same pod.
+    #[strum(serialize = "restart")]
+    RestartContainer { pod: PodId },
+    /// The node loses power.
+    #[strum(serialize = "kill")]
+    PowerOff { node: NodeId },
+    /// The node loses its network connection.
+    #[strum(serialize = "cut-off")]
+    Disconnect { node: NodeId },
+    /// The node recovers.
+    #[strum(serialize = "revive")]
+    RestoreNode { node: NodeId },
+    /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
+    #[strum(serialize = "fence")]
+    Fence { node: NodeId },
+    /// The node's daemon stops.
+    #[strum(serialize = "stop-daemon")]
+    StopDaemon { node: NodeId },
+    /// The node's daemon starts again.
+    #[strum(serialize = "start-daemon")]
+    StartDaemon { node: NodeId },
+    /// The file server stops responding.
+    #[strum(serialize = "storage-down")]
+    StorageDown,
+    /// The file server responds again.
+    #[strum(serialize = "storage-up")]
+    StorageUp,
+
+    /// Provisions and binds a Pending volume.
+    #[strum(serialize = "bind-claim")]
+    BindVolume { volume: VolumeId },
+    /// Picks a sandbox for the claim and records the choice. `waited` means that the two-second
+    /// wait for a pool member without an IP address has expired.
+    #[strum(serialize = "pick")]
+    PickSandbox { claim: ClaimId, waited: bool },
+    /// Adopts the sandbox that was picked.
+    #[strum(serialize = "adopt")]
+    AdoptSandbox { claim: ClaimId },
+    /// Creates a pool member.
+    #[strum(serialize = "refill")]
+    RefillPool,
+    /// Deletes a pool member that is surplus or stale, or whose pool is gone.
+    #[strum(serialize = "drop")]
+    DeletePoolMember { sandbox: SandboxId },
+    /// Replaces a pool member that has not become ready within five minutes.
+    #[strum(serialize = "give-up")]
+    ReplacePoolMember { sandbox: SandboxId },
+    /// Creates a pod for the sandbox.
+    #[strum(serialize = "make-pod")]
+    CreatePod { sandbox: SandboxId },
+    /// Binds the pod to a node.
+    #[strum(serialize = "place")]
+    SchedulePod { pod: PodId, node: NodeId },
+    /// Starts the pod's containers.
+    #[strum(serialize = "run")]
+    StartContainers { pod: PodId },
+    /// The agent finds `.ready` and starts working.
+    #[strum(serialize = "wake")]
+    WakeAgent { pod: PodId },
+    /// Garbage-collects a sandbox whose owner is gone or in foreground deletion.
+    #[strum(serialize = "collect")]
+    CollectSandbox { sandbox: SandboxId },
+    /// Removes a claim at the end of its foreground deletion.
+    #[strum(serialize = "finish")]
+    FinishClaimDeletion { claim: ClaimId },
+    /// Stops the containers of a Terminating pod.
+    #[strum(serialize = "stop")]
+    StopContainers { pod: PodId },
+    /// Starts removing the pod's emptyDir.
+    #[strum(serialize = "remove-dir")]
+    BeginEmptyDirRemoval { pod: PodId },
+    /// Finishes removing the pod's emptyDir.
+    #[strum(serialize = "end-removal")]
+    FinishEmptyDirRemoval { pod: PodId },
+    /// Removes the Pod object.
+    #[strum(serialize = "forget")]
+    RemovePod { pod: PodId },
+}
+
+/// The user or component that performs a command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Actor {
+    /// Whichever component has work to do.
+    Any,
+    /// A user with `kubectl`.
+    User,
+    /// The component that the article leaves out. It mounts, signals, unmounts and manages the
+    /// finalizers.
+    Orchestrator,
+    /// The process in the sandbox.
+    Agent,
+    /// Hardware and the network.
+    Environment,
+    /// The provisioner.
+    Provisioner,
+    /// The SandboxClaim controller.
+    ClaimController,
+    /// The SandboxWarmPool controller.
+    PoolController,
+    /// The Sandbox controller.
+    SandboxController,
+    /// The scheduler.
+    Scheduler,
+    /// The node's kubelet.
+    Kubelet,
+    /// The garbage collector.
+    GarbageCollector,
+}
+
+impl Command {
+    /// Returns the command's name in stories.
+    #[must_use]
+    pub fn as_str(&self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns who performs this command.
+    #[must_use]
+    pub const fn actor(&self) -> Actor {
+        match self {
+            Command::Settle => Actor::Any,
+            Command::BypassGuard { .. }
+            | Command::EditTemplate { .. }
+            | Command::EditPool { .. }
+            | Command::DeletePool
+            | Command::Suspend { .. }
+            | Command::Resume { .. }
+            | Command::DeleteSandbox { .. }
+            | Command::DeletePod { .. }
+            | Command::Drain { .. }
+            | Command::Fence { .. } => Actor::User,
+            Command::CreateClaim { .. }
+            | Command::CreateVolume { .. }
+            | Command::SelectVolume { .. }
+            | Command::AddFinalizer { .. }
+            | Command::BindMount { .. }
+            | Command::SignalReady { .. }
+            | Command::VerifyMount { .. }
+            | Command::DeleteClaim { .. }
+            | Command::StopAgent { .. }
+            | Command::Unmount { .. }
+            | Command::RemoveFinalizers { .. }
+            | Command::RemovePodFinalizer { .. }
+            | Command::DeleteVolume { .. } => Actor::Orchestrator,
+            Command::Write { .. }
+            | Command::RemoveFiles { .. }
+            | Command::Tamper { .. }
+            | Command::UnmountInside { .. }
+            | Command::WakeAgent { .. } => Actor::Agent,
+            Command::RestartContainer { .. }
+            | Command::PowerOff { .. }
+            | Command::Disconnect { .. }
+            | Command::RestoreNode { .. }
+            | Command::StopDaemon { .. }
+            | Command::StartDaemon { .. }
+            | Command::StorageDown
+            | Command::StorageUp => Actor::Environment,
+            Command::BindVolume { .. } => Actor::Provisioner,
+            Command::ExpireClaim { .. }
+            | Command::PickSandbox { .. }
+            | Command::AdoptSandbox { .. } => Actor::ClaimController,
+            Command::RefillPool
+            | Command::DeletePoolMember { .. }
+            | Command::ReplacePoolMember { .. } => Actor::PoolController,
+            Command::ExpireSandbox { .. } | Command::CreatePod { .. } => Actor::SandboxController,
+            Command::SchedulePod { .. } => Actor::Scheduler,
+            Command::StartContainers { .. }
+            | Command::Evict { .. }
+            | Command::StopContainers { .. }
+            | Command::BeginEmptyDirRemoval { .. }
+            | Command::FinishEmptyDirRemoval { .. }
+            | Command::RemovePod { .. } => Actor::Kubelet,
+            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => {
+                Actor::GarbageCollector
+            }
+        }
+    }
+}

@@ -1,0 +1,317 @@
+//! The events of the sandbox model.
+
+use super::object::{Cwd, Mount};
+use super::rule::{ObjectRefs, Rule};
+use super::spec::{
+    Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, Template,
+    UpdateStrategy, VolumeId, VolumeSpec,
+};
+use crate::place::NodeId;
+
+/// Something that happened in the cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[allow(
+    missing_docs,
+    reason = "the field names and types are self-explanatory"
+)]
+pub enum Event {
+    /// A guard is bypassed from now on, or enforced again.
+    GuardBypassChanged { guard: Rule, bypass: bool },
+    /// This guard would have rejected the command, but was bypassed.
+    GuardBypassed { guard: Rule },
+    /// The command had no effect, because the state was already as requested.
+    NothingToDo,
+
+    /// The template was changed. `makes_stale` is `true` if pool members created from the old one
+    /// are now stale.
+    TemplateEdited {
+        template: Template,
+        makes_stale: bool,
+    },
+    /// The size or update strategy of the pool was changed.
+    PoolEdited {
+        replicas: u32,
+        strategy: UpdateStrategy,
+    },
+    /// The pool was deleted. Its unclaimed members will be deleted too.
+    PoolDeleted,
+    /// The pool created a member.
+    PoolMemberCreated { sandbox: SandboxId },
+    /// A dedicated disk was created for the sandbox from its template.
+    DiskCreated {
+        volume: VolumeId,
+        sandbox: SandboxId,
+    },
+    /// A pool member was deleted.
+    PoolMemberDeleted { sandbox: SandboxId },
+
+    /// A claim was created.
+    ClaimCreated { claim: ClaimId, spec: ClaimSpec },
+    /// No pool member has an IP address yet, so the controller waits for up to two seconds.
+    WaitingForPoolMember { claim: ClaimId },
+    /// The controller recorded which pool member it will adopt.
+    SandboxPicked { claim: ClaimId, sandbox: SandboxId },
+    /// The claim adopted the pool member.
+    SandboxAdopted { claim: ClaimId, sandbox: SandboxId },
+    /// Another claim adopted the member first, or the member is gone. The controller will pick
+    /// again.
+    AdoptionConflict { claim: ClaimId, sandbox: SandboxId },
+    /// No pool member was suitable, so a sandbox was created with the claim's name.
+    ColdStarted { claim: ClaimId, sandbox: SandboxId },
+    /// The claim was marked for deletion. Emitted again for each repeated request.
+    ClaimTerminating { claim: ClaimId, cascade: Cascade },
+    /// The claim's finalizer was removed.
+    ClaimFinalizerRemoved { claim: ClaimId },
+    /// The claim was removed.
+    ClaimDeleted { claim: ClaimId },
+    /// The claim expired.
+    ClaimExpired { claim: ClaimId },
+
+    /// A PVC was created.
+    VolumeRequested { volume: VolumeId, spec: VolumeSpec },
+    /// The PVC uses `WaitForFirstConsumer` and will never be provisioned, because no pod refers to
+    /// it.
+    WaitForFirstConsumer { volume: VolumeId },
+    /// The volume was provisioned and bound.
+    VolumeBound { volume: VolumeId },
+    /// The orchestrator selected the volume for a claim.
+    VolumeSelected { claim: ClaimId, volume: VolumeId },
+    /// The PVC was deleted, and the volume was retained.
+    VolumeReleased { volume: VolumeId },
+    /// The volume was deleted, along with its data.
+    VolumeDeleted { volume: VolumeId, mounted: bool },
+
+    /// A pod was created.
+    PodCreated { pod: PodId, sandbox: SandboxId },
+    /// The pod was bound to a node.
+    PodScheduled { pod: PodId, node: NodeId },
+    /// The pod's containers are running.
+    PodRunning { pod: PodId },
+    /// The finalizer was added to the pod.
+    PodFinalizerAdded { pod: PodId },
+    /// The pod's finalizer was removed.
+    PodFinalizerRemoved { pod: PodId },
+    /// The pod was marked for deletion.
+    PodTerminating { pod: PodId },
+    /// The pod was evicted or exited on its own. Its containers are stopped, and the Pod object
+    /// remains.
+    PodFailed { pod: PodId },
+    /// The pod's container restarted. Without mount propagation, it now has a private copy of any
+    /// volume that was already mounted.
+    ContainerRestarted {
+        pod: PodId,
+        private_mount: Option<Mount>,
+    },
+    /// The pod's containers stopped.
+    ContainersStopped { pod: PodId },
+    /// The Pod object was removed.
+    PodDeleted { pod: PodId },
+
+    /// The node mounted the volume for the pod.
+    Mounted { pod: PodId, mount: Mount },
+    /// The volume was already mounted. Mounting the same share on the same directory again has no
+    /// effect.
+    AlreadyMounted { pod: PodId, volume: VolumeId },
+    /// The owner of this many files was changed to the agent.
+    Chowned { volume: VolumeId, files: u32 },
+    /// `root_squash` prevented root from changing the owner of the files. The mount remains.
+    ChownDenied { pod: PodId, volume: VolumeId },
+    /// `.ready` was written.
+    ReadySignaled {
+        pod: PodId,
+        location: ReadyLocation,
+        on_volume: Option<VolumeId>,
+    },
+    /// The agent found `.ready` and started working. `delayed_by_cache` is `true` if it first had
+    /// to wait about 30 s for the filesystem's cache to expire.
+    AgentStarted {
+        pod: PodId,
+        cwd: Cwd,
+        delayed_by_cache: bool,
+    },
+    /// The volume is visible inside the sandbox.
+    MountVerified { pod: PodId, volume: VolumeId },
+    /// The agent exited.
+    AgentExited { pod: PodId },
+    /// The topmost mount was removed. `lingers` is `true` if the agent is still working in it.
+    Unmounted {
+        pod: PodId,
+        volume: VolumeId,
+        remaining: u32,
+        still_in_use: bool,
+    },
+    /// Nothing was mounted.
+    NothingMounted { pod: PodId },
+
+    /// The agent wrote a line to the volume.
+    WroteToVolume { pod: PodId, volume: VolumeId },
+    /// The agent wrote a line that exists only in the emptyDir.
+    WroteLocally { pod: PodId },
+    /// The write blocks until the file server responds.
+    WriteBlocked { pod: PodId },
+    /// The agent removed the files of a volume.
+    FilesRemoved { pod: PodId, volume: VolumeId },
+    /// The agent replaced or removed the mount point.
+    Tampered { pod: PodId, action: TamperAction },
+    /// The node's mount was silently dropped along with the directory.
+    MountLost { pod: PodId, volume: VolumeId },
+    /// The agent unmounted the volume in its own mount namespace.
+    UnmountedInside { pod: PodId },
+
+    /// The sandbox was suspended, so it should have no pod.
+    Suspended { sandbox: SandboxId },
+    /// The sandbox was resumed, so it should have a pod again.
+    Resumed { sandbox: SandboxId },
+    /// The sandbox expired.
+    SandboxExpired { sandbox: SandboxId },
+    /// The sandbox was removed.
+    SandboxDeleted { sandbox: SandboxId },
+
+    /// The kubelet started removing the emptyDir. `volume` is set if it will descend into a mount.
+    EmptyDirRemovalStarted {
+        pod: PodId,
+        volume: Option<VolumeId>,
+    },
+    /// The kubelet deleted the files of a volume.
+    VolumeWiped { pod: PodId, volume: VolumeId },
+    /// The volume was unmounted during the removal, so some of its files survived.
+    VolumePartlyWiped { pod: PodId, volume: VolumeId },
+    /// The kubelet did not delete the volume's files, because they are read-only, protected from
+    /// root, or already gone.
+    VolumeNotWiped { pod: PodId, volume: VolumeId },
+    /// The removal failed on the mount point (`EBUSY`) and will be retried.
+    EmptyDirRemovalStuck { pod: PodId },
+    /// The emptyDir was removed. `work_lost` is `true` if it held the session's work.
+    EmptyDirRemoved { pod: PodId, work_lost: bool },
+
+    /// The node lost power.
+    NodePoweredOff { node: NodeId },
+    /// The node became unreachable.
+    NodeDisconnected { node: NodeId },
+    /// The node recovered. After a power loss, its mounts are gone.
+    NodeRestored { node: NodeId },
+    /// The node is confirmed to be powered off.
+    NodeFenced { node: NodeId },
+    /// The node was cordoned.
+    NodeCordoned { node: NodeId },
+    /// The node's daemon stopped.
+    DaemonStopped { node: NodeId },
+    /// The node's daemon started.
+    DaemonStarted { node: NodeId },
+    /// The file server stopped responding.
+    StorageFailed,
+    /// The file server is responding again.
+    StorageRecovered,
+}
+
+impl Event {
+    /// Returns the objects that the event refers to.
+    #[must_use]
+    pub fn object_refs(&self) -> ObjectRefs {
+        let mut refs = ObjectRefs::default();
+        match self {
+            Event::GuardBypassChanged { .. }
+            | Event::GuardBypassed { .. }
+            | Event::NothingToDo
+            | Event::TemplateEdited { .. }
+            | Event::PoolDeleted
+            | Event::StorageFailed
+            | Event::StorageRecovered => {}
+            Event::PoolEdited { replicas, .. } => refs.count = *replicas,
+            Event::PoolMemberCreated { sandbox }
+            | Event::PoolMemberDeleted { sandbox }
+            | Event::Suspended { sandbox }
+            | Event::Resumed { sandbox }
+            | Event::SandboxExpired { sandbox }
+            | Event::SandboxDeleted { sandbox } => refs.sandbox = Some(*sandbox),
+            Event::DiskCreated { volume, sandbox } => {
+                (refs.volume, refs.sandbox) = (Some(*volume), Some(*sandbox));
+            }
+            Event::ClaimCreated { claim, .. }
+            | Event::WaitingForPoolMember { claim }
+            | Event::ClaimTerminating { claim, .. }
+            | Event::ClaimFinalizerRemoved { claim }
+            | Event::ClaimDeleted { claim }
+            | Event::ClaimExpired { claim } => refs.claim = Some(*claim),
+            Event::SandboxPicked { claim, sandbox }
+            | Event::SandboxAdopted { claim, sandbox }
+            | Event::AdoptionConflict { claim, sandbox }
+            | Event::ColdStarted { claim, sandbox } => {
+                (refs.claim, refs.sandbox) = (Some(*claim), Some(*sandbox));
+            }
+            Event::VolumeRequested { volume, .. }
+            | Event::WaitForFirstConsumer { volume }
+            | Event::VolumeBound { volume }
+            | Event::VolumeReleased { volume }
+            | Event::VolumeDeleted { volume, .. } => refs.volume = Some(*volume),
+            Event::Chowned { volume, files } => (refs.volume, refs.count) = (Some(*volume), *files),
+            Event::VolumeSelected { claim, volume } => {
+                (refs.claim, refs.volume) = (Some(*claim), Some(*volume));
+            }
+            Event::PodCreated { pod, sandbox } => {
+                (refs.pod, refs.sandbox) = (Some(*pod), Some(*sandbox));
+            }
+            Event::PodRunning { pod }
+            | Event::PodFinalizerAdded { pod }
+            | Event::PodFinalizerRemoved { pod }
+            | Event::PodTerminating { pod }
+            | Event::PodFailed { pod }
+            | Event::ContainerRestarted { pod, .. }
+            | Event::ContainersStopped { pod }
+            | Event::PodDeleted { pod }
+            | Event::AgentExited { pod }
+            | Event::NothingMounted { pod }
+            | Event::WroteLocally { pod }
+            | Event::WriteBlocked { pod }
+            | Event::Tampered { pod, .. }
+            | Event::UnmountedInside { pod }
+            | Event::EmptyDirRemovalStuck { pod }
+            | Event::EmptyDirRemoved { pod, .. } => refs.pod = Some(*pod),
+            Event::PodScheduled { pod, node } => (refs.pod, refs.node) = (Some(*pod), Some(*node)),
+            Event::Mounted { pod, mount } => {
+                (refs.pod, refs.volume) = (Some(*pod), Some(mount.volume))
+            }
+            Event::AgentStarted { pod, cwd, .. } => {
+                refs.pod = Some(*pod);
+                if let Cwd::Volume(volume, _) = cwd {
+                    refs.volume = Some(*volume);
+                }
+            }
+            Event::AlreadyMounted { pod, volume }
+            | Event::ChownDenied { pod, volume }
+            | Event::MountVerified { pod, volume }
+            | Event::WroteToVolume { pod, volume }
+            | Event::FilesRemoved { pod, volume }
+            | Event::MountLost { pod, volume }
+            | Event::VolumeWiped { pod, volume }
+            | Event::VolumePartlyWiped { pod, volume }
+            | Event::VolumeNotWiped { pod, volume } => {
+                (refs.pod, refs.volume) = (Some(*pod), Some(*volume))
+            }
+            Event::Unmounted {
+                pod,
+                volume,
+                remaining,
+                ..
+            } => {
+                (refs.pod, refs.volume, refs.count) = (Some(*pod), Some(*volume), *remaining);
+            }
+            Event::ReadySignaled {
+                pod,
+                on_volume: volume,
+                ..
+            }
+            | Event::EmptyDirRemovalStarted { pod, volume } => {
+                (refs.pod, refs.volume) = (Some(*pod), *volume);
+            }
+            Event::NodePoweredOff { node }
+            | Event::NodeDisconnected { node }
+            | Event::NodeRestored { node }
+            | Event::NodeFenced { node }
+            | Event::NodeCordoned { node }
+            | Event::DaemonStopped { node }
+            | Event::DaemonStarted { node } => refs.node = Some(*node),
+        }
+        refs
+    }
+}

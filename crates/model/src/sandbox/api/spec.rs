@@ -1,0 +1,419 @@
+//! The specs of templates, pools, claims and volumes, and the options for mounting a volume.
+
+use crate::id::ids;
+use crate::place::Name;
+use crate::variants::variants;
+use crate::volume::{ReclaimPolicy, VolumeBindingMode};
+use strum::{VariantArray, VariantNames};
+
+ids! {
+    /// The ID of a Sandbox.
+    SandboxId;
+    /// The UID of a pod. A pod recreated with the same name has a new ID.
+    PodId;
+    /// The ID of a SandboxClaim.
+    ClaimId;
+    /// The ID of a PersistentVolumeClaim and the share behind it.
+    VolumeId;
+}
+
+/// The workspace's `mountPropagation`: which mounts propagate between the node and the container.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum MountPropagation {
+    /// No mounts propagate (`rprivate`).
+    #[strum(serialize = "None")]
+    None,
+    /// The node's mounts propagate to the container (`rslave`).
+    #[strum(serialize = "HostToContainer")]
+    HostToContainer,
+    /// The container's mounts also propagate to the node (`rshared`). Kubernetes allows this only
+    /// for privileged containers, and gVisor not at all.
+    #[strum(serialize = "Bidirectional")]
+    Bidirectional,
+}
+
+impl MountPropagation {
+    /// All propagation modes.
+    pub const ALL: [MountPropagation; 3] = variants();
+
+    /// Returns the name used in the Kubernetes API.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The container runtime.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum Runtime {
+    /// gVisor, whose file server outside the sandbox holds the workspace open from the start.
+    #[strum(serialize = "gvisor")]
+    Gvisor,
+    /// Plain Linux containers.
+    #[strum(serialize = "runc")]
+    Runc,
+}
+
+impl Runtime {
+    /// All runtimes.
+    pub const ALL: [Runtime; 2] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The settings of a SandboxTemplate that affect the workspace, which is an emptyDir. Each sandbox
+/// keeps the template that it was created from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Template {
+    /// The container runtime.
+    pub runtime: Runtime,
+    /// `mountPropagation`.
+    pub propagation: MountPropagation,
+    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation. Changing an annotation does not
+    /// make pool members stale.
+    pub force_shared: bool,
+    /// Whether gVisor gets a hint about the volume's type, as GKE's webhook provides. Without
+    /// `force_shared`, gVisor then keeps the emptyDir internal.
+    pub gvisor_mount_hint: bool,
+    /// Whether the agent may mount and unmount.
+    pub privileged: bool,
+    /// Whether the emptyDir has the sticky bit, so that only the owner of an entry may remove it.
+    pub sticky: bool,
+    /// `volumeClaimTemplates`: if set, each sandbox owns a dedicated disk with this reclaim policy.
+    pub disk: Option<ReclaimPolicy>,
+}
+
+impl Template {
+    /// The template from the article.
+    pub const LATE_BINDING: Template = Template {
+        runtime: Runtime::Gvisor,
+        propagation: MountPropagation::HostToContainer,
+        force_shared: true,
+        gvisor_mount_hint: true,
+        privileged: false,
+        sticky: false,
+        disk: None,
+    };
+
+    /// Returns `true` if the container's workspace is backed by the emptyDir on the node.
+    #[must_use]
+    pub const fn shares_empty_dir(&self) -> bool {
+        matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.gvisor_mount_hint
+    }
+
+    /// Returns `true` if switching between the two templates makes pool members stale. Annotations
+    /// are ignored.
+    #[must_use]
+    pub fn makes_stale(&self, other: &Template) -> bool {
+        Template {
+            force_shared: other.force_shared,
+            ..*self
+        } != *other
+    }
+}
+
+/// The `updateStrategy` of a SandboxWarmPool.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum UpdateStrategy {
+    /// Stale members remain and can be adopted. Only new members use the new template.
+    #[strum(serialize = "OnReplenish")]
+    OnReplenish,
+    /// Stale members are replaced and cannot be adopted.
+    #[strum(serialize = "Recreate")]
+    Recreate,
+}
+
+impl UpdateStrategy {
+    /// All strategies.
+    pub const ALL: [UpdateStrategy; 2] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// What happens to a claim when it expires (`shutdownPolicy`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum ShutdownPolicy {
+    /// The claim is retained, and the controller deletes its sandbox.
+    #[strum(serialize = "Retain")]
+    Retain,
+    /// The claim is deleted in the background.
+    #[strum(serialize = "Delete")]
+    Delete,
+    /// The claim is deleted in the foreground.
+    #[strum(serialize = "DeleteForeground")]
+    DeleteForeground,
+}
+
+impl ShutdownPolicy {
+    /// All policies.
+    pub const ALL: [ShutdownPolicy; 3] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The spec of a SandboxClaim.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ClaimSpec {
+    /// The claim's name.
+    pub name: Name,
+    /// Whether the claim is created with the orchestrator's `agent.sandbox/storage-cleanup`
+    /// finalizer.
+    pub finalizer: bool,
+    /// Whether the claim sets `env` or `volumeClaimTemplates`, which rules out warm sandboxes.
+    pub has_overrides: bool,
+    /// What happens to the claim when it expires.
+    pub shutdown: ShutdownPolicy,
+}
+
+impl ClaimSpec {
+    /// Creates a claim with the article's settings.
+    #[must_use]
+    pub const fn new(name: Name) -> ClaimSpec {
+        ClaimSpec {
+            name,
+            finalizer: true,
+            has_overrides: false,
+            shutdown: ShutdownPolicy::Retain,
+        }
+    }
+}
+
+/// The owner of the files on a volume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum FileOwner {
+    /// Root, so the agent (UID 1000) cannot write.
+    #[strum(serialize = "root")]
+    Root,
+    /// The agent.
+    #[strum(serialize = "agent")]
+    Agent,
+}
+
+impl FileOwner {
+    /// All owners.
+    pub const ALL: [FileOwner; 2] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The spec of a session's volume: a PersistentVolumeClaim that no pod refers to.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VolumeSpec {
+    /// The PVC's name.
+    pub name: Name,
+    /// The binding mode of the StorageClass.
+    pub binding: VolumeBindingMode,
+    /// The reclaim policy of the StorageClass.
+    pub reclaim: ReclaimPolicy,
+    /// The owner of the files before the first session.
+    pub owner: FileOwner,
+    /// The number of files before the first session.
+    pub files: u32,
+    /// Whether the files are in one subdirectory rather than directly in the volume's root.
+    pub nested: bool,
+}
+
+impl VolumeSpec {
+    /// Creates an empty volume with the article's settings.
+    #[must_use]
+    pub const fn new(name: Name) -> VolumeSpec {
+        let (binding, reclaim, owner) = (
+            VolumeBindingMode::Immediate,
+            ReclaimPolicy::Delete,
+            FileOwner::Root,
+        );
+        VolumeSpec {
+            name,
+            binding,
+            reclaim,
+            owner,
+            files: 0,
+            nested: true,
+        }
+    }
+}
+
+/// How the daemon mounts a volume for a session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum MountMode {
+    /// Read-write and exclusive to this session.
+    #[strum(serialize = "rw")]
+    ReadWrite,
+    /// Read-write, shared with other sessions that also use `Shared`.
+    #[strum(serialize = "shared")]
+    Shared,
+    /// Read-only, by mounting and then remounting with the flag, as mount(8) does.
+    #[strum(serialize = "ro")]
+    ReadOnly,
+    /// A bind mount with the read-only flag in a single mount(2) call. The kernel ignores the flag,
+    /// so the mount is read-write.
+    #[strum(serialize = "ro-in-one-call")]
+    ReadOnlyInOneCall,
+}
+
+impl MountMode {
+    /// All modes.
+    pub const ALL: [MountMode; 4] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+
+    /// Returns `true` if the mount can be written to.
+    #[must_use]
+    pub const fn is_writable(self) -> bool {
+        !matches!(self, MountMode::ReadOnly)
+    }
+
+    /// Returns `true` if two sessions with these modes may mount a volume at the same time.
+    #[must_use]
+    pub const fn is_compatible_with(self, other: MountMode) -> bool {
+        matches!(
+            (self, other),
+            (MountMode::ReadOnly, _)
+                | (_, MountMode::ReadOnly)
+                | (MountMode::Shared, MountMode::Shared)
+        )
+    }
+}
+
+/// The path at which the daemon is asked to mount.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum MountTarget {
+    /// `user_data` in the emptyDir.
+    #[strum(serialize = "subdirectory")]
+    Subdirectory,
+    /// The emptyDir itself.
+    #[strum(serialize = "root")]
+    Root,
+    /// A path that escapes the emptyDir through `..`.
+    #[strum(serialize = "outside")]
+    HostPath,
+}
+
+impl MountTarget {
+    /// All targets.
+    pub const ALL: [MountTarget; 3] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// Where the orchestrator writes `.ready`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum ReadyLocation {
+    /// In the emptyDir, as a local file.
+    #[strum(serialize = "directory")]
+    Directory,
+    /// On the volume, through the node's own mount. It is visible immediately, but also remains for
+    /// the next session.
+    #[strum(serialize = "volume")]
+    Volume,
+    /// On the volume, from another client. The node's negative lookup cache hides it for about 30 s
+    /// after the agent's first check.
+    #[strum(serialize = "server")]
+    Server,
+}
+
+impl ReadyLocation {
+    /// All locations.
+    pub const ALL: [ReadyLocation; 3] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// The cascading deletion policy for claims and sandboxes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum Cascade {
+    /// The owner is deleted first, and its dependents are garbage-collected afterwards.
+    #[strum(serialize = "background")]
+    Background,
+    /// The dependents are deleted first. The owner's finalizers do not protect them.
+    #[strum(serialize = "foreground")]
+    Foreground,
+}
+
+impl Cascade {
+    /// All policies.
+    pub const ALL: [Cascade; 2] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// What the agent can do to the mount point while it has permission to change it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum TamperAction {
+    /// Replaces it with a symbolic link.
+    #[strum(serialize = "link")]
+    Symlink,
+    /// Replaces it with a directory that the agent owns.
+    #[strum(serialize = "own")]
+    OwnDirectory,
+    /// Removes it.
+    #[strum(serialize = "remove")]
+    Remove,
+}
+
+impl TamperAction {
+    /// All actions.
+    pub const ALL: [TamperAction; 3] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}
+
+/// How the daemon mounts a volume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
+pub enum MountMethod {
+    /// `mount -t nfs` for each volume, as in the article. Mounting the same share on the same
+    /// directory again has no effect.
+    #[strum(serialize = "nfs")]
+    Nfs,
+    /// `mount --bind` of a directory in a single share, as in the reference implementation.
+    /// Repeated mounts stack.
+    #[strum(serialize = "bind")]
+    Bind,
+}
+
+impl MountMethod {
+    /// All methods.
+    pub const ALL: [MountMethod; 2] = variants();
+
+    /// Returns the name used in stories.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
+    }
+}

@@ -1,0 +1,199 @@
+//! The agent's commands: what a process inside the sandbox can do to a volume and its mount point.
+
+use super::decide::{CheckResult, Events, reject};
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Agent, Cwd, Mount, MountPoint, Pod, VolumePhase};
+use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
+use crate::sandbox::api::spec::{
+    FileOwner, MountPropagation, MountTarget, PodId, TamperAction, VolumeId,
+};
+use crate::sandbox::state::visibility::MountView;
+use crate::sandbox::state::world::World;
+
+impl World {
+    /// Returns the pod if its agent can act: its containers are really running, on a node that has
+    /// power.
+    fn require_running_agent(&self, id: PodId) -> Result<&Pod, Rejection> {
+        let refs = || ObjectRefs::for_pod(id);
+        let Some(pod) = self.pods.get(id.index()) else {
+            return Err(Rejection {
+                rule: Rule::UnknownPod,
+                refs: ObjectRefs::default(),
+            });
+        };
+        if !self.is_running(pod) || pod.agent == Agent::Exited || pod.write_blocked {
+            return Err(Rejection {
+                rule: Rule::AgentNotRunning,
+                refs: refs(),
+            });
+        }
+        Ok(pod)
+    }
+
+    pub(super) fn write(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_running_agent(id)?;
+        let Agent::Working(cwd) = pod.agent else {
+            return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
+        };
+        let Cwd::Volume(volume, writable) = cwd else {
+            // A directory created by the daemon is owned by root. Anything else here is
+            // world-writable.
+            if pod.mount_point == MountPoint::Root {
+                return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
+            }
+            events.emit(Event::WroteLocally { pod: id });
+            return Ok(());
+        };
+        if self.blocks_on_storage(id, volume, events)? {
+            return Ok(());
+        }
+        self.check_writable(id, volume, writable)?;
+        events.emit(Event::WroteToVolume { pod: id, volume });
+        Ok(())
+    }
+
+    /// Returns `true` if the agent blocks on the file server. A deleted volume fails immediately.
+    fn blocks_on_storage(
+        &self,
+        id: PodId,
+        volume: VolumeId,
+        events: &mut Events,
+    ) -> Result<bool, Rejection> {
+        if self.volume(volume).phase == VolumePhase::Deleted {
+            let refs = ObjectRefs::for_pod(id).with_volume(volume);
+            return Err(Rejection {
+                rule: Rule::StaleHandle,
+                refs,
+            });
+        }
+        if !self.storage.up {
+            events.emit(Event::WriteBlocked { pod: id });
+        }
+        Ok(!self.storage.up)
+    }
+
+    fn check_writable(&self, id: PodId, volume: VolumeId, writable: bool) -> CheckResult {
+        let refs = ObjectRefs::for_pod(id).with_volume(volume);
+        if !writable {
+            return reject(Rule::ReadOnly, refs);
+        }
+        if self.volume(volume).files_owner == FileOwner::Root {
+            return reject(Rule::PermissionDenied, refs);
+        }
+        Ok(())
+    }
+
+    /// Runs `rm -rf user_data/*`. The volume must be visible to the agent and owned by it.
+    pub(super) fn remove_files(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_running_agent(id)?;
+        let MountView::Volume(Mount { volume, mode, .. }) = self.mount_view(pod) else {
+            return reject(Rule::NotVisible, ObjectRefs::for_pod(id));
+        };
+        if self.blocks_on_storage(id, volume, events)? {
+            return Ok(());
+        }
+        self.check_writable(id, volume, mode.is_writable())?;
+        events.emit(Event::FilesRemoved { pod: id, volume });
+        Ok(())
+    }
+
+    /// Replaces or removes the mount point. The kernel prevents this if the agent sees the mount.
+    /// Otherwise the directory can be removed, which also drops the node's mount.
+    pub(super) fn tamper(
+        &self,
+        id: PodId,
+        action: TamperAction,
+        events: &mut Events,
+    ) -> CheckResult {
+        let pod = self.require_running_agent(id)?;
+        let template = &self.sandbox(pod.sandbox).template;
+        match self.mount_view(pod) {
+            MountView::Volume(mount) => {
+                return reject(
+                    Rule::Busy,
+                    ObjectRefs::for_pod(id).with_volume(mount.volume),
+                );
+            }
+            MountView::Internal => return reject(Rule::NotVisible, ObjectRefs::for_pod(id)),
+            MountView::Directory if template.sticky && pod.mount_point == MountPoint::Root => {
+                return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
+            }
+            MountView::Directory => {}
+        }
+        let hidden = pod
+            .mounts
+            .iter()
+            .rev()
+            .filter(|mount| mount.location == MountTarget::Subdirectory);
+        for Mount { volume, .. } in hidden {
+            events.emit(Event::MountLost {
+                pod: id,
+                volume: *volume,
+            });
+        }
+        let unchanged = match action {
+            TamperAction::Symlink => pod.mount_point == MountPoint::Symlink,
+            TamperAction::OwnDirectory => pod.mount_point == MountPoint::Agent,
+            TamperAction::Remove => pod.mount_point == MountPoint::Absent,
+        };
+        events.emit(if unchanged {
+            Event::NothingToDo
+        } else {
+            Event::Tampered { pod: id, action }
+        });
+        Ok(())
+    }
+
+    /// Unmounts the volume in the agent's mount namespace, and also on the node with Bidirectional
+    /// propagation.
+    pub(super) fn unmount_inside(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_running_agent(id)?;
+        let template = &self.sandbox(pod.sandbox).template;
+        if !template.privileged {
+            return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
+        }
+        let MountView::Volume(mount) = self.mount_view(pod) else {
+            events.emit(Event::NothingMounted { pod: id });
+            return Ok(());
+        };
+        if self.is_mount_busy(pod) || pod.private_mount.is_some() && pod.works_in(mount.volume) {
+            return reject(
+                Rule::Busy,
+                ObjectRefs::for_pod(id).with_volume(mount.volume),
+            );
+        }
+        if template.propagation == MountPropagation::Bidirectional && pod.private_mount.is_none() {
+            let remaining = pod.mounts.len() as u32 - 1;
+            events.emit(Event::Unmounted {
+                pod: id,
+                volume: mount.volume,
+                remaining,
+                still_in_use: false,
+            });
+        } else {
+            events.emit(Event::UnmountedInside { pod: id });
+        }
+        Ok(())
+    }
+
+    /// Makes the agent change into whatever its working path resolves to now. It then stays there.
+    pub(super) fn wake_agent(&self, id: PodId, events: &mut Events) {
+        let pod = self.pod(id);
+        let cwd = match self.mount_view(pod) {
+            MountView::Volume(mount) => Cwd::Volume(mount.volume, mount.mode.is_writable()),
+            MountView::Directory | MountView::Internal => Cwd::Directory,
+        };
+        let delayed_by_cache =
+            pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume(..));
+        events.emit(Event::AgentStarted {
+            pod: id,
+            cwd,
+            delayed_by_cache,
+        });
+    }
+
+    /// Returns `true` if the agent is waiting and can see `.ready`.
+    pub(super) fn should_wake(&self, pod: &Pod) -> bool {
+        self.is_running(pod) && pod.agent == Agent::Waiting && self.sees_ready_file(pod)
+    }
+}

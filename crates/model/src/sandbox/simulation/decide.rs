@@ -1,0 +1,213 @@
+//! Dispatches every command to its checks, and enforces the guards.
+
+use crate::Model;
+use crate::place::NodeId;
+use crate::sandbox::api::command::Command;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{NodeHealth, Pod};
+use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
+use crate::sandbox::api::spec::PodId;
+use crate::sandbox::state::invariants::check_invariants;
+use crate::sandbox::state::world::World;
+use alloc::vec::Vec;
+
+pub(super) type CheckResult = Result<(), Rejection>;
+
+/// The events emitted so far.
+pub(super) struct Events(pub(super) Vec<Event>);
+
+impl Events {
+    /// Not inlined, because each inlined `push` adds its own growth code.
+    #[inline(never)]
+    pub(super) fn emit(&mut self, event: Event) {
+        self.0.push(event);
+    }
+}
+
+#[inline(never)]
+pub(super) fn reject(rule: Rule, refs: ObjectRefs) -> CheckResult {
+    Err(Rejection { rule, refs })
+}
+
+/// The maximum number of consecutive automatic actions.
+const MAX_SETTLE_STEPS: usize = 10_000;
+
+impl Model for World {
+    type Command = Command;
+    type Event = Event;
+    type Rejection = Rejection;
+
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        decide(self, command)
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        let events = decide(self, command)?;
+        for event in &events {
+            self.evolve(event);
+        }
+        Ok(events)
+    }
+
+    fn violated_invariant(&self) -> Option<&'static str> {
+        check_invariants(self)
+    }
+
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule.as_str()
+    }
+}
+
+fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
+    let mut events = Events(Vec::new());
+    world.dispatch(command, &mut events)?;
+    Ok(events.0)
+}
+
+impl World {
+    fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
+        match command {
+            Command::BypassGuard { guard, bypass } => self.set_guard(*guard, *bypass, events),
+            Command::Settle => self.settle(events),
+            Command::EditTemplate { template } => self.edit_template(template, events),
+            Command::EditPool { replicas, strategy } => {
+                events.emit(Event::PoolEdited {
+                    replicas: *replicas,
+                    strategy: *strategy,
+                });
+                Ok(())
+            }
+            Command::DeletePool => {
+                events.emit(if self.pool.exists {
+                    Event::PoolDeleted
+                } else {
+                    Event::NothingToDo
+                });
+                Ok(())
+            }
+            Command::CreateClaim { spec } => self.create_claim(spec, events),
+            Command::CreateVolume { spec } => self.decide_create_volume(spec, events),
+            Command::SelectVolume { claim, volume } => self.select_volume(*claim, *volume, events),
+            Command::AddFinalizer { pod } => self.add_finalizer(*pod, events),
+            Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target,
+            } => self.bind_mount(*pod, *volume, *mode, *target, events),
+            Command::SignalReady { pod, location } => self.signal_ready(*pod, *location, events),
+            Command::VerifyMount { pod } => self.verify_mount(*pod, events),
+            Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
+            Command::StopAgent { pod } => self.stop_agent(*pod, events),
+            Command::Unmount { pod, lazy } => self.decide_unmount(*pod, *lazy, events),
+            Command::RemoveFinalizers { claim } => self.remove_finalizers(*claim, events),
+            Command::RemovePodFinalizer { pod } => {
+                self.require_pod(*pod)?;
+                self.remove_pod_finalizer(*pod, events)
+            }
+            Command::DeleteVolume { volume } => self.delete_volume(*volume, events),
+            Command::Write { pod } => self.write(*pod, events),
+            Command::RemoveFiles { pod } => self.remove_files(*pod, events),
+            Command::Tamper { pod, action } => self.tamper(*pod, *action, events),
+            Command::UnmountInside { pod } => self.unmount_inside(*pod, events),
+            Command::Suspend { sandbox } => self.suspend(*sandbox, events),
+            Command::Resume { sandbox } => self.resume(*sandbox, events),
+            Command::ExpireSandbox { sandbox } => self.expire_sandbox(*sandbox, events),
+            Command::ExpireClaim { claim } => self.expire_claim(*claim, events),
+            Command::DeleteSandbox { sandbox } => self.delete_sandbox(*sandbox, events),
+            Command::DeletePod { pod, force } => self.delete_pod(*pod, *force, events),
+            Command::Drain { node } => self.drain(*node, events),
+            Command::Evict { pod } => self.evict(*pod, events),
+            Command::RestartContainer { pod } => self.restart_container(*pod, events),
+            Command::PowerOff { node } => self.fail_node(*node, NodeHealth::PoweredOff, events),
+            Command::Disconnect { node } => self.fail_node(*node, NodeHealth::Partitioned, events),
+            Command::RestoreNode { node } => self.decide_restore_node(*node, events),
+            Command::Fence { node } => self.decide_fence(*node, events),
+            Command::StopDaemon { node } => self.set_daemon_running(*node, false, events),
+            Command::StartDaemon { node } => self.set_daemon_running(*node, true, events),
+            Command::StorageDown => self.set_storage_up(false, events),
+            Command::StorageUp => self.set_storage_up(true, events),
+            due => self.run_controller_action(due, events),
+        }
+    }
+
+    /// Rejects a harmful command. If the guard is bypassed, emits an event and allows the command
+    /// instead.
+    pub(super) fn check_guard(
+        &self,
+        guard: Rule,
+        harmful: bool,
+        refs: ObjectRefs,
+        events: &mut Events,
+    ) -> CheckResult {
+        match harmful {
+            false => Ok(()),
+            true if self.is_bypassed(guard) => {
+                events.emit(Event::GuardBypassed { guard });
+                Ok(())
+            }
+            true => reject(guard, refs),
+        }
+    }
+
+    fn set_guard(&self, guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
+        let changes = guard.is_guard() && self.is_bypassed(guard) != bypass;
+        events.emit(if changes {
+            Event::GuardBypassChanged { guard, bypass }
+        } else {
+            Event::NothingToDo
+        });
+        Ok(())
+    }
+
+    /// Runs the first due action repeatedly, until none is due.
+    fn settle(&self, events: &mut Events) -> CheckResult {
+        let mut world = self.clone();
+        for _ in 0..MAX_SETTLE_STEPS {
+            let Some(next) = world.due_actions().into_iter().next() else {
+                break;
+            };
+            let start = events.0.len();
+            // A due action is always accepted. If it were not, retrying would not help.
+            if world.dispatch(&next, events).is_err() {
+                break;
+            }
+            for index in start..events.0.len() {
+                world.evolve(&events.0[index]);
+            }
+        }
+        if events.0.is_empty() {
+            events.emit(Event::NothingToDo);
+        }
+        Ok(())
+    }
+
+    /// Returns the pod and its node if the daemon on that node is reachable and running.
+    pub(super) fn require_daemon(&self, id: PodId) -> Result<(&Pod, NodeId), Rejection> {
+        let pod = self.require_pod(id)?;
+        let refs = ObjectRefs {
+            node: pod.node,
+            ..ObjectRefs::for_pod(id)
+        };
+        let Some(node) = pod.node else {
+            return Err(Rejection {
+                rule: Rule::NoDaemonOnNode,
+                refs,
+            });
+        };
+        let node_object = self.require_node(node)?;
+        if node_object.health != NodeHealth::Up {
+            return Err(Rejection {
+                rule: Rule::NodeUnreachable,
+                refs,
+            });
+        }
+        if !node_object.daemon_running {
+            return Err(Rejection {
+                rule: Rule::NoDaemonOnNode,
+                refs,
+            });
+        }
+        Ok((pod, node))
+    }
+}

@@ -1,0 +1,86 @@
+//! The kubelet's own actions: starting and stopping containers, and removing the emptyDir.
+
+use super::decide::Events;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{
+    ContainerState, EmptyDirRemoval, Mount, NodeHealth, Pod, VolumePhase,
+};
+use crate::sandbox::api::spec::{FileOwner, PodId};
+use crate::sandbox::state::world::World;
+
+impl World {
+    pub(super) fn should_start(&self, pod: &Pod) -> bool {
+        let terminating = pod.terminating || pod.removed || pod.failed;
+        pod.containers == ContainerState::Starting
+            && self.node_health(pod) == NodeHealth::Up
+            && !terminating
+    }
+
+    /// Finalizers do not keep the kubelet from stopping containers.
+    pub(super) fn should_stop(&self, pod: &Pod) -> bool {
+        let node_up = self.node_health(pod) == NodeHealth::Up;
+        node_up && (pod.terminating || pod.removed) && pod.containers != ContainerState::Stopped
+    }
+
+    pub(super) fn should_begin_removal(&self, pod: &Pod) -> bool {
+        let stopped = pod.containers == ContainerState::Stopped
+            && (pod.terminating || pod.removed || pod.failed);
+        let can_begin = match pod.removal {
+            EmptyDirRemoval::NotStarted => true,
+            // The removal is retried indefinitely, but a retry only has an effect if the mount has
+            // changed.
+            EmptyDirRemoval::Stuck => pod
+                .top_mount_in_empty_dir()
+                .is_none_or(|mount| self.would_wipe(mount)),
+            EmptyDirRemoval::InProgress(_) | EmptyDirRemoval::Done => false,
+        };
+        stopped && can_begin && self.node_health(pod) == NodeHealth::Up
+    }
+
+    pub(super) fn should_finish_removal(&self, pod: &Pod) -> bool {
+        let EmptyDirRemoval::InProgress(mount) = pod.removal else {
+            return false;
+        };
+        self.node_health(pod) == NodeHealth::Up && (mount.is_none() || self.storage.up)
+    }
+
+    pub(super) fn should_remove_pod(&self, pod: &Pod) -> bool {
+        let never_ran = pod.node.is_none();
+        let stopped = pod.containers == ContainerState::Stopped
+            && (pod.removal == EmptyDirRemoval::Done || never_ran);
+        pod.terminating && !pod.removed && !pod.finalizer && stopped
+    }
+
+    /// Returns `true` if a removal that descends into this mount deletes files. It does not if the
+    /// mount is read-only, if root is squashed to `nobody`, or if there are no files.
+    pub(super) fn would_wipe(&self, mount: Mount) -> bool {
+        let volume = self.volume(mount.volume);
+        let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;
+        let has_files = volume.initial_files > 0 || !volume.written_by.is_empty();
+        mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
+    }
+
+    /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
+    /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
+    /// the directory that it had already entered is still wiped.
+    pub(super) fn finish_empty_dir_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
+        if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
+            let volume = mount.volume;
+            let still_mounted = pod.mounts.contains(&mount);
+            events.emit(match self.would_wipe(mount) {
+                false => Event::VolumeNotWiped { pod: id, volume },
+                true if still_mounted || self.volume(volume).spec.nested => {
+                    Event::VolumeWiped { pod: id, volume }
+                }
+                true => Event::VolumePartlyWiped { pod: id, volume },
+            });
+        }
+        events.emit(match pod.top_mount_in_empty_dir() {
+            Some(_) => Event::EmptyDirRemovalStuck { pod: id },
+            None => Event::EmptyDirRemoved {
+                pod: id,
+                work_lost: pod.has_local_work || pod.work_lost,
+            },
+        });
+    }
+}

@@ -1,0 +1,200 @@
+//! Commands from users and timers that edit templates, and suspend, expire or delete sandboxes and
+//! pods.
+
+use super::decide::{CheckResult, Events, reject};
+use crate::place::NodeId;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{ContainerState, NodeHealth, SandboxPhase};
+use crate::sandbox::api::rule::{ObjectRefs, Rule};
+use crate::sandbox::api::spec::{
+    Cascade, ClaimId, MountPropagation, PodId, Runtime, SandboxId, ShutdownPolicy, Template,
+};
+use crate::sandbox::state::world::World;
+
+impl World {
+    pub(super) fn edit_template(&self, template: &Template, events: &mut Events) -> CheckResult {
+        if template.runtime == Runtime::Gvisor
+            && template.propagation == MountPropagation::Bidirectional
+        {
+            return reject(Rule::BidirectionalUnsupported, ObjectRefs::default());
+        }
+        let makes_stale = self.template.makes_stale(template);
+        events.emit(match self.template == *template {
+            true => Event::NothingToDo,
+            false => Event::TemplateEdited {
+                template: *template,
+                makes_stale,
+            },
+        });
+        Ok(())
+    }
+
+    /// Checks that the volume is unmounted, because every pod termination ends with the removal of
+    /// its emptyDir.
+    fn require_unmounted(&self, sandbox: SandboxId, events: &mut Events) -> CheckResult {
+        let mounted_pod = self
+            .sandbox(sandbox)
+            .pod
+            .filter(|&pod| self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_sandbox(sandbox)
+        };
+        self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)
+    }
+
+    pub(super) fn suspend(&self, id: SandboxId, events: &mut Events) -> CheckResult {
+        if self.require_sandbox(id)?.phase == SandboxPhase::Suspended {
+            events.emit(Event::NothingToDo);
+            return Ok(());
+        }
+        self.require_unmounted(id, events)?;
+        events.emit(Event::Suspended { sandbox: id });
+        self.emit_pod_deletion(id, events);
+        Ok(())
+    }
+
+    pub(super) fn resume(&self, id: SandboxId, events: &mut Events) -> CheckResult {
+        let suspended = self.require_sandbox(id)?.phase == SandboxPhase::Suspended;
+        events.emit(if suspended {
+            Event::Resumed { sandbox: id }
+        } else {
+            Event::NothingToDo
+        });
+        Ok(())
+    }
+
+    pub(super) fn expire_sandbox(&self, id: SandboxId, events: &mut Events) -> CheckResult {
+        if self.require_sandbox(id)?.phase == SandboxPhase::Expired {
+            events.emit(Event::NothingToDo);
+            return Ok(());
+        }
+        self.require_unmounted(id, events)?;
+        events.emit(Event::SandboxExpired { sandbox: id });
+        self.emit_pod_deletion(id, events);
+        Ok(())
+    }
+
+    pub(super) fn delete_sandbox(&self, id: SandboxId, events: &mut Events) -> CheckResult {
+        self.require_sandbox(id)?;
+        self.require_unmounted(id, events)?;
+        self.emit_sandbox_deletion(id, events);
+        Ok(())
+    }
+
+    /// Deletes a sandbox, along with the disk that it owns and its pod.
+    pub(super) fn emit_sandbox_deletion(&self, id: SandboxId, events: &mut Events) {
+        events.emit(Event::SandboxDeleted { sandbox: id });
+        self.emit_disk_deletion(id, events);
+        self.emit_pod_deletion(id, events);
+    }
+
+    pub(super) fn emit_disk_deletion(&self, id: SandboxId, events: &mut Events) {
+        for volume in self
+            .volume_ids()
+            .filter(|&volume| self.volume(volume).owner == Some(id))
+        {
+            events.emit(match self.volume(volume).spec.reclaim {
+                crate::volume::ReclaimPolicy::Delete => Event::VolumeDeleted {
+                    volume,
+                    mounted: false,
+                },
+                crate::volume::ReclaimPolicy::Retain => Event::VolumeReleased { volume },
+            });
+        }
+    }
+
+    pub(super) fn emit_pod_deletion(&self, id: SandboxId, events: &mut Events) {
+        let active = self
+            .sandbox(id)
+            .pod
+            .filter(|&pod| !self.pod(pod).removed && !self.pod(pod).terminating);
+        if let Some(pod) = active {
+            events.emit(Event::PodTerminating { pod });
+        }
+    }
+
+    pub(super) fn expire_claim(&self, id: ClaimId, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        if claim.expired || claim.deletion.is_some() {
+            events.emit(Event::NothingToDo);
+            return Ok(());
+        }
+        let mounted_pod = self.pod_of(id).filter(|&pod| self.has_mounts(pod));
+        let harmful = mounted_pod.is_some() && claim.spec.shutdown != ShutdownPolicy::Delete;
+        self.check_guard(
+            Rule::UnmountFirst,
+            harmful,
+            ObjectRefs {
+                pod: mounted_pod,
+                ..ObjectRefs::for_claim(id)
+            },
+            events,
+        )?;
+        events.emit(Event::ClaimExpired { claim: id });
+        match claim.spec.shutdown {
+            ShutdownPolicy::Retain => {
+                if let Some(sandbox) = claim
+                    .sandbox
+                    .filter(|&id| self.sandbox(id).phase != SandboxPhase::Deleted)
+                {
+                    self.emit_sandbox_deletion(sandbox, events);
+                }
+            }
+            ShutdownPolicy::Delete => {
+                self.emit_claim_deletion(id, claim, Cascade::Background, events)
+            }
+            ShutdownPolicy::DeleteForeground => {
+                self.emit_claim_deletion(id, claim, Cascade::Foreground, events)
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn delete_pod(&self, id: PodId, force: bool, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        let unreachable = self.node_health(pod) != NodeHealth::Up;
+        let refs = ObjectRefs {
+            node: pod.node,
+            ..ObjectRefs::for_pod(id)
+        };
+        if unreachable {
+            let running = pod.containers != ContainerState::Stopped;
+            self.check_guard(Rule::NodeNotFenced, force && running, refs, events)?;
+        } else {
+            self.check_guard(Rule::UnmountFirst, self.has_mounts(id), refs, events)?;
+        }
+        if !pod.terminating {
+            events.emit(Event::PodTerminating { pod: id });
+        }
+        if force && !pod.finalizer {
+            events.emit(Event::PodDeleted { pod: id });
+        }
+        if events.0.is_empty() {
+            events.emit(Event::NothingToDo);
+        }
+        Ok(())
+    }
+
+    pub(super) fn drain(&self, id: NodeId, events: &mut Events) -> CheckResult {
+        self.require_node(id)?;
+        let is_on_node = |&pod: &PodId| {
+            let pod = self.pod(pod);
+            pod.node == Some(id) && !pod.removed && !pod.terminating
+        };
+        let mounted_pod = self
+            .pod_ids()
+            .filter(is_on_node)
+            .find(|&pod| self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_node(id)
+        };
+        self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
+        events.emit(Event::NodeCordoned { node: id });
+        for pod in self.pod_ids().filter(is_on_node) {
+            events.emit(Event::PodTerminating { pod });
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,504 @@
+//! The orchestrator's commands, from creating a claim to mounting its volume, and the reverse.
+
+use super::decide::{CheckResult, Events, reject};
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{
+    Agent, Claim, ContainerState, EmptyDirRemoval, Mount, MountPoint, NodeHealth, Pod,
+    SandboxOwner, SandboxPhase, VolumePhase,
+};
+use crate::sandbox::api::rule::{ObjectRefs, Rule};
+use crate::sandbox::api::spec::{
+    Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId,
+    ReadyLocation, VolumeId, VolumeSpec,
+};
+use crate::sandbox::state::visibility::MountView;
+use crate::sandbox::state::world::World;
+use crate::volume::{ReclaimPolicy, VolumeBindingMode};
+
+impl World {
+    pub(super) fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
+        if let Some(claim) = self.claim_named(&spec.name) {
+            return reject(Rule::ClaimExists, ObjectRefs::for_claim(claim));
+        }
+        let refs = ObjectRefs {
+            name: Some(spec.name.clone()),
+            ..ObjectRefs::default()
+        };
+        self.check_guard(Rule::ClaimFinalizer, !spec.finalizer, refs, events)?;
+        let claim = ClaimId(self.claims.len() as u32);
+        events.emit(Event::ClaimCreated {
+            claim,
+            spec: spec.clone(),
+        });
+        Ok(())
+    }
+
+    pub(super) fn decide_create_volume(
+        &self,
+        spec: &VolumeSpec,
+        events: &mut Events,
+    ) -> CheckResult {
+        if let Some(volume) = self.volume_named(&spec.name) {
+            return reject(Rule::VolumeExists, ObjectRefs::for_volume(volume));
+        }
+        let volume = VolumeId(self.volumes.len() as u32);
+        events.emit(Event::VolumeRequested {
+            volume,
+            spec: spec.clone(),
+        });
+        if spec.binding == VolumeBindingMode::WaitForFirstConsumer {
+            events.emit(Event::WaitForFirstConsumer { volume });
+        }
+        Ok(())
+    }
+
+    pub(super) fn select_volume(
+        &self,
+        claim: ClaimId,
+        volume: VolumeId,
+        events: &mut Events,
+    ) -> CheckResult {
+        let object = self.require_claim(claim)?;
+        self.require_volume(volume)?;
+        let unchanged = object.volume == Some(volume);
+        events.emit(if unchanged {
+            Event::NothingToDo
+        } else {
+            Event::VolumeSelected { claim, volume }
+        });
+        Ok(())
+    }
+
+    pub(super) fn add_finalizer(&self, pod: PodId, events: &mut Events) -> CheckResult {
+        let object = self.require_pod(pod)?;
+        if object.finalizer {
+            events.emit(Event::NothingToDo);
+            return Ok(());
+        }
+        if object.terminating {
+            return reject(Rule::PodTerminating, ObjectRefs::for_pod(pod));
+        }
+        events.emit(Event::PodFinalizerAdded { pod });
+        Ok(())
+    }
+
+    pub(super) fn bind_mount(
+        &self,
+        id: PodId,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+        events: &mut Events,
+    ) -> CheckResult {
+        if self.require_pod(id)?.removal == EmptyDirRemoval::Done {
+            // The daemon requires the pod's directory to exist. The article's `mkdir -p` would
+            // recreate it.
+            return reject(Rule::UnknownPod, ObjectRefs::for_pod(id));
+        }
+        let share = self.require_volume(volume)?;
+        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
+        if share.phase == VolumePhase::Pending {
+            return reject(Rule::PvcNotBound, refs());
+        }
+        let (pod, _) = self.require_daemon(id)?;
+        if !self.storage.up {
+            return reject(Rule::StorageUnreachable, refs());
+        }
+        let claim = self
+            .claim_of(id)
+            .filter(|claim| !self.claims[claim.index()].finalizer);
+        self.check_guard(
+            Rule::ClaimFinalizer,
+            claim.is_some(),
+            ObjectRefs { claim, ..refs() },
+            events,
+        )?;
+        self.check_guard(
+            Rule::MountBeforeOwnership,
+            !self.owns_volume(pod, volume),
+            refs(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::PodUnprotected,
+            !pod.finalizer || self.is_terminating(pod),
+            refs(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::MountOnRoot,
+            target == MountTarget::Root,
+            refs(),
+            events,
+        )?;
+        let follows_mount_point = target == MountTarget::Subdirectory;
+        let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
+        let outside_empty_dir = target == MountTarget::HostPath
+            || follows_mount_point && tampered && pod.mounts.is_empty();
+        self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
+        self.check_guard(
+            Rule::IncompatibleTemplate,
+            !self.has_compatible_template(pod),
+            refs(),
+            events,
+        )?;
+        // The first session's `.ready` is never removed, so it would wake the agent too early.
+        self.check_guard(
+            Rule::AlreadyMounted,
+            !pod.mounts.is_empty() || pod.has_ready_file,
+            refs(),
+            events,
+        )?;
+        let conflict = self.conflicting_pod(id, volume, mode);
+        self.check_guard(
+            Rule::VolumeHasLiveWriter,
+            conflict.is_some(),
+            ObjectRefs {
+                other_pod: conflict,
+                ..refs()
+            },
+            events,
+        )?;
+
+        let is_symlink = follows_mount_point && pod.mount_point == MountPoint::Symlink;
+        let location = if is_symlink {
+            MountTarget::HostPath
+        } else {
+            target
+        };
+        let mount = Mount {
+            volume,
+            mode,
+            location,
+        };
+        let already_mounted = pod
+            .mounts
+            .iter()
+            .any(|other| other.volume == volume && other.location == location);
+        if already_mounted && self.storage.mount_method == MountMethod::Nfs {
+            events.emit(Event::AlreadyMounted { pod: id, volume });
+        } else {
+            events.emit(Event::Mounted { pod: id, mount });
+        }
+        // A read-only session does not need to own the files. Once changed, the ownership is
+        // permanent.
+        if mode.is_writable() && share.files_owner == FileOwner::Root {
+            let files = share.initial_files + share.written_by.len() as u32;
+            events.emit(if self.storage.root_squash {
+                Event::ChownDenied { pod: id, volume }
+            } else {
+                Event::Chowned { volume, files }
+            });
+        }
+        Ok(())
+    }
+
+    /// Returns `true` if the pod's sandbox belongs to a claim, and the volume is that claim's.
+    fn owns_volume(&self, pod: &Pod, volume: VolumeId) -> bool {
+        match self.sandbox(pod.sandbox).owner {
+            SandboxOwner::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
+            SandboxOwner::Pool => false,
+        }
+    }
+
+    /// Returns `true` if the pod, its sandbox or its claim is terminating.
+    fn is_terminating(&self, pod: &Pod) -> bool {
+        let sandbox = self.sandbox(pod.sandbox);
+        let owner_terminating = match sandbox.owner {
+            SandboxOwner::Claim(claim) => {
+                let claim = &self.claims[claim.index()];
+                claim.removed || claim.expired || claim.deletion.is_some()
+            }
+            SandboxOwner::Pool => false,
+        };
+        let stopped = pod.failed || pod.containers == ContainerState::Stopped;
+        owner_terminating || stopped || pod.terminating || sandbox.phase != SandboxPhase::Running
+    }
+
+    /// Returns `true` if a new mount on the node would reach the pod's containers, and they could
+    /// not unmount it.
+    pub(super) fn has_compatible_template(&self, pod: &Pod) -> bool {
+        let template = &self.sandbox(pod.sandbox).template;
+        self.propagates_mounts(pod) && template.shares_empty_dir() && !template.privileged
+    }
+
+    /// Returns another pod that is known to have a conflicting mount of the volume. This relies on
+    /// mount tables, using the last known ones for an unreachable node. A mount that lingers
+    /// outside every table is not found, which is why writers must be stopped first.
+    fn conflicting_pod(&self, id: PodId, volume: VolumeId, mode: MountMode) -> Option<PodId> {
+        self.pod_ids().find(|&other| {
+            let pod = self.pod(other);
+            let conflicts =
+                |mount: &Mount| mount.volume == volume && !mount.mode.is_compatible_with(mode);
+            other != id && !pod.removed && pod.mounts.iter().any(conflicts)
+        })
+    }
+
+    pub(super) fn signal_ready(
+        &self,
+        id: PodId,
+        location: ReadyLocation,
+        events: &mut Events,
+    ) -> CheckResult {
+        let (pod, _) = self.require_daemon(id)?;
+        let top = pod.mounts.last();
+        let usable = |mount: &Mount| {
+            !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent
+        };
+        let refs = ObjectRefs {
+            volume: top.map(|mount| mount.volume),
+            ..ObjectRefs::for_pod(id)
+        };
+        self.check_guard(
+            Rule::SignalBeforeMount,
+            !top.is_some_and(usable),
+            refs.clone(),
+            events,
+        )?;
+        self.check_guard(
+            Rule::ReadyOnVolume,
+            location != ReadyLocation::Directory,
+            refs,
+            events,
+        )?;
+        // With a mount over the emptyDir, even a local file ends up on the volume.
+        let root_mount = pod
+            .mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location == MountTarget::Root);
+        let subdirectory_mount = pod
+            .mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location == MountTarget::Subdirectory);
+        let on_volume = match location {
+            ReadyLocation::Volume | ReadyLocation::Server => subdirectory_mount.or(root_mount),
+            ReadyLocation::Directory => root_mount,
+        };
+        events.emit(Event::ReadySignaled {
+            pod: id,
+            location,
+            on_volume: on_volume.map(|mount| mount.volume),
+        });
+        Ok(())
+    }
+
+    pub(super) fn verify_mount(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        let refs = ObjectRefs {
+            volume: self.volume_for(id),
+            ..ObjectRefs::for_pod(id)
+        };
+        if self.node_health(pod) != NodeHealth::Up {
+            return reject(
+                Rule::NodeUnreachable,
+                ObjectRefs {
+                    node: pod.node,
+                    ..refs
+                },
+            );
+        }
+        match self.mount_view(pod) {
+            MountView::Volume(mount)
+                if self
+                    .volume_for(id)
+                    .is_none_or(|volume| volume == mount.volume) =>
+            {
+                events.emit(Event::MountVerified {
+                    pod: id,
+                    volume: mount.volume,
+                });
+                Ok(())
+            }
+            MountView::Volume(_) | MountView::Directory | MountView::Internal => {
+                reject(Rule::NotVisible, refs)
+            }
+        }
+    }
+
+    /// Returns the volume that was selected for the pod's claim.
+    pub(super) fn volume_for(&self, pod: PodId) -> Option<VolumeId> {
+        self.claims[self.claim_of(pod)?.index()].volume
+    }
+
+    pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        if self.node_health(pod) != NodeHealth::Up {
+            return reject(
+                Rule::NodeUnreachable,
+                ObjectRefs {
+                    node: pod.node,
+                    ..ObjectRefs::for_pod(id)
+                },
+            );
+        }
+        let exited = pod.agent == Agent::Exited && !pod.signaled;
+        events.emit(if exited {
+            Event::NothingToDo
+        } else {
+            Event::AgentExited { pod: id }
+        });
+        Ok(())
+    }
+
+    pub(super) fn decide_unmount(&self, id: PodId, lazy: bool, events: &mut Events) -> CheckResult {
+        let (pod, _) = self.require_daemon(id)?;
+        let Some(top) = pod.mounts.last() else {
+            events.emit(Event::NothingMounted { pod: id });
+            return Ok(());
+        };
+        let volume = top.volume;
+        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
+        let busy = self.is_mount_busy(pod);
+        if busy && !self.storage.up && !lazy {
+            return reject(Rule::StorageUnreachable, refs());
+        }
+        // An agent that is still waiting could start after the volume is gone.
+        let agent_active = self.is_running(pod) && pod.agent != Agent::Exited;
+        self.check_guard(
+            Rule::StopWritersFirst,
+            agent_active || pod.private_mount.is_some(),
+            refs(),
+            events,
+        )?;
+        if busy && !lazy {
+            return reject(Rule::Busy, refs());
+        }
+        let remaining = pod.mounts.len() as u32 - 1;
+        let lingers =
+            pod.works_in(volume) || pod.private_mount.is_some_and(|copy| copy.volume == volume);
+        events.emit(Event::Unmounted {
+            pod: id,
+            volume,
+            remaining,
+            still_in_use: lingers,
+        });
+        Ok(())
+    }
+
+    pub(super) fn delete_claim(
+        &self,
+        id: ClaimId,
+        cascade: Cascade,
+        events: &mut Events,
+    ) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        let mounted_pod = self
+            .pod_of(id)
+            .filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_claim(id)
+        };
+        self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
+        self.emit_claim_deletion(id, claim, cascade, events);
+        Ok(())
+    }
+
+    /// Marks the claim for deletion, and removes it immediately if nothing blocks that.
+    pub(super) fn emit_claim_deletion(
+        &self,
+        id: ClaimId,
+        claim: &Claim,
+        cascade: Cascade,
+        events: &mut Events,
+    ) {
+        // A foreground deletion cannot be changed to a background one.
+        let cascade = if claim.deletion == Some(Cascade::Foreground) {
+            Cascade::Foreground
+        } else {
+            cascade
+        };
+        events.emit(Event::ClaimTerminating { claim: id, cascade });
+        if cascade == Cascade::Background && !claim.finalizer {
+            events.emit(Event::ClaimDeleted { claim: id });
+        }
+    }
+
+    /// Returns `true` if a volume is known to be mounted for the pod.
+    pub(crate) fn has_mounts(&self, pod: PodId) -> bool {
+        !self.pod(pod).mounts.is_empty()
+    }
+
+    pub(super) fn remove_finalizers(&self, id: ClaimId, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        let pod = self.pod_of(id).filter(|&pod| !self.pod(pod).removed);
+        if let Some(pod) = pod {
+            self.check_finalizer_removal(pod, events)?;
+        }
+        let event_count = events.0.len();
+        if claim.finalizer {
+            events.emit(Event::ClaimFinalizerRemoved { claim: id });
+            if claim.deletion == Some(Cascade::Background) {
+                events.emit(Event::ClaimDeleted { claim: id });
+            }
+        }
+        if let Some(pod) = pod.filter(|&pod| self.pod(pod).finalizer) {
+            events.emit(Event::PodFinalizerRemoved { pod });
+        }
+        if events.0.len() == event_count {
+            events.emit(Event::NothingToDo);
+        }
+        Ok(())
+    }
+
+    pub(super) fn remove_pod_finalizer(&self, id: PodId, events: &mut Events) -> CheckResult {
+        self.check_finalizer_removal(id, events)?;
+        let has_finalizer = self.pod(id).finalizer;
+        events.emit(if has_finalizer {
+            Event::PodFinalizerRemoved { pod: id }
+        } else {
+            Event::NothingToDo
+        });
+        Ok(())
+    }
+
+    /// Checks that finalizers may be removed. On an unreachable node, it is unknown whether the
+    /// mounts and writers are gone.
+    fn check_finalizer_removal(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.pod(id);
+        let unreachable = self.node_health(pod) != NodeHealth::Up;
+        let guard = if unreachable {
+            Rule::NodeNotFenced
+        } else {
+            Rule::FinalizerBeforeUnmount
+        };
+        let refs = ObjectRefs {
+            volume: pod.mounts.last().map(|mount| mount.volume),
+            ..ObjectRefs::for_pod(id)
+        };
+        self.check_guard(
+            guard,
+            self.has_mounts(id),
+            ObjectRefs {
+                node: pod.node,
+                ..refs
+            },
+            events,
+        )
+    }
+
+    pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> CheckResult {
+        let volume = self.require_volume(id)?;
+        let uses_volume = |&pod: &PodId| {
+            let pod = self.pod(pod);
+            !pod.removed
+                && (pod.mounts.iter().any(|mount| mount.volume == id) || self.can_write(pod, id))
+        };
+        let other = self.pod_ids().find(uses_volume);
+        let refs = ObjectRefs {
+            other_pod: other,
+            ..ObjectRefs::for_volume(id)
+        };
+        self.check_guard(Rule::VolumeInUse, other.is_some(), refs, events)?;
+        events.emit(match volume.spec.reclaim {
+            ReclaimPolicy::Delete => Event::VolumeDeleted {
+                volume: id,
+                mounted: other.is_some(),
+            },
+            ReclaimPolicy::Retain => Event::VolumeReleased { volume: id },
+        });
+        Ok(())
+    }
+}

@@ -1,0 +1,425 @@
+//! Applies events to the state. Nothing here can fail, because the command has been accepted.
+
+use super::world::World;
+use crate::place::{Name, NodeId};
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, Mount, MountPoint, Node, NodeHealth, Pod,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
+};
+use crate::sandbox::api::rule::Rule;
+use crate::sandbox::api::spec::{
+    ClaimId, FileOwner, MountTarget, PodId, ReadyLocation, SandboxId, TamperAction, VolumeId,
+    VolumeSpec,
+};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl World {
+    #[allow(clippy::too_many_lines, reason = "one match arm per event")]
+    pub(crate) fn evolve(&mut self, event: &Event) {
+        match event {
+            Event::GuardBypassChanged { guard, bypass } => self.set_guard_bypassed(*guard, *bypass),
+            Event::TemplateEdited {
+                template,
+                makes_stale,
+            } => {
+                self.template = *template;
+                for sandbox in &mut self.sandboxes {
+                    sandbox.stale |= *makes_stale && sandbox.owner == SandboxOwner::Pool;
+                }
+            }
+            Event::PoolEdited { replicas, strategy } => {
+                (self.pool.replicas, self.pool.strategy) = (*replicas, *strategy);
+            }
+            Event::PoolDeleted => self.pool.exists = false,
+            Event::PoolMemberCreated { .. } => {
+                let name =
+                    Name::numbered(&with_suffix(&self.pool.name, "-"), self.sandboxes.len() + 1);
+                self.create_sandbox(name, SandboxOwner::Pool);
+            }
+            Event::DiskCreated { sandbox, .. } => {
+                let owner_sandbox = &self.sandboxes[sandbox.index()];
+                let spec = VolumeSpec {
+                    reclaim: owner_sandbox
+                        .template
+                        .disk
+                        .unwrap_or(crate::volume::ReclaimPolicy::Delete),
+                    owner: FileOwner::Agent,
+                    ..VolumeSpec::new(Name::new_unchecked(
+                        &(String::from("data-") + owner_sandbox.name.as_str()),
+                    ))
+                };
+                self.create_volume(spec, Some(*sandbox), VolumePhase::Bound);
+            }
+            Event::PoolMemberDeleted { sandbox } | Event::SandboxDeleted { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Deleted;
+            }
+            Event::ClaimCreated { spec, .. } => {
+                let finalizer = spec.finalizer;
+                let (spec, deletion, picked, sandbox, volume) =
+                    (spec.clone(), None, None, None, None);
+                let (removed, expired) = (false, false);
+                self.claims.push(Claim {
+                    spec,
+                    finalizer,
+                    deletion,
+                    removed,
+                    expired,
+                    picked,
+                    sandbox,
+                    volume,
+                });
+            }
+            Event::SandboxPicked { claim, sandbox } => {
+                let claim = self.claim_mut(*claim);
+                (claim.picked, claim.sandbox) = (Some(*sandbox), None);
+            }
+            Event::SandboxAdopted { claim, sandbox } => {
+                let adopted = self.sandbox_mut(*sandbox);
+                (adopted.owner, adopted.warm) = (SandboxOwner::Claim(*claim), Some(true));
+                let claim = self.claim_mut(*claim);
+                (claim.picked, claim.sandbox) = (None, Some(*sandbox));
+            }
+            Event::AdoptionConflict { claim, .. } => self.claim_mut(*claim).picked = None,
+            Event::ColdStarted { claim, sandbox } => {
+                let name = self.claims[claim.index()].spec.name.clone();
+                self.create_sandbox(name, SandboxOwner::Claim(*claim));
+                self.sandbox_mut(*sandbox).warm = Some(false);
+                self.claim_mut(*claim).sandbox = Some(*sandbox);
+            }
+            Event::ClaimTerminating { claim, cascade } => {
+                self.claim_mut(*claim).deletion = Some(*cascade)
+            }
+            Event::ClaimFinalizerRemoved { claim } => self.claim_mut(*claim).finalizer = false,
+            Event::ClaimDeleted { claim } => self.claim_mut(*claim).removed = true,
+            Event::ClaimExpired { claim } => self.claim_mut(*claim).expired = true,
+            Event::VolumeRequested { spec, .. } => {
+                self.create_volume(spec.clone(), None, VolumePhase::Pending);
+            }
+            Event::VolumeBound { volume } => self.volume_mut(*volume).phase = VolumePhase::Bound,
+            Event::VolumeSelected { claim, volume } => {
+                self.claim_mut(*claim).volume = Some(*volume)
+            }
+            Event::VolumeReleased { volume } => {
+                self.volume_mut(*volume).phase = VolumePhase::Released
+            }
+            Event::VolumeDeleted { volume, mounted } => {
+                let volume = self.volume_mut(*volume);
+                (
+                    volume.phase,
+                    volume.deleted_while_mounted,
+                    volume.initial_files,
+                ) = (VolumePhase::Deleted, *mounted, 0);
+                volume.written_by.clear();
+            }
+            Event::PodCreated { pod, sandbox } => {
+                self.sandbox_mut(*sandbox).pod = Some(*pod);
+                self.pods.push(Pod::new(*sandbox));
+            }
+            Event::PodScheduled { pod, node } => {
+                let pod = self.pod_mut(*pod);
+                (pod.node, pod.containers) = (Some(*node), ContainerState::Starting);
+            }
+            Event::PodRunning { pod } => self.pod_mut(*pod).containers = ContainerState::Running,
+            Event::PodFinalizerAdded { pod } => self.pod_mut(*pod).finalizer = true,
+            Event::PodFinalizerRemoved { pod } => self.pod_mut(*pod).finalizer = false,
+            Event::PodTerminating { pod } => self.pod_mut(*pod).terminating = true,
+            Event::PodFailed { pod } => {
+                let pod = self.pod_mut(*pod);
+                pod.failed = true;
+                pod.stop();
+            }
+            Event::ContainerRestarted { pod, private_mount } => {
+                let pod = self.pod_mut(*pod);
+                (
+                    pod.agent,
+                    pod.unmounted_inside,
+                    pod.write_blocked,
+                    pod.private_mount,
+                ) = (Agent::Waiting, false, false, *private_mount);
+            }
+            Event::ContainersStopped { pod } => self.pod_mut(*pod).stop(),
+            Event::PodDeleted { pod } => self.pod_mut(*pod).removed = true,
+            Event::Mounted { pod, mount } => {
+                let pod = self.pod_mut(*pod);
+                pod.mounts.push(*mount);
+                if pod.mount_point == MountPoint::Absent
+                    && mount.location == MountTarget::Subdirectory
+                {
+                    pod.mount_point = MountPoint::Root;
+                }
+            }
+            Event::Chowned { volume, .. } => {
+                self.volume_mut(*volume).files_owner = FileOwner::Agent
+            }
+            Event::ReadySignaled {
+                pod,
+                location,
+                on_volume,
+            } => {
+                let pod = self.pod_mut(*pod);
+                (pod.signaled, pod.signaled_remotely) = (true, *location == ReadyLocation::Server);
+                pod.has_ready_file |= *location == ReadyLocation::Directory && on_volume.is_none();
+                if let Some(volume) = on_volume {
+                    self.volume_mut(*volume).has_ready_file = true;
+                }
+            }
+            Event::AgentStarted { pod, cwd, .. } => self.pod_mut(*pod).agent = Agent::Working(*cwd),
+            Event::AgentExited { pod } => {
+                let pod = self.pod_mut(*pod);
+                (pod.agent, pod.signaled, pod.write_blocked) = (Agent::Exited, false, false);
+            }
+            Event::Unmounted { pod, .. } => self.unmount(*pod),
+            Event::WroteToVolume { pod, volume } => {
+                self.pod_mut(*pod).write_blocked = false;
+                let written = &mut self.volume_mut(*volume).written_by;
+                let index = written.partition_point(|other| other < pod);
+                if written.get(index) != Some(pod) {
+                    written.insert(index, *pod);
+                }
+            }
+            Event::WroteLocally { pod } => {
+                let pod = self.pod_mut(*pod);
+                pod.has_local_work |= pod.signaled;
+            }
+            Event::WriteBlocked { pod } => self.pod_mut(*pod).write_blocked = true,
+            Event::FilesRemoved { volume, .. } => {
+                let volume = self.volume_mut(*volume);
+                volume.initial_files = 0;
+                volume.written_by.clear();
+            }
+            Event::Tampered { pod, action } => {
+                self.pod_mut(*pod).mount_point = match action {
+                    TamperAction::Symlink => MountPoint::Symlink,
+                    TamperAction::OwnDirectory => MountPoint::Agent,
+                    TamperAction::Remove => MountPoint::Absent,
+                };
+            }
+            Event::MountLost { pod, .. } => {
+                let pod = self.pod_mut(*pod);
+                pod.mounts
+                    .retain(|mount| mount.location != MountTarget::Subdirectory);
+            }
+            Event::UnmountedInside { pod } => {
+                let pod = self.pod_mut(*pod);
+                pod.unmounted_inside = pod.private_mount.take().is_none();
+            }
+            Event::Suspended { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended
+            }
+            Event::Resumed { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Running,
+            Event::SandboxExpired { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Expired
+            }
+            Event::EmptyDirRemovalStarted { pod, volume } => {
+                let pod = self.pod_mut(*pod);
+                pod.removal = EmptyDirRemoval::InProgress(
+                    pod.top_mount_in_empty_dir().filter(|_| volume.is_some()),
+                );
+            }
+            Event::VolumeWiped { volume, .. } => {
+                let volume = self.volume_mut(*volume);
+                (volume.wiped, volume.initial_files) = (Wiped::All, 0);
+                volume.written_by.clear();
+            }
+            Event::VolumePartlyWiped { volume, .. } => {
+                self.volume_mut(*volume).wiped = Wiped::Partly
+            }
+            Event::EmptyDirRemovalStuck { pod } => {
+                let pod = self.pod_mut(*pod);
+                (pod.removal, pod.has_ready_file) = (EmptyDirRemoval::Stuck, false);
+            }
+            Event::EmptyDirRemoved { pod, work_lost } => {
+                self.pod_mut(*pod).finish_removal(*work_lost);
+            }
+            Event::NodePoweredOff { node } => self.node_mut(*node).health = NodeHealth::PoweredOff,
+            Event::NodeDisconnected { node } => {
+                self.node_mut(*node).health = NodeHealth::Partitioned
+            }
+            Event::NodeRestored { node } => self.restore_node(*node),
+            Event::NodeFenced { node } => self.fence(*node),
+            Event::NodeCordoned { node } => self.node_mut(*node).cordoned = true,
+            Event::DaemonStopped { node } => self.node_mut(*node).daemon_running = false,
+            Event::DaemonStarted { node } => self.node_mut(*node).daemon_running = true,
+            Event::StorageFailed => self.storage.up = false,
+            Event::StorageRecovered => self.storage.up = true,
+            Event::GuardBypassed { .. }
+            | Event::NothingToDo
+            | Event::WaitingForPoolMember { .. }
+            | Event::WaitForFirstConsumer { .. }
+            | Event::AlreadyMounted { .. }
+            | Event::ChownDenied { .. }
+            | Event::MountVerified { .. }
+            | Event::NothingMounted { .. }
+            | Event::VolumeNotWiped { .. } => {}
+        }
+    }
+
+    pub(crate) fn set_guard_bypassed(&mut self, guard: Rule, bypass: bool) {
+        let bit = 1 << guard as u64;
+        self.bypassed_guards = if bypass {
+            self.bypassed_guards | bit
+        } else {
+            self.bypassed_guards & !bit
+        };
+    }
+
+    fn create_sandbox(&mut self, name: Name, owner: SandboxOwner) {
+        let template = self.template;
+        let (warm, phase, stale, pod) = (None, SandboxPhase::Running, false, None);
+        self.sandboxes.push(Sandbox {
+            name,
+            owner,
+            warm,
+            phase,
+            template,
+            stale,
+            pod,
+        });
+    }
+
+    fn create_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
+        let (files_owner, initial_files, written_by) = (spec.owner, spec.files, Vec::new());
+        let (has_ready_file, wiped, deleted_while_mounted) = (false, Wiped::No, false);
+        self.volumes.push(Volume {
+            spec,
+            owner,
+            phase,
+            files_owner,
+            initial_files,
+            written_by,
+            has_ready_file,
+            wiped,
+            deleted_while_mounted,
+        });
+    }
+
+    /// Removes the topmost mount. A removal that is running inside a flat volume finds no more
+    /// files.
+    fn unmount(&mut self, id: PodId) {
+        let pod = self.pod_mut(id);
+        pod.signaled = false;
+        pod.mounts.pop();
+    }
+
+    /// Restores a node. After a power loss, its mounts are gone and its containers restart.
+    fn restore_node(&mut self, id: NodeId) {
+        let node = self.node_mut(id);
+        let was_powered_off = node.health == NodeHealth::PoweredOff;
+        (node.health, node.cordoned) = (NodeHealth::Up, false);
+        for pod in self
+            .pods
+            .iter_mut()
+            .filter(|pod| was_powered_off && pod.node == Some(id))
+        {
+            pod.clear_mounts();
+            if pod.containers == ContainerState::Running {
+                pod.agent = Agent::Waiting;
+            }
+        }
+    }
+
+    /// Fences a node. Its pods have certainly stopped, and their mounts and emptyDirs are gone.
+    fn fence(&mut self, id: NodeId) {
+        let node = self.node_mut(id);
+        (node.health, node.cordoned) = (NodeHealth::PoweredOff, true);
+        for pod in self.pods.iter_mut().filter(|pod| pod.node == Some(id)) {
+            pod.clear_mounts();
+            pod.stop();
+            pod.terminating = true;
+            pod.finish_removal(pod.work_lost || pod.has_local_work);
+        }
+    }
+
+    fn claim_mut(&mut self, id: ClaimId) -> &mut Claim {
+        &mut self.claims[id.index()]
+    }
+
+    fn sandbox_mut(&mut self, id: SandboxId) -> &mut Sandbox {
+        &mut self.sandboxes[id.index()]
+    }
+
+    fn pod_mut(&mut self, id: PodId) -> &mut Pod {
+        &mut self.pods[id.index()]
+    }
+
+    fn volume_mut(&mut self, id: VolumeId) -> &mut Volume {
+        &mut self.volumes[id.index()]
+    }
+
+    fn node_mut(&mut self, id: NodeId) -> &mut Node {
+        &mut self.nodes[id.index()]
+    }
+}
+
+impl Pod {
+    fn new(sandbox: SandboxId) -> Pod {
+        Pod {
+            sandbox,
+            node: None,
+            containers: ContainerState::Unscheduled,
+            failed: false,
+            terminating: false,
+            finalizer: false,
+            removed: false,
+            mount_point: MountPoint::Absent,
+            mounts: Vec::new(),
+            private_mount: None,
+            unmounted_inside: false,
+            has_ready_file: false,
+            signaled: false,
+            signaled_remotely: false,
+            agent: Agent::Waiting,
+            write_blocked: false,
+            has_local_work: false,
+            removal: EmptyDirRemoval::NotStarted,
+            work_lost: false,
+        }
+    }
+
+    fn stop(&mut self) {
+        self.containers = ContainerState::Stopped;
+        (
+            self.agent,
+            self.private_mount,
+            self.unmounted_inside,
+            self.write_blocked,
+            self.signaled,
+        ) = (Agent::Exited, None, false, false, false);
+    }
+
+    fn finish_removal(&mut self, work_lost: bool) {
+        (self.removal, self.mount_point) = (EmptyDirRemoval::Done, MountPoint::Absent);
+        (self.has_ready_file, self.has_local_work, self.work_lost) = (false, false, work_lost);
+    }
+
+    fn clear_mounts(&mut self) {
+        self.mounts.clear();
+        (
+            self.private_mount,
+            self.unmounted_inside,
+            self.write_blocked,
+            self.signaled,
+        ) = (None, false, false, false);
+    }
+
+    /// Returns `true` if the agent's working directory is in this volume.
+    #[must_use]
+    pub fn works_in(&self, volume: VolumeId) -> bool {
+        matches!(self.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume)
+    }
+
+    /// Returns the topmost mount inside the emptyDir, which a removal would descend into.
+    pub(crate) fn top_mount_in_empty_dir(&self) -> Option<Mount> {
+        self.mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location != MountTarget::HostPath)
+            .copied()
+    }
+}
+
+fn with_suffix(name: &Name, suffix: &str) -> String {
+    String::from(name.as_str()) + suffix
+}

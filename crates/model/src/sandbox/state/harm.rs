@@ -1,0 +1,137 @@
+//! The violations of a session's safety invariants that can be detected from the state.
+
+use super::visibility::MountView;
+use super::world::World;
+use crate::sandbox::api::object::{Agent, Cwd, EmptyDirRemoval, SandboxOwner, Wiped};
+use crate::sandbox::api::spec::{MountMode, MountTarget, PodId, VolumeId};
+use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantNames};
+
+/// A violated safety invariant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
+pub enum Harm {
+    /// The kubelet deleted some or all files of a volume.
+    #[strum(serialize = "files-wiped")]
+    FilesWiped(VolumeId),
+    /// A volume was deleted while it was mounted.
+    #[strum(serialize = "destroyed")]
+    DeletedWhileMounted(VolumeId),
+    /// Two pods can write to a volume that should be exclusive.
+    #[strum(serialize = "two-writers")]
+    ConcurrentWriters(VolumeId),
+    /// A pod sees a volume that does not belong to its session.
+    #[strum(serialize = "foreign-volume")]
+    ForeignVolume(PodId),
+    /// A second mount is stacked on top of the first.
+    #[strum(serialize = "stacked")]
+    StackedMounts(PodId),
+    /// A volume is mounted at an unintended path on the node.
+    #[strum(serialize = "astray")]
+    MountOutsidePod(PodId),
+    /// The agent was told that its volume is ready, but works outside it.
+    #[strum(serialize = "beside-volume")]
+    WorkingOutsideVolume(PodId),
+    /// The agent was signaled but cannot see `.ready`, so it waits forever.
+    #[strum(serialize = "waits-for-ever")]
+    ReadyNotVisible(PodId),
+    /// `.ready` is on the volume, where the next session will also find it.
+    #[strum(serialize = "stale-ready")]
+    StaleReady(VolumeId),
+    /// A session's work was deleted along with the emptyDir.
+    #[strum(serialize = "work-lost")]
+    WorkLost(PodId),
+    /// The kubelet cannot remove the emptyDir, because it contains a mount.
+    #[strum(serialize = "stuck")]
+    EmptyDirStuck(PodId),
+}
+
+/// The names of all harms in stories.
+pub const HARM_SLUGS: &[&str] = Harm::VARIANTS;
+
+impl Harm {
+    /// Returns the harm's name in stories.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl World {
+    /// Returns all current harms, in a fixed order.
+    #[must_use]
+    pub fn harms(&self) -> Vec<Harm> {
+        let mut harms = Vec::new();
+        for (id, volume) in self.volume_ids().zip(&self.volumes) {
+            if volume.wiped != Wiped::No {
+                harms.push(Harm::FilesWiped(id));
+            }
+            if volume.deleted_while_mounted {
+                harms.push(Harm::DeletedWhileMounted(id));
+            }
+            if self.has_conflicting_writers(id) {
+                harms.push(Harm::ConcurrentWriters(id));
+            }
+            if volume.has_ready_file {
+                harms.push(Harm::StaleReady(id));
+            }
+        }
+        for id in self.pod_ids() {
+            self.collect_pod_harms(id, &mut harms);
+        }
+        harms
+    }
+
+    fn has_conflicting_writers(&self, id: VolumeId) -> bool {
+        if self.writers(id).count() < 2 {
+            return false;
+        }
+        // Multiple writers are allowed if all of them mounted the volume as shared.
+        let is_exclusive = |pod: PodId| {
+            let pod = self.pod(pod);
+            let mounts = pod.mounts.iter().chain(&pod.private_mount);
+            let shared = mounts
+                .filter(|mount| mount.volume == id)
+                .any(|mount| mount.mode == MountMode::Shared);
+            !shared
+        };
+        self.writers(id).any(is_exclusive)
+    }
+
+    fn collect_pod_harms(&self, id: PodId, harms: &mut Vec<Harm>) {
+        let pod = self.pod(id);
+        let running = self.is_running(pod);
+        if let MountView::Volume(mount) = self.mount_view(pod)
+            && running
+        {
+            let expected = match self.sandbox(pod.sandbox).owner {
+                SandboxOwner::Pool => None,
+                SandboxOwner::Claim(claim) => self.claims[claim.index()].volume,
+            };
+            if expected != Some(mount.volume) {
+                harms.push(Harm::ForeignVolume(id));
+            }
+        }
+        if pod.mounts.len() > 1 {
+            harms.push(Harm::StackedMounts(id));
+        }
+        if pod
+            .mounts
+            .iter()
+            .any(|mount| mount.location == MountTarget::HostPath)
+        {
+            harms.push(Harm::MountOutsidePod(id));
+        }
+        if running && pod.signaled && pod.agent == Agent::Working(Cwd::Directory) {
+            harms.push(Harm::WorkingOutsideVolume(id));
+        }
+        if running && pod.signaled && pod.agent == Agent::Waiting && !self.sees_ready_file(pod) {
+            harms.push(Harm::ReadyNotVisible(id));
+        }
+        if pod.work_lost {
+            harms.push(Harm::WorkLost(id));
+        }
+        if pod.removal == EmptyDirRemoval::Stuck && pod.top_mount_in_empty_dir().is_some() {
+            harms.push(Harm::EmptyDirStuck(id));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Invariants that hold in every reachable state, even if guards are bypassed. What can go wrong
+//! after a bypass is a [`Harm`](crate::sandbox::Harm) instead.
+
+use super::world::World;
+use crate::sandbox::api::object::{
+    EmptyDirRemoval, MountPoint, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase,
+};
+
+pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
+    for (id, claim) in world.claim_ids().zip(&world.claims) {
+        let is_owned = |sandbox| world.sandbox(sandbox).owner == SandboxOwner::Claim(id);
+        if claim.sandbox.is_some_and(|sandbox| !is_owned(sandbox)) {
+            return Some("a claim refers to a sandbox that it does not own");
+        }
+    }
+    for (id, sandbox) in world.sandbox_ids().zip(&world.sandboxes) {
+        let SandboxOwner::Claim(claim) = sandbox.owner else {
+            continue;
+        };
+        let siblings = world.sandbox_ids().filter(|&other| {
+            let other = world.sandbox(other);
+            other.owner == SandboxOwner::Claim(claim) && other.phase != SandboxPhase::Deleted
+        });
+        if sandbox.phase != SandboxPhase::Deleted && siblings.count() > 1 {
+            return Some("a claim owns two sandboxes");
+        }
+        if sandbox.pod.is_some_and(|pod| world.pod(pod).sandbox != id) {
+            return Some("a sandbox refers to another sandbox's pod");
+        }
+    }
+    if world.pool.exists
+        && world.surplus_member().is_none()
+        && unclaimed_members(world) > world.pool.replicas as usize
+    {
+        return Some("a pool has more members than its desired count");
+    }
+    for pod in &world.pods {
+        if pod.removal == EmptyDirRemoval::Done
+            && (pod.top_mount_in_empty_dir().is_some() || pod.mount_point != MountPoint::Absent)
+        {
+            return Some("a removed emptyDir still has contents");
+        }
+        if pod.removed && pod.finalizer {
+            return Some("a pod was removed despite its finalizer");
+        }
+    }
+    let outlived_owner = |volume: &Volume| {
+        volume
+            .owner
+            .is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
+            && volume.phase == VolumePhase::Bound
+    };
+    if world.volumes.iter().any(outlived_owner) {
+        return Some("a disk outlived the sandbox that owns it");
+    }
+    None
+}
+
+/// Returns the number of unclaimed pool members that have not been deleted.
+fn unclaimed_members(world: &World) -> usize {
+    let is_unclaimed = |sandbox: &&Sandbox| {
+        sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
+    };
+    world.sandboxes.iter().filter(is_unclaimed).count()
+}

@@ -1,0 +1,78 @@
+//! The initial state of a timeline.
+
+use super::command::Command;
+use super::event::Event;
+use super::spec::{Node, StorageClass};
+use super::world::{DuplicateName, World};
+use crate::{Model, Start};
+use alloc::vec::Vec;
+
+/// The StorageClasses, nodes and commands that precede the first step. The state can be rebuilt
+/// from them at any time, and undo stops here.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct InitialState {
+    pub(crate) classes: Vec<StorageClass>,
+    pub(crate) nodes: Vec<Node>,
+    pub(crate) commands: Vec<Command>,
+}
+
+impl InitialState {
+    /// Creates an initial state in which these commands have been applied, usually to create PVCs.
+    /// Rejected commands are ignored.
+    ///
+    /// # Errors
+    /// Fails if two StorageClasses or two nodes have the same name.
+    pub fn new(
+        classes: Vec<StorageClass>,
+        nodes: Vec<Node>,
+        commands: Vec<Command>,
+    ) -> Result<InitialState, DuplicateName> {
+        super::world::check_unique_names(&classes, &nodes)?;
+        Ok(InitialState {
+            classes,
+            nodes,
+            commands,
+        })
+    }
+
+    /// Returns the StorageClasses.
+    #[must_use]
+    pub fn classes(&self) -> &[StorageClass] {
+        &self.classes
+    }
+
+    /// Returns the nodes.
+    #[must_use]
+    pub fn nodes(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    /// Returns the commands that run before the first step.
+    #[must_use]
+    pub fn commands(&self) -> &[Command] {
+        &self.commands
+    }
+
+    /// Returns the events that precede the first step.
+    #[must_use]
+    pub fn initial_events(&self) -> Vec<Event> {
+        self.build().1
+    }
+
+    fn build(&self) -> (World, Vec<Event>) {
+        let mut world = World::new_unchecked(self.classes.clone(), self.nodes.clone());
+        let mut all_events = Vec::new();
+        for command in &self.commands {
+            if let Ok(mut events) = world.apply(command) {
+                all_events.append(&mut events);
+            }
+        }
+        (world, all_events)
+    }
+}
+
+impl Start<World> for InitialState {
+    fn initial_state(&self) -> World {
+        self.build().0
+    }
+}

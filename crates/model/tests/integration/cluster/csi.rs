@@ -1,0 +1,135 @@
+//! Checks the cluster model against the CSI specification: access modes, state transitions and
+//! error codes. `explorer.rs` checks that the transitions hold in every interleaving.
+
+use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
+use tsunagu_model::cluster::{AccessModes, Rule};
+use tsunagu_model::volume::AccessMode;
+
+/// Each set of access modes and the CSI mode sent to the driver, without and with the
+/// SINGLE_NODE_MULTI_WRITER capability. Sets that are not listed have no CSI equivalent.
+const MODES: [(&[&str], CsiAccessMode, CsiAccessMode); 7] = [
+    (
+        &["ReadWriteOnce"],
+        CsiAccessMode::SingleNodeWriter,
+        CsiAccessMode::SingleNodeMultiWriter,
+    ),
+    (
+        &["ReadWriteOncePod"],
+        CsiAccessMode::SingleNodeWriter,
+        CsiAccessMode::SingleNodeSingleWriter,
+    ),
+    (
+        &["ReadOnlyMany"],
+        CsiAccessMode::MultiNodeReaderOnly,
+        CsiAccessMode::MultiNodeReaderOnly,
+    ),
+    (
+        &["ReadWriteMany"],
+        CsiAccessMode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
+    ),
+    (
+        &["ReadWriteOnce", "ReadWriteMany"],
+        CsiAccessMode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
+    ),
+    (
+        &["ReadOnlyMany", "ReadWriteMany"],
+        CsiAccessMode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
+    ),
+    (
+        &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"],
+        CsiAccessMode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
+    ),
+];
+
+#[test]
+fn access_modes_map_to_at_most_one_csi_mode() {
+    for set in 0..16_u8 {
+        let modes: Vec<AccessMode> = AccessMode::ALL
+            .into_iter()
+            .filter(|&mode| set & 1 << mode as u8 != 0)
+            .collect();
+        let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
+        let found = MODES.iter().find(|(listed, ..)| {
+            listed.len() == names.len() && listed.iter().all(|name| names.contains(name))
+        });
+        let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
+        match found {
+            Some((_, plain, capable)) => assert_eq!(
+                (csi_mode(false), csi_mode(true)),
+                (Ok(*plain), Ok(*capable))
+            ),
+            None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{names:?}"),
+        }
+    }
+}
+
+/// A set of access modes allows multiple nodes if and only if its CSI mode does.
+#[test]
+fn multi_node_access_modes_map_to_multi_node_csi_modes() {
+    for set in 1..16_u8 {
+        let modes: Vec<AccessMode> = AccessMode::ALL
+            .into_iter()
+            .filter(|&mode| set & 1 << mode as u8 != 0)
+            .collect();
+        let modes = AccessModes::from_slice(&modes);
+        if let Ok(mode) = modes.to_csi(true) {
+            let is_multi_node = matches!(
+                mode,
+                CsiAccessMode::MultiNodeReaderOnly | CsiAccessMode::MultiNodeMultiWriter
+            );
+            assert_eq!(is_multi_node, modes.is_multi_attach_allowed(), "{modes:?}");
+        }
+    }
+}
+
+/// A rule that cites CSI names the call and the code with which a driver rejects it, and the error
+/// table of that call agrees.
+#[test]
+fn error_codes_match_rule_sources() {
+    for &rule in Rule::ALL {
+        let source = rule.source();
+        let rpcs = Rpc::ALL
+            .iter()
+            .filter(|rpc| rpc.errors().iter().any(|(other, _)| *other == rule));
+        let rpcs: Vec<&Rpc> = rpcs.collect();
+        assert_eq!(!rpcs.is_empty(), source.document == "CSI", "{rule:?}");
+        for rpc in rpcs {
+            let code = rule.code().map_or("", Code::as_str);
+            let general = source.location.starts_with("error scheme");
+            assert!(
+                source.location.contains(code),
+                "{rule:?}: {code} is not in its source"
+            );
+            assert!(
+                general || source.location.contains(rpc.as_str()),
+                "{rule:?}: {rpc:?}"
+            );
+        }
+    }
+}
+
+/// Every state transition has an inverse between the same states.
+#[test]
+fn every_transition_has_an_inverse() {
+    let transitions: Vec<(VolumeState, VolumeState)> =
+        Rpc::ALL.iter().filter_map(|rpc| rpc.transition()).collect();
+    assert_eq!(transitions.len(), 6);
+    for (from, to) in &transitions {
+        assert!(
+            transitions.contains(&(*to, *from)),
+            "no inverse transition from {to:?}"
+        );
+    }
+    let numbers = [
+        CsiAccessMode::SingleNodeWriter as u8,
+        CsiAccessMode::MultiNodeReaderOnly as u8,
+        CsiAccessMode::MultiNodeMultiWriter as u8,
+        CsiAccessMode::SingleNodeSingleWriter as u8,
+        CsiAccessMode::SingleNodeMultiWriter as u8,
+    ];
+    assert_eq!(numbers, [1, 3, 5, 6, 7], "enum values in the CSI protocol");
+}

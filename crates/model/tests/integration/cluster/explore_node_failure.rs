@@ -1,0 +1,225 @@
+//! Explores every interleaving of the controllers in a small cluster (see `explorer.rs`), with
+//! faults and user actions at every point. The cluster has one single-node volume, two nodes and
+//! one Deployment, so at most two pods exist at a time.
+
+use super::explorer::{Exploration, Moves, Search, assert_counts, explore};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::examples::{self, Workload};
+use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::{Millis, Pace};
+
+const NODE_A: NodeId = NodeId::from_index(0);
+
+/// Returns the faults and repairs of the first node, and all user actions on it and its pods.
+fn all_actions(world: &World) -> Vec<Command> {
+    let mut moves = non_forcing_actions(world);
+    let node = world.node(NODE_A).unwrap();
+    if node.removed_at.is_none() {
+        moves.push(match node.out_of_service {
+            None => Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute),
+            Some(_) => Command::RemoveOutOfServiceTaint(NODE_A),
+        });
+        moves.push(Command::DeleteNode(NODE_A));
+    }
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.removed && pod.node_id() == Some(NODE_A));
+    moves.extend(pods.map(|(id, _)| Command::ForceDeletePod(id)));
+    moves
+}
+
+/// Returns the faults and user actions that do not force anything.
+fn non_forcing_actions(world: &World) -> Vec<Command> {
+    let node = world.node(NODE_A).unwrap();
+    let mut moves = vec![
+        if node.powered {
+            Command::PowerOff(NODE_A)
+        } else {
+            Command::PowerOn(NODE_A)
+        },
+        if node.connected {
+            Command::Disconnect(NODE_A)
+        } else {
+            Command::Connect(NODE_A)
+        },
+    ];
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
+    moves.extend(pods.map(|(id, _)| Command::DeletePod(id)));
+    for in_flight in world
+        .in_flight_calls()
+        .iter()
+        .filter(|in_flight| in_flight.fault.is_none())
+    {
+        let (volume, node) = (in_flight.call.volume, in_flight.call.node);
+        moves.extend([
+            Command::DropCallResponse(volume, node),
+            Command::FailCall(volume, node),
+        ]);
+    }
+    moves
+}
+
+fn search(moves: Moves, max_actions: u32) -> Search {
+    Search {
+        moves,
+        max_actions,
+        check: |_, _| {},
+    }
+}
+
+fn settled(force_detach_disabled: bool) -> World {
+    let mut world =
+        examples::unsettled_world(Workload::Deployment, Pace::Typical, force_detach_disabled);
+    world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
+    world
+}
+
+#[test]
+fn faults_and_user_actions_at_every_point() {
+    let result = explore(settled(false), &search(all_actions, 2));
+    assert_counts("all actions, at most 2", &result, 13_100, 16_716, 0);
+    for kind in [
+        EventKind::MultiAttachByNode,
+        EventKind::MultiAttachByPod,
+        EventKind::ForceDetaching,
+        EventKind::AttachFailed,
+        EventKind::DetachFailed,
+        EventKind::NodeTainted,
+        EventKind::ProcessOrphaned,
+        EventKind::ConcurrentWriters,
+        EventKind::DetachedWhileWriting,
+    ] {
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
+    }
+    assert_eq!(
+        result.outside_csi, 342,
+        "states outside the CSI state diagram"
+    );
+}
+
+/// Starts before the controllers' first step. Here a single fault causes damage without any user
+/// action: a node that is disconnected while a container starts keeps running it, the API server
+/// believes that it never started, and five plus six minutes later its volume is force-detached and
+/// attached for the next pod.
+#[test]
+fn faults_during_initial_provisioning() {
+    let start = examples::unsettled_world(Workload::Deployment, Pace::Typical, false);
+    let result = explore(start, &search(all_actions, 1));
+    assert_counts("from the start, 1 action", &result, 2301, 2764, 0);
+    assert_eq!(
+        two_writers(&result),
+        Some(&vec![Command::Disconnect(NODE_A)])
+    );
+}
+
+/// Other timings reach other states. With late timing, one action is enough to cause damage: when a
+/// healthy node is tainted, its pods terminate gracefully, but the volume is detached while it is
+/// still being unmounted.
+#[test]
+fn every_timing() {
+    for (timing, states, moves) in [
+        (Pace::Earliest, 211, 231),
+        (Pace::Typical, 236, 258),
+        (Pace::Latest, 204, 212),
+    ] {
+        for workload in [Workload::Deployment, Workload::StatefulSet] {
+            let result = explore(examples::world(workload, timing), &search(all_actions, 1));
+            let taint = vec![Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)];
+            let damage = (timing == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
+            assert_eq!(result.damage, Vec::from_iter(damage));
+            if workload == Workload::Deployment {
+                assert_counts(
+                    &format!("all actions, {timing:?}, at most 1"),
+                    &result,
+                    states,
+                    moves,
+                    0,
+                );
+            }
+        }
+    }
+}
+
+/// If the user forces nothing and force detach is disabled, there is only ever one writer.
+#[test]
+fn single_writer_without_force_detach() {
+    let result = explore(settled(true), &search(non_forcing_actions, 3));
+    assert_counts(
+        "non-forcing, force detach disabled, 3 actions",
+        &result,
+        60_568,
+        80_279,
+        14,
+    );
+    assert_eq!(result.damage, []);
+    assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
+    assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
+}
+
+/// With the six-minute force detach timeout, two faults cause no damage but three can: a node that
+/// has rebooted is disconnected while a container starts, before it reports that container.
+#[test]
+fn force_detach_timeout_alone_allows_two_writers() {
+    let two = explore(settled(false), &search(non_forcing_actions, 2));
+    assert_counts("non-forcing, 2 actions", &two, 1894, 2415, 0);
+    assert_eq!(two.damage, []);
+    let three = explore(settled(false), &search(non_forcing_actions, 3));
+    assert_counts("non-forcing, 3 actions", &three, 70_257, 91_193, 14);
+    let faults = vec![
+        Command::PowerOff(NODE_A),
+        Command::PowerOn(NODE_A),
+        Command::Disconnect(NODE_A),
+    ];
+    assert_eq!(two_writers(&three), Some(&faults));
+}
+
+fn two_writers(result: &Exploration) -> Option<&Vec<Command>> {
+    let entry = result
+        .damage
+        .iter()
+        .find(|(damage, _)| *damage == Damage::ConcurrentWriters);
+    entry.map(|(_, history)| history)
+}
+
+/// "At most one writer" is not an invariant. These are the shortest counterexamples, each with one
+/// fault and one user action. They also exist as stories in `tests/stories/cluster`.
+#[test]
+fn shortest_histories_to_two_writers() {
+    let disconnect = || Command::Disconnect(NODE_A);
+    let taint = || Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute);
+    let force = || Command::ForceDeletePod(PodId::from_index(0));
+    let cases: [(Moves, Vec<Command>); 3] = [
+        (
+            |_| {
+                vec![
+                    Command::Disconnect(NODE_A),
+                    Command::ForceDeletePod(PodId::from_index(0)),
+                ]
+            },
+            vec![disconnect(), force()],
+        ),
+        (
+            |_| {
+                vec![
+                    Command::Disconnect(NODE_A),
+                    Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute),
+                ]
+            },
+            vec![disconnect(), taint()],
+        ),
+        (
+            |_| vec![Command::Disconnect(NODE_A), Command::DeleteNode(NODE_A)],
+            vec![disconnect(), Command::DeleteNode(NODE_A)],
+        ),
+    ];
+    for (moves, expected) in cases {
+        let result = explore(settled(false), &search(moves, 2));
+        assert_eq!(two_writers(&result), Some(&expected));
+    }
+}

@@ -1,0 +1,186 @@
+//! Explores statically provisioned PVs and their PVCs in every order of creation, deletion, release
+//! and use, with user actions at every point. See `explorer.rs` for the bounds of the
+//! search.
+
+use super::explorer::{Search, assert_counts, explore};
+use tsunagu_model::cluster::{
+    Claim, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodSpec, Quantity,
+    VolumePhase, VolumeSpec, World,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
+
+fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+fn volume(text: &str, gibibytes: u32, reclaim: ReclaimPolicy) -> VolumeSpec {
+    VolumeSpec {
+        name: name(text),
+        driver: name("share"),
+        handle: text.into(),
+        class: None,
+        size: Quantity::from_gib(gibibytes),
+        access_modes: AccessMode::ReadWriteMany.into(),
+        block: false,
+        attributes_class: None,
+        claim_ref: None,
+        node_affinity: None,
+        labels: Vec::new(),
+        read_only: false,
+        reclaim_policy: reclaim,
+    }
+}
+
+fn claim(text: &str, gibibytes: u32, volume_name: Option<&str>) -> ClaimSpec {
+    ClaimSpec {
+        namespace: name("default"),
+        name: name(text),
+        class: None,
+        explicitly_no_class: true,
+        size: Quantity::from_gib(gibibytes),
+        access_modes: AccessMode::ReadWriteMany.into(),
+        block: false,
+        attributes_class: None,
+        selector: Vec::new(),
+        data_source: None,
+        volume_name: volume_name.map(name),
+    }
+}
+
+/// Creates a node and two PVs, one with the Retain and one with the Delete reclaim policy.
+fn start() -> World {
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(name("node-a"))
+    };
+    let initial = InitialState {
+        drivers: vec![CsiDriver {
+            topology_key: None,
+            ..CsiDriver::disk(name("share"))
+        }],
+        nodes: vec![node],
+        volumes: vec![
+            volume("kept", 10, ReclaimPolicy::Retain),
+            volume("spent", 5, ReclaimPolicy::Delete),
+        ],
+        ..InitialState::default()
+    };
+    World::new(initial).unwrap()
+}
+
+/// Returns the user actions on two PVCs (one of which names a PV), a pod and the PVs.
+fn moves(world: &World) -> Vec<Command> {
+    let mut moves = Vec::new();
+    for spec in [claim("free", 1, None), claim("named", 6, Some("kept"))] {
+        moves.push(match world.claim_named(&spec.namespace, &spec.name) {
+            Some(id) => Command::DeleteClaim(id),
+            None => Command::CreateClaim(spec),
+        });
+    }
+    let pod = PodSpec::new(name("web"), vec![name("free")]);
+    moves.push(match world.pod_named(&pod.namespace, &pod.name) {
+        Some(id) => Command::DeletePod(id),
+        None => Command::CreatePod(pod),
+    });
+    let alive = world
+        .pods()
+        .filter(|(_, pod)| pod.process_running && !pod.removed);
+    moves.extend(alive.map(|(id, _)| Command::FinishPod(id, true)));
+    for (id, _) in world.volumes().filter(|(_, volume)| volume.exists()) {
+        moves.extend([
+            Command::ClearClaimRef(id, false),
+            Command::ClearClaimRef(id, true),
+            Command::DeleteVolume(id),
+        ]);
+    }
+    moves
+}
+
+fn mounted_by(world: &World, claim: &Claim) -> bool {
+    let spec = &claim.spec;
+    world.pods().any(|(_, pod)| {
+        let uses = pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
+        !pod.removed && pod.node.is_some() && uses
+    })
+}
+
+fn check_invariants(before: &World, after: &World) {
+    for (id, volume) in after.volumes() {
+        if volume.phase == VolumePhase::Bound {
+            let claim = volume.claim.and_then(|claim| after.claim(claim)).unwrap();
+            assert!(
+                claim.bound && !claim.removed && claim.volume == Some(id),
+                "a PV is bound to a PVC that is not bound to it"
+            );
+        }
+        let old = before.volume(id).unwrap();
+        match (old.phase, volume.phase) {
+            (VolumePhase::Bound, VolumePhase::Deleted) => panic!("a bound PV was deleted"),
+            (VolumePhase::Released, VolumePhase::Bound) => panic!("a Released PV was bound"),
+            (from, VolumePhase::Deleted) if from != VolumePhase::Deleted => {
+                let reclaimed = old.phase == VolumePhase::Released
+                    && old.spec.reclaim_policy == ReclaimPolicy::Delete;
+                assert!(
+                    old.deletion_timestamp.is_some() || reclaimed,
+                    "a PV was deleted without a request or a Delete reclaim policy"
+                );
+            }
+            _ => {}
+        }
+    }
+    for (id, claim) in before.claims() {
+        let new = after.claim(id).unwrap();
+        assert!(
+            !new.removed || claim.removed || !mounted_by(before, claim),
+            "a PVC was deleted while a pod uses it"
+        );
+        if new.bound && !claim.bound {
+            let (spec, old) = (&new.spec, before.volume(new.volume.unwrap()).unwrap());
+            let reserved_for_claim = old
+                .spec
+                .claim_ref
+                .as_ref()
+                .is_some_and(|claim_ref| claim_ref.name == spec.name);
+            assert!(
+                old.spec.size >= spec.size,
+                "the PV is smaller than requested"
+            );
+            assert!(
+                old.claim.is_none() && (old.spec.claim_ref.is_none() || reserved_for_claim),
+                "the PV belongs to another PVC"
+            );
+        }
+    }
+}
+
+#[test]
+fn static_volumes_and_their_claims() {
+    let result = explore(
+        start(),
+        &Search {
+            moves,
+            max_actions: 4,
+            check: check_invariants,
+        },
+    );
+    for kind in [
+        EventKind::Bound,
+        EventKind::ClaimPending,
+        EventKind::ClaimLost,
+        EventKind::ClaimDeleted,
+        EventKind::Released,
+        EventKind::ClaimRefCleared,
+        EventKind::VolumeNotDeleted,
+        EventKind::VolumeDeleted,
+        EventKind::VolumeObjectDeleted,
+        EventKind::Mounted,
+        EventKind::Finished,
+    ] {
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
+    }
+    assert_counts("static volumes, 4 actions", &result, 18_880, 31_367, 152);
+}

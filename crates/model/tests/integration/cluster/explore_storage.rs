@@ -1,0 +1,255 @@
+//! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
+//! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
+
+use super::explorer::{Moves, Search, assert_counts, explore};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind, InitialState,
+    NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec, StorageClass,
+    VolumePhase, VolumeSpec, World,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+const NODE_A: NodeId = NodeId::from_index(0);
+const DATA: ClaimId = ClaimId::from_index(0);
+const SNAP: SnapshotId = SnapshotId::from_index(0);
+const WEB: PodId = PodId::from_index(0);
+
+fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+fn claim(claim_name: &str, source: Option<DataSource>) -> ClaimSpec {
+    ClaimSpec {
+        namespace: name("default"),
+        name: name(claim_name),
+        class: Some(name("disk")),
+        size: Quantity::from_gib(2),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
+        block: false,
+        data_source: source,
+        explicitly_no_class: false,
+        attributes_class: None,
+        selector: Vec::new(),
+        volume_name: None,
+    }
+}
+
+/// Creates one node, an expandable StorageClass, a matching 2Gi PV, and a PVC and a pod that use
+/// it, then lets the cluster settle.
+fn start() -> World {
+    let class = StorageClass {
+        name: name("disk"),
+        driver: name("disk"),
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: true,
+        is_default: false,
+        allowed_topologies: Vec::new(),
+    };
+    let node = NodeSpec {
+        capacity: 10,
+        ..NodeSpec::new(name("node-a"))
+    };
+    let volume = VolumeSpec {
+        name: name("given"),
+        driver: name("disk"),
+        handle: "given".into(),
+        class: Some(name("disk")),
+        size: Quantity::from_gib(2),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
+        block: false,
+        attributes_class: None,
+        claim_ref: None,
+        node_affinity: None,
+        labels: Vec::new(),
+        reclaim_policy: ReclaimPolicy::Delete,
+        read_only: false,
+    };
+    let snapshot_class = SnapshotClass {
+        name: name("kept"),
+        driver: name("disk"),
+        deletion_policy: ReclaimPolicy::Delete,
+        is_default: true,
+    };
+    let mut world = World::new(InitialState {
+        drivers: vec![CsiDriver::disk(name("disk"))],
+        classes: vec![class],
+        nodes: vec![node],
+        volumes: vec![volume],
+        snapshot_classes: vec![snapshot_class],
+        ..InitialState::default()
+    })
+    .unwrap();
+    world
+        .apply(&Command::CreateClaim(claim("data", None)))
+        .unwrap();
+    world
+        .apply(&Command::CreatePod(PodSpec::new(
+            name("web"),
+            vec![name("data")],
+        )))
+        .unwrap();
+    world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
+    assert!(world.claim(DATA).unwrap().bound && world.pod(WEB).unwrap().ready);
+    world
+}
+
+/// Returns the actions that expand, write, snapshot, clone and delete.
+fn storage_actions(world: &World) -> Vec<Command> {
+    let find_claim = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
+    let write = |record, sync| Command::Write {
+        pod: WEB,
+        claim: name("data"),
+        record: name(record),
+        sync,
+    };
+    let mut moves = vec![
+        Command::ResizeClaim(DATA, Quantity::from_gib(3)),
+        Command::DeleteClaim(DATA),
+        Command::DeletePod(WEB),
+        Command::DeleteSnapshot(SNAP),
+        write("slow", false),
+        write("sure", true),
+    ];
+    if world.snapshots().next().is_none() {
+        moves.push(Command::CreateSnapshot(SnapshotSpec {
+            namespace: name("default"),
+            name: name("snap"),
+            claim: name("data"),
+            class: None,
+        }));
+    }
+    if find_claim("restored").is_none() {
+        moves.push(Command::CreateClaim(claim(
+            "restored",
+            Some(DataSource::Snapshot(name("snap"))),
+        )));
+    }
+    if find_claim("cloned").is_none() {
+        moves.push(Command::CreateClaim(claim(
+            "cloned",
+            Some(DataSource::Claim(name("data"))),
+        )));
+    }
+    moves.extend(find_claim("restored").map(Command::DeleteClaim));
+    let node = world.node(NODE_A).unwrap();
+    moves.push(if node.powered {
+        Command::PowerOff(NODE_A)
+    } else {
+        Command::PowerOn(NODE_A)
+    });
+    moves
+}
+
+/// Checks the invariants of stored data.
+fn check_invariants(before: &World, after: &World) {
+    for (id, volume) in before.volumes() {
+        let new = after.volume(id).unwrap();
+        assert!(new.spec.size >= volume.spec.size, "a volume shrank");
+        if new.phase != VolumePhase::Deleted {
+            assert!(
+                after.contents(id).starts_with(before.contents(id)),
+                "disk contents were lost"
+            );
+        }
+    }
+    for (id, claim) in after
+        .claims()
+        .filter(|(_, claim)| claim.bound && !claim.removed)
+    {
+        let volume = after.volume(claim.volume.unwrap()).unwrap();
+        let capacity = claim.capacity.as_ref().unwrap();
+        assert!(
+            *capacity <= volume.spec.size,
+            "a file system is larger than its disk"
+        );
+        match before.claim(id).filter(|claim| claim.bound) {
+            Some(old) => assert!(
+                old.capacity.as_ref() <= Some(capacity),
+                "the capacity of a PVC decreased"
+            ),
+            None => check_new_binding(before, claim),
+        }
+    }
+    for (id, snapshot) in before.snapshots() {
+        let new = after.snapshot(id).unwrap();
+        let in_progress = snapshot.driver_call.is_some() && !snapshot.ready;
+        let source =
+            |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
+        assert!(
+            !in_progress || source(after) == source(before),
+            "a PVC was deleted while a snapshot of it was in progress"
+        );
+        assert!(
+            snapshot.content.is_none() || snapshot.content == new.content,
+            "a snapshot changed"
+        );
+        if new.removed && !snapshot.removed {
+            assert!(
+                snapshot.deletion_timestamp.is_some()
+                    && new.content_deleted == snapshot.content.is_some()
+            );
+            let from = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
+            let is_restoring = |claim: &tsunagu_model::cluster::Claim| {
+                claim.spec.data_source == from && !claim.bound
+            };
+            assert!(
+                !after
+                    .claims()
+                    .any(|(_, claim)| !claim.removed && is_restoring(claim)),
+                "a snapshot was deleted while a PVC was restoring from it"
+            );
+        }
+    }
+}
+
+/// Checks that a newly bound PVC has at least the requested size and the size of its source.
+fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
+    assert!(
+        claim.capacity.as_ref() >= Some(&claim.spec.size),
+        "a PVC got less than it requested"
+    );
+    if let Some(DataSource::Snapshot(source)) = &claim.spec.data_source {
+        let snapshot = before
+            .snapshot_named(&claim.spec.namespace, source)
+            .unwrap();
+        let taken = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
+        assert!(
+            claim.capacity.as_ref() >= Some(&taken.size),
+            "a restored PVC is smaller than its source"
+        );
+    }
+}
+
+fn search(moves: Moves, max_actions: u32) -> Search {
+    Search {
+        moves,
+        max_actions,
+        check: check_invariants,
+    }
+}
+
+#[test]
+fn stored_data_survives_every_interleaving() {
+    let result = explore(start(), &search(storage_actions, 3));
+    assert_counts("storage, 3 actions", &result, 90_948, 111_559, 2654);
+    for kind in [
+        EventKind::FileSystemResized,
+        EventKind::SnapshotReady,
+        EventKind::SnapshotContentDeleted,
+        EventKind::SnapshotDeleted,
+        EventKind::Provisioned,
+        EventKind::VolumeDeleted,
+        EventKind::WritesFlushed,
+        EventKind::WritesLost,
+    ] {
+        assert!(
+            result.event_kinds.contains(&kind),
+            "{kind:?} never occurred"
+        );
+    }
+    assert_eq!((result.damage, result.outside_csi), (Vec::new(), 0));
+}

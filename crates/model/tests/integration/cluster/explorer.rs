@@ -1,0 +1,281 @@
+//! Explores every interleaving of a cluster's controllers, with user actions and faults at every
+//! point.
+//!
+//! The clock advances only when nothing is due, so a controller can be delayed by any number of
+//! other steps at the same instant, but not by time; the timing variants in other tests cover that.
+//! There are two bounds: a history has at most [`Search::max_actions`] user actions and faults, and
+//! lasts at most [`HORIZON`]. Histories that reach the bounds are counted.
+
+use std::collections::hash_map::DefaultHasher;
+use std::collections::{BTreeSet, HashMap, VecDeque};
+use std::hash::{Hash, Hasher};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::csi::{Code, Rpc, RpcCall, VolumeState};
+use tsunagu_model::cluster::{Command, ControllerAction, Damage, Event, EventKind, World};
+use tsunagu_model::time::Millis;
+
+pub(crate) const HORIZON: Millis = Millis::minutes(20);
+/// A search that exceeds this many states is assumed not to terminate.
+const MAX_STATES: usize = 3_000_000;
+
+pub(crate) type Moves = fn(&World) -> Vec<Command>;
+
+pub(crate) struct Search {
+    /// Returns the user actions and faults to try.
+    pub(crate) moves: Moves,
+    /// The maximum number of them in one history.
+    pub(crate) max_actions: u32,
+    /// An additional check of every transition.
+    pub(crate) check: fn(&World, &World),
+}
+
+#[derive(Default)]
+pub(crate) struct Exploration {
+    pub(crate) states: usize,
+    pub(crate) moves: usize,
+    /// The number of histories that were truncated at the horizon.
+    pub(crate) truncated: usize,
+    pub(crate) event_kinds: BTreeSet<EventKind>,
+    /// The number of states in which a disk was detached from a node where a pod still mounts it.
+    /// The CSI state diagram has no such state.
+    pub(crate) outside_csi: usize,
+    /// For each kind of damage, the user actions and faults of the first (and thus shortest)
+    /// history that caused it.
+    pub(crate) damage: Vec<(Damage, Vec<Command>)>,
+}
+
+/// Searches breadth-first, so the first history that reaches a state is a shortest one.
+pub(crate) fn explore(start: World, search: &Search) -> Exploration {
+    let mut result = Exploration::default();
+    let start_time = start.now();
+    let mut known: HashMap<u64, u32> = HashMap::new();
+    let mut paths: Vec<(usize, Option<Command>)> = vec![(0, None)];
+    let mut queue = VecDeque::from([(start, 0, 0)]);
+    while let Some((world, actions, path)) = queue.pop_front() {
+        result.states += 1;
+        check_world(&world);
+        let volumes = || world.volumes().map(|(volume, _)| volume);
+        let mut pairs = world
+            .nodes()
+            .flat_map(|(node, _)| volumes().map(move |volume| (volume, node)));
+        result.outside_csi +=
+            usize::from(pairs.any(|(volume, node)| world.csi_state(volume, node).is_none()));
+        let due = world.due_actions();
+        let mut moves: Vec<(Command, u32)> = due
+            .iter()
+            .map(|&step| (Command::RunController(step), 0))
+            .collect();
+        if due.is_empty() {
+            match world.next_wakeup() {
+                Some(wake) if wake - start_time <= HORIZON => moves.push((Command::Tick, 0)),
+                Some(_) => result.truncated += 1,
+                None => assert_quiescent(&world),
+            }
+        }
+        if actions < search.max_actions {
+            moves.extend(
+                (search.moves)(&world)
+                    .into_iter()
+                    .map(|command| (command, 1)),
+            );
+        }
+        for (command, cost) in moves {
+            let mut after = world.clone();
+            let Ok(events) = after.apply(&command) else {
+                assert_eq!(
+                    after, world,
+                    "{command:?} was rejected but changed the state"
+                );
+                continue;
+            };
+            result.moves += 1;
+            assert_eq!(
+                world.decide(&command).as_ref(),
+                Ok(&events),
+                "decide and apply return the same events"
+            );
+            check_step(&world, &command, &events, &after);
+            (search.check)(&world, &after);
+            result
+                .event_kinds
+                .extend(events.iter().map(|event| event.kind));
+            let actions = actions + cost;
+            let mut hasher = DefaultHasher::new();
+            after.canonicalize().hash(&mut hasher);
+            let best = known.entry(hasher.finish()).or_insert(u32::MAX);
+            if actions >= *best {
+                continue;
+            }
+            *best = actions;
+            paths.push((path, (cost == 1).then_some(command)));
+            let damage = after.volumes().find_map(|(_, volume)| volume.damage());
+            if let Some(damage) = damage
+                && !result.damage.iter().any(|(known, _)| *known == damage)
+            {
+                result
+                    .damage
+                    .push((damage, history(&paths, paths.len() - 1)));
+            }
+            queue.push_back((after, actions, paths.len() - 1));
+            assert!(known.len() <= MAX_STATES, "more than {MAX_STATES} states");
+        }
+    }
+    result
+}
+
+fn history(paths: &[(usize, Option<Command>)], mut index: usize) -> Vec<Command> {
+    let mut commands = Vec::new();
+    while index > 0 {
+        let (before, command) = &paths[index];
+        commands.extend(command.clone());
+        index = *before;
+    }
+    commands.reverse();
+    commands
+}
+
+fn check_world(world: &World) {
+    assert_eq!(world.violated_invariant(), None);
+}
+
+/// Asserts that a state with nothing due and no pending timer never changes.
+fn assert_quiescent(world: &World) {
+    let mut later = world.clone();
+    later.apply(&Command::Settle(Millis::hours(24))).unwrap();
+    assert_eq!(&later, world, "a settled state does not change");
+}
+
+fn check_step(before: &World, command: &Command, events: &[Event], after: &World) {
+    assert!(!events.is_empty(), "{command:?} emitted no event");
+    check_csi(before, command, events, after);
+    if let Command::RunController(ControllerAction::Mount(pod)) = *command {
+        let pod = before.pod(pod).unwrap();
+        let node = before.node(pod.node_id().unwrap()).unwrap();
+        for &volume in pod.volumes.iter().flatten() {
+            let mut attachments = before.attachments_of(volume);
+            let attached = attachments.any(|attachment| {
+                Some(attachment.node) == pod.node_id()
+                    && attachment.attached
+                    && attachment.attached_in_backend
+            });
+            assert!(
+                attached && node.volumes_attached.contains(&volume),
+                "mounted on a node where it is not attached"
+            );
+        }
+    }
+    for event in events
+        .iter()
+        .filter(|event| event.kind == EventKind::Detaching)
+    {
+        let (volume, node) = (event.refs.volume.unwrap(), event.refs.node.unwrap());
+        let used = before
+            .node(node)
+            .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
+        // If the volume is in use, the controller reads the Node again and aborts the call.
+        let mut in_flight_calls = after
+            .in_flight_calls()
+            .iter()
+            .filter(|in_flight| in_flight.call.volume == volume);
+        let rejected =
+            in_flight_calls.any(|in_flight| in_flight.ends_at - in_flight.started_at < Millis(100));
+        assert!(
+            !used || rejected,
+            "a volume in use is detached without force or taint"
+        );
+    }
+}
+
+/// Checks that the calls of a step are transitions in the CSI state diagram from the volume's old
+/// state to its new one. There are two exceptions: a force detach from a node where a pod still
+/// mounts the volume, and a call whose result is unknown.
+fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
+    let calls: Vec<RpcCall> = events
+        .iter()
+        .flat_map(|event| before.csi_calls(event))
+        .collect();
+    assert!(calls.iter().all(|call| Rpc::ALL.contains(&call.rpc)));
+    let mount_count = |world: &World, volume, node| {
+        let pods = world
+            .pods()
+            .filter(|(_, pod)| pod.mounted_at.is_some() && pod.node_id() == Some(node));
+        pods.filter(|(_, pod)| pod.volumes.iter().flatten().any(|&other| other == volume))
+            .count()
+    };
+    let power = matches!(command, Command::PowerOff(_));
+    for (volume, _) in before.volumes() {
+        for (node, _) in before.nodes() {
+            let mut state = before.csi_state(volume, node);
+            let mut pods = mount_count(before, volume, node);
+            let is_for_pair =
+                |call: &&RpcCall| call.volume == Some(volume) && call.node == Some(node);
+            for call in calls.iter().filter(is_for_pair) {
+                let Some((from, to)) = call.rpc.transition() else {
+                    continue;
+                };
+                match call.rpc {
+                    _ if call.code == Code::DeadlineExceeded => {
+                        state = after.csi_state(volume, node)
+                    }
+                    _ if call.code != Code::Ok => {}
+                    Rpc::NodePublishVolume if pods > 0 => pods += 1,
+                    Rpc::NodeUnpublishVolume if pods > 1 => pods -= 1,
+                    Rpc::ControllerUnpublishVolume if state == Some(VolumeState::Published) => {
+                        let forced = matches!(command, Command::RunController(ControllerAction::CompleteCall(call)) if !call.verify_safe_to_detach);
+                        assert!(forced, "detached while mounted, without force");
+                        state = None;
+                    }
+                    // Cleanup after the disk has been detached is already outside the diagram.
+                    Rpc::NodeUnpublishVolume | Rpc::NodeUnstageVolume if state.is_none() => {}
+                    // ControllerPublishVolume and ControllerUnpublishVolume are idempotent.
+                    Rpc::ControllerUnpublishVolume | Rpc::ControllerPublishVolume
+                        if state == Some(to) => {}
+                    _ => {
+                        assert_eq!(
+                            state,
+                            Some(from),
+                            "{:?} was called in the wrong state",
+                            call.rpc
+                        );
+                        state = Some(to);
+                        pods = usize::from(to == VolumeState::Published);
+                    }
+                }
+            }
+            let cleaned_up =
+                state.is_none() && after.csi_state(volume, node) == Some(VolumeState::Created);
+            if !power && !cleaned_up {
+                assert_eq!(
+                    state,
+                    after.csi_state(volume, node),
+                    "{command:?} changed the state of a volume without a call"
+                );
+            }
+        }
+    }
+}
+
+/// Prints the size of the search and compares it with the expected counts.
+#[track_caller]
+pub(crate) fn assert_counts(
+    name: &str,
+    result: &Exploration,
+    states: usize,
+    moves: usize,
+    truncated: usize,
+) {
+    let Exploration {
+        states: actual_states,
+        moves: actual_moves,
+        truncated: actual_truncated,
+        ..
+    } = result;
+    println!(
+        "{name}: {actual_states} states, {actual_moves} transitions, {actual_truncated} histories truncated at the horizon"
+    );
+    assert_eq!(
+        (*actual_states, *actual_moves, *actual_truncated),
+        (states, moves, truncated),
+        "{name}: states, transitions, truncated histories"
+    );
+}

@@ -1,0 +1,245 @@
+//! The outcome of a node failure for each workload, failure and fix, as computed by the model.
+//!
+//! No row matches the commonly quoted "5 + 6 = 11 minutes".
+
+use tsunagu_model::Model;
+use tsunagu_model::cluster::examples::{
+    self, DEFAULT_FIX_DELAY, Failure, Fix, Outage, Outcome, Workload,
+};
+use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, Rule, World};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::volume::ReclaimPolicy;
+use tsunagu_tests::fix_search;
+
+/// Columns: workload; failure; fix (applied ten minutes after the failure); earliest and latest
+/// seconds from the failure until a pod is Ready; concurrent writers; damage.
+const TABLE: &str = "\
+Deployment   power    wait            never           0 none
+Deployment   power    force delete    963.1..1000.1   1 none
+Deployment   power    out-of-service  603.0..660.0    1 none
+Deployment   power    delete Node     1003.1..1080.1  1 none
+Deployment   power    repair          613.1..770.0    1 none
+Deployment   network  wait            never           1 none
+Deployment   network  force delete    963.1..1000.1   2 two-writers
+Deployment   network  out-of-service  603.0..660.0    2 two-writers
+Deployment   network  delete Node     1003.1..1080.1  2 two-writers
+Deployment   network  repair          604.1..700.0    1 none
+StatefulSet  power    wait            never           0 none
+StatefulSet  power    force delete    963.1..1000.1   1 none
+StatefulSet  power    out-of-service  603.0..660.0    1 none
+StatefulSet  power    delete Node     1003.1..1080.1  1 none
+StatefulSet  power    repair          611.0..730.0    1 none
+StatefulSet  network  wait            never           1 none
+StatefulSet  network  force delete    963.1..1000.1   2 two-writers
+StatefulSet  network  out-of-service  603.0..660.0    2 two-writers
+StatefulSet  network  delete Node     1003.1..1080.1  2 two-writers
+StatefulSet  network  repair          602.0..660.0    1 none
+Pod          power    wait            never           0 none
+Pod          power    force delete    never           0 none
+Pod          power    out-of-service  never           0 none
+Pod          power    delete Node     never           0 none
+Pod          power    repair          never           0 none
+Pod          network  wait            never           1 none
+Pod          network  force delete    never           1 cut
+Pod          network  out-of-service  never           1 cut
+Pod          network  delete Node     never           1 cut
+Pod          network  repair          never           1 none
+";
+
+fn all_cases() -> impl Iterator<Item = (Workload, Failure, Fix)> {
+    let failures = |workload| {
+        Failure::ALL
+            .into_iter()
+            .map(move |failure| (workload, failure))
+    };
+    let with_fixes = |(workload, failure)| {
+        Fix::ALL
+            .into_iter()
+            .map(move |fix| (workload, failure, fix))
+    };
+    Workload::ALL
+        .into_iter()
+        .flat_map(failures)
+        .flat_map(with_fixes)
+}
+
+#[test]
+fn outcomes_match_table() {
+    let mut table = String::new();
+    for (workload, failure, fix) in all_cases() {
+        let Outcome {
+            recovery,
+            writers,
+            damage,
+            ..
+        } = Outage::new(workload, failure, fix).outcome();
+        let tenths = |time: Millis| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100);
+        let recovery = recovery.map_or("never".into(), |(from, to)| {
+            format!("{}..{}", tenths(from), tenths(to))
+        });
+        let damage = damage.map_or("none", |damage| damage.as_str());
+        let [workload, failure, fix] = [workload.as_str(), failure.as_str(), fix.as_str()];
+        table +=
+            &format!("{workload:<12} {failure:<8} {fix:<15} {recovery:<15} {writers} {damage}\n");
+    }
+    assert_eq!(table, TABLE, "actual table:\n{table}");
+}
+
+/// Ten minutes after the failure, the forecast finds exactly the four fixes, with the times and
+/// damage from the table.
+#[test]
+fn forecast_finds_the_four_fixes() {
+    for (workload, failure) in [
+        (Workload::StatefulSet, Failure::Power),
+        (Workload::Deployment, Failure::Network),
+    ] {
+        let mut world = examples::world(workload, Pace::Typical);
+        for command in Outage::new(workload, failure, Fix::Wait).commands(&world) {
+            world.apply(&command).unwrap();
+        }
+        let (waiting, _) = world.pods().last().unwrap();
+        let forecast = Forecast::from(&world);
+        assert_eq!(forecast.eta(waiting), Eta::Never);
+        let fixes = fix_search::search_fixes(&forecast, waiting);
+        for fix in [Fix::ForceDelete, Fix::Taint, Fix::DeleteNode, Fix::Repair] {
+            let outage = Outage::new(workload, failure, fix);
+            let command = outage
+                .commands(&examples::world(workload, Pace::Typical))
+                .pop()
+                .unwrap();
+            let candidate = fixes
+                .iter()
+                .find(|candidate| candidate.commands.contains(&command))
+                .unwrap();
+            let outcome = outage.outcome();
+            let (from, to) = outcome.recovery.unwrap();
+            let Eta::Within(first, last) = candidate.ready else {
+                panic!("{candidate:?}")
+            };
+            let (first, last) = (DEFAULT_FIX_DELAY + first, DEFAULT_FIX_DELAY + last);
+            // The forecast also covers the pod moving to the other node, which adds a status
+            // report, a detach and an attach.
+            let to = if fix == Fix::Repair {
+                to + Millis::secs(40)
+            } else {
+                to
+            };
+            assert!(
+                from <= first && last <= to,
+                "{fix:?}: {candidate:?} is not within {from:?} to {to:?}"
+            );
+            assert_eq!(candidate.damage, outcome.damage, "{fix:?}");
+        }
+        assert_eq!(fixes.len(), 4, "{fixes:?}");
+    }
+}
+
+/// A pod waits for a PVC that names a retained PV, whose `claimRef` still points to the old PVC.
+#[test]
+fn retained_volume_needs_claim_ref_cleared() {
+    let name = |text| Name::new(text).unwrap();
+    let mut world = examples::world(Workload::Pod, Pace::Typical);
+    let (volume, _) = world.volumes().last().unwrap();
+    let (old, claim) = world.claims().last().unwrap();
+    let spec = ClaimSpec {
+        volume_name: Some(world.volume(volume).unwrap().spec.name.clone()),
+        ..claim.spec.clone()
+    };
+    let (pod, _) = world.pods().last().unwrap();
+    for command in [
+        Command::SetReclaimPolicy(volume, ReclaimPolicy::Retain),
+        Command::DeletePod(pod),
+        Command::DeleteClaim(old),
+        Command::Settle(examples::HORIZON),
+        Command::CreateClaim(spec.clone()),
+        Command::CreatePod(PodSpec::new(name("next"), vec![spec.name])),
+    ] {
+        world.apply(&command).unwrap();
+    }
+    let (next, _) = world.pods().last().unwrap();
+    let fixes = fix_search::search_fixes(&Forecast::from(&world), next);
+    assert_eq!(
+        fixes
+            .iter()
+            .map(|fix| &fix.commands[..])
+            .collect::<Vec<_>>(),
+        [[Command::ClearClaimRef(volume, false)]]
+    );
+}
+
+/// Every blocker that is predicted to resolve does so within its range, and one that is predicted
+/// never to resolve is still there a day later.
+#[test]
+fn predicted_resolutions_come_true() {
+    let (mut resolved, mut never) = (0, 0);
+    for (workload, failure, fix) in all_cases() {
+        for pace in Pace::ALL {
+            let mut world = examples::world(workload, pace);
+            let commands = Outage::new(workload, failure, fix).commands(&world);
+            for command in commands
+                .into_iter()
+                .chain([Command::Advance(DEFAULT_FIX_DELAY)])
+            {
+                if let Command::Advance(length) = command {
+                    // Check once per second.
+                    for _ in 0..length.0 / 1000 {
+                        world.apply(&Command::Advance(Millis::secs(1))).unwrap();
+                        check(&world, &mut resolved, &mut never);
+                    }
+                } else {
+                    world.apply(&command).unwrap();
+                    check(&world, &mut resolved, &mut never);
+                }
+            }
+        }
+    }
+    println!("{resolved} blockers resolved as predicted, {never} never resolved");
+    assert!(resolved > 1000 && never > 100);
+}
+
+fn check(world: &World, resolved: &mut u32, never: &mut u32) {
+    for (id, _) in world.pods() {
+        let blockers = world.pod_blockers(id);
+        let Some(last) = blockers.last() else {
+            continue;
+        };
+        let rule = |world: &World| {
+            world
+                .pod_blockers(id)
+                .last()
+                .map(|blocker| (blocker.rule, blocker.refs.clone()))
+        };
+        let still_blocked = |until: Millis| {
+            let mut later = world.clone();
+            later.apply(&Command::Advance(until - world.now())).unwrap();
+            rule(&later) == rule(world)
+        };
+        match last.resolution {
+            Resolution::Never => {
+                assert!(
+                    still_blocked(world.now() + examples::HORIZON),
+                    "{:?} resolved unexpectedly",
+                    last.rule
+                );
+                *never += 1;
+            }
+            Resolution::Between(from, to) => {
+                if from > world.now() + Millis(1) && last.rule != Rule::TaintTolerated {
+                    assert!(
+                        still_blocked(from - Millis(1)),
+                        "{:?} resolved too early",
+                        last.rule
+                    );
+                }
+                assert!(
+                    !still_blocked(to.max(world.now()) + Millis(1)),
+                    "{:?} did not resolve in time: {blockers:?}",
+                    last.rule
+                );
+                *resolved += 1;
+            }
+            Resolution::WithNext => panic!("the last blocker depends on a next one: {blockers:?}"),
+        }
+    }
+}

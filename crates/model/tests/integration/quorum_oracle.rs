@@ -1,0 +1,411 @@
+//! Checks random placements against an oracle that was written independently of the model: it uses
+//! sets instead of bitmasks, tries every subset instead of searching, and counts votes one by one.
+//! Also checks properties that hold for every placement.
+
+use proptest::collection::{btree_set, vec};
+use proptest::prelude::*;
+use std::collections::BTreeSet;
+use tsunagu_model::quorum::{
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
+    Numbered, Placement, VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum,
+    vote_result,
+};
+use tsunagu_model::time::Millis;
+
+type Groups = Vec<BTreeSet<u8>>;
+
+/// A placement as plain data.
+#[derive(Clone, Debug)]
+struct Plan {
+    domains: u8,
+    voters: Vec<Groups>,
+    learners: Vec<Groups>,
+    links: Vec<(usize, usize, Groups)>,
+}
+
+fn plans() -> impl Strategy<Value = Plan> {
+    (1..=7_usize, 1..=8_u8, 0..=1_usize).prop_flat_map(|(voters, domains, learners)| {
+        let groups = || vec(btree_set(0..domains, 1..=2), 0..=3);
+        let link = (
+            0..voters + learners,
+            0..voters + learners,
+            vec(btree_set(0..domains, 1..=2), 1..=2),
+        );
+        (
+            vec(groups(), voters),
+            vec(groups(), learners),
+            vec(link, 0..=8),
+        )
+            .prop_map(move |(voters, learners, links)| {
+                let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
+                Plan {
+                    domains,
+                    voters,
+                    learners,
+                    links,
+                }
+            })
+    })
+}
+
+fn dependencies(groups: &Groups) -> Dependencies {
+    Dependencies(
+        groups
+            .iter()
+            .map(|group| group.iter().map(|&item| DomainId::numbered(item)).collect())
+            .collect(),
+    )
+}
+
+impl Plan {
+    /// Builds the placement, taking the member numbers from `order` so that they can be permuted.
+    fn placement(&self, order: &[usize]) -> Placement {
+        let count = self.voters.len() + self.learners.len();
+        let mut members = vec![None; count];
+        for (index, groups) in self.voters.iter().enumerate() {
+            members[order[index]] = Some(Member::voter(&format!("v{index}"), dependencies(groups)));
+        }
+        for (index, groups) in self.learners.iter().enumerate() {
+            let index = index + self.voters.len();
+            members[order[index]] =
+                Some(Member::learner(&format!("l{index}"), dependencies(groups)));
+        }
+        let id = |index: usize| MemberId::numbered(order[index] as u8);
+        let links = self.links.iter().map(|(a, b, groups)| Link {
+            ends: LinkEnds::Members(id(*a), id(*b)),
+            dependencies: dependencies(groups),
+            round_trip: Millis::ZERO,
+        });
+        let domain = |index| Domain {
+            name: format!("d{index}").into(),
+            kind: DomainKind::Host,
+        };
+        let members = members.into_iter().flatten().collect();
+        Placement::new(
+            (0..self.domains).map(domain).collect(),
+            members,
+            links.collect(),
+        )
+        .expect("a valid placement")
+    }
+
+    fn default_placement(&self) -> Placement {
+        self.placement(&(0..self.voters.len() + self.learners.len()).collect::<Vec<_>>())
+    }
+
+    /// The oracle for the members that can lead when these domains are lost.
+    fn leaders(&self, lost: &BTreeSet<u8>) -> BTreeSet<usize> {
+        let is_up = |groups: &Groups| {
+            groups
+                .iter()
+                .all(|group| group.iter().any(|item| !lost.contains(item)))
+        };
+        let all = self.voters.len();
+        let mut leaders = BTreeSet::new();
+        for candidate in 0..all {
+            let mut votes = 0;
+            for voter in 0..all {
+                let between = |(a, b, _): &&(usize, usize, Groups)| {
+                    BTreeSet::from([*a, *b]) == BTreeSet::from([candidate, voter])
+                };
+                let connected = self
+                    .links
+                    .iter()
+                    .filter(between)
+                    .all(|(_, _, groups)| is_up(groups));
+                if is_up(&self.voters[candidate]) && is_up(&self.voters[voter]) && connected {
+                    votes += 1;
+                }
+            }
+            if 2 * votes > all {
+                leaders.insert(candidate);
+            }
+        }
+        leaders
+    }
+
+    /// The oracle for the minimal sets of at most three domains whose loss leaves no possible
+    /// leader.
+    fn cuts(&self) -> BTreeSet<BTreeSet<u8>> {
+        let subsets = (0_u32..1 << self.domains).map(|bits| {
+            (0..self.domains)
+                .filter(|index| bits >> index & 1 == 1)
+                .collect::<BTreeSet<u8>>()
+        });
+        let fatal: Vec<BTreeSet<u8>> = subsets
+            .filter(|lost| self.leaders(lost).is_empty())
+            .collect();
+        let minimal = |cut: &&BTreeSet<u8>| {
+            !fatal
+                .iter()
+                .any(|other| other != *cut && other.is_subset(cut))
+        };
+        fatal
+            .iter()
+            .filter(minimal)
+            .filter(|cut| cut.len() <= 3)
+            .cloned()
+            .collect()
+    }
+}
+
+fn domains(set: &BTreeSet<u8>) -> Domains {
+    set.iter().map(|&item| DomainId::numbered(item)).collect()
+}
+
+fn numbers<T: Numbered>(set: tsunagu_model::quorum::BitSet<T>) -> BTreeSet<u8> {
+    set.iter().map(Numbered::number).collect()
+}
+
+fn members(bits: u8) -> Members {
+    (0..8)
+        .filter(|index| bits >> index & 1 == 1)
+        .map(MemberId::numbered)
+        .collect()
+}
+
+/// Runs `full_cases` cases in a full run, and a tenth of them otherwise.
+fn config(full_cases: u32) -> ProptestConfig {
+    let cases = if tsunagu_tests::is_full_run() {
+        full_cases
+    } else {
+        full_cases / 10
+    };
+    ProptestConfig {
+        cases,
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
+}
+
+proptest! {
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
+    #![proptest_config(config(10_000))]
+
+    #[test]
+    fn leaders_and_cuts_match_the_oracle(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+        let lost: BTreeSet<u8> = lost.into_iter().filter(|&item| item < plan.domains).collect();
+        let placement = plan.default_placement();
+        let leaders: BTreeSet<usize> =
+            placement.possible_leaders(domains(&lost)).iter().map(MemberId::index).collect();
+        prop_assert_eq!(leaders, plan.leaders(&lost));
+        let cuts = placement.minimal_cuts(Domains::EMPTY, 3);
+        prop_assert!(cuts.is_sorted_by_key(|cut| cut.len()));
+        for (index, cut) in cuts.iter().enumerate() {
+            prop_assert!(!cuts.iter().enumerate().any(|(other, item)| other != index && item.is_subset(*cut)), "antichain");
+        }
+        prop_assert_eq!(cuts.into_iter().map(numbers).collect::<BTreeSet<_>>(), plan.cuts());
+    }
+}
+
+proptest! {
+    #![proptest_config(config(1000))]
+
+    #[test]
+    fn losing_more_never_helps(plan in plans(), lost in btree_set(0..8_u8, 0..4), more in 0..8_u8) {
+        let placement = plan.default_placement();
+        let lost = domains(&lost).intersection(placement.domain_ids());
+        let more = lost.union(Domains::singleton(DomainId::numbered(more)).intersection(placement.domain_ids()));
+        prop_assert!(placement.possible_leaders(more).is_subset(placement.possible_leaders(lost)));
+        prop_assert!(placement.up(more).is_subset(placement.up(lost)));
+    }
+
+    #[test]
+    fn member_order_does_not_matter(
+        plan in plans(), lost in btree_set(0..8_u8, 0..4), order in Just((0..8_usize).collect::<Vec<_>>()).prop_shuffle(),
+    ) {
+        let count = plan.voters.len() + plan.learners.len();
+        let order: Vec<usize> = order.into_iter().filter(|&index| index < count).collect();
+        let (plain, shuffled) = (plan.default_placement(), plan.placement(&order));
+        let lost = domains(&lost).intersection(plain.domain_ids());
+        let moved: Members =
+            plain.possible_leaders(lost).iter().map(|id| MemberId::numbered(order[id.index()] as u8)).collect();
+        prop_assert_eq!(moved, shuffled.possible_leaders(lost));
+        prop_assert_eq!(plain.minimal_cuts(lost, 3), shuffled.minimal_cuts(lost, 3));
+    }
+
+    #[test]
+    fn learners_do_not_affect_availability(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+        let (with, mut plan) = (plan.default_placement(), plan);
+        let voters = plan.voters.len();
+        plan.learners.clear();
+        plan.links.retain(|&(a, b, _)| a < voters && b < voters);
+        let without = plan.default_placement();
+        let lost = domains(&lost).intersection(with.domain_ids());
+        prop_assert_eq!(with.possible_leaders(lost), without.possible_leaders(lost));
+        prop_assert_eq!(with.minimal_cuts(lost, 3), without.minimal_cuts(lost, 3));
+    }
+
+    /// Two members that each reach a quorum may both be able to lead, but their quorums always
+    /// overlap.
+    #[test]
+    fn any_two_majorities_intersect(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+        let placement = plan.default_placement();
+        let reach = placement.reachability(domains(&lost).intersection(placement.domain_ids()));
+        for a in reach.possible_leaders().iter() {
+            for b in reach.possible_leaders().iter() {
+                prop_assert!(!reach.reachable_from(a).intersection(reach.reachable_from(b)).intersection(placement.voters()).is_empty());
+            }
+        }
+    }
+
+    #[test]
+    fn joint_vote_needs_both_majorities(old in 0..=127_u8, new in 0..=127_u8, yes in 0..=127_u8, no in 0..=127_u8) {
+        let (old, new, yes) = (members(old), members(new), members(yes));
+        let no = members(no).difference(yes);
+        let both = [vote_result(old, yes, no), vote_result(new, yes, no)];
+        let expected = match both {
+            [VoteResult::Won, VoteResult::Won] => VoteResult::Won,
+            both if both.contains(&VoteResult::Lost) => VoteResult::Lost,
+            _ => VoteResult::Pending,
+        };
+        prop_assert_eq!(joint_vote_result(old, new, yes, no), expected);
+        prop_assert_eq!(joint_vote_result(old, Members::EMPTY, yes, no), vote_result(old, yes, no), "a joint vote with one empty half is a plain vote");
+        // The result depends on what the missing votes can still change.
+        let missing = old.difference(yes).difference(no);
+        let won = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
+        let can = (won(yes), won(yes.union(missing)));
+        prop_assert_eq!(vote_result(old, yes, no), match can {
+            (true, _) => VoteResult::Won,
+            (_, false) => VoteResult::Lost,
+            _ => VoteResult::Pending,
+        });
+    }
+}
+
+#[test]
+fn quorum_sizes_match_raft() {
+    let table = [
+        (1, 1, 0, 1),
+        (2, 2, 0, 1),
+        (3, 2, 1, 2),
+        (4, 3, 1, 2),
+        (5, 3, 2, 3),
+        (6, 4, 2, 3),
+        (7, 4, 3, 4),
+    ];
+    for (voters, needed, tolerated, blocking_count) in table {
+        assert_eq!(
+            (
+                quorum(voters),
+                fault_tolerance(voters),
+                blocking_failures(voters)
+            ),
+            (needed, tolerated, blocking_count),
+            "{voters}"
+        );
+    }
+    // {1,2,3} becomes {3,4,5}: 1, 2, 4 and 5 commit; 1, 2 and 3 do not.
+    let (old, new) = (members(0b0_0111), members(0b1_1100));
+    assert_eq!(
+        joint_vote_result(old, new, members(0b1_1011), Members::EMPTY),
+        VoteResult::Won
+    );
+    assert_eq!(
+        joint_vote_result(old, new, members(0b0_0111), Members::EMPTY),
+        VoteResult::Pending
+    );
+}
+
+/// Builds a placement with `counts[i]` voting members in site `i`, with all sites connected.
+fn sites(counts: &[usize]) -> Placement {
+    let domain = |index| Domain {
+        name: format!("s{index}").into(),
+        kind: DomainKind::Site,
+    };
+    let mut members = Vec::new();
+    for (site, &count) in counts.iter().enumerate() {
+        for index in 0..count {
+            let dependencies = Dependencies::all([DomainId::numbered(site as u8)]);
+            members.push(Member::voter(&format!("m{site}-{index}"), dependencies));
+        }
+    }
+    Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new())
+        .expect("a valid placement")
+}
+
+/// Returns every distribution of `voters` members over `sites` sites.
+fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
+    if sites == 0 {
+        return if voters == 0 { vec![vec![]] } else { vec![] };
+    }
+    let with = |first| {
+        let rest: Vec<Vec<usize>> = all_counts(voters - first, sites - 1);
+        rest.into_iter()
+            .map(move |rest| [vec![first], rest].concat())
+    };
+    (0..=voters).flat_map(with).collect()
+}
+
+/// Tries every redistribution to check that none is smaller than the recommended change.
+#[test]
+fn recommended_change_is_minimal() {
+    for counts in
+        (1..=6).flat_map(|voters| (1..=4).flat_map(move |sites| all_counts(voters, sites)))
+    {
+        let placement = sites(&counts);
+        let survives = |counts: &[usize]| {
+            let placement = sites(counts);
+            placement.tolerated_domains(Domains::EMPTY, DomainKind::Site)
+                == placement.of_kind(DomainKind::Site)
+        };
+        let change = placement.recommend_change(DomainKind::Site);
+        if survives(&counts) {
+            assert_eq!(change, None, "{counts:?}");
+            continue;
+        }
+        let change = change.unwrap_or_else(|| panic!("{counts:?} needs a change"));
+        let used: Vec<usize> = counts.iter().copied().filter(|&count| count > 0).collect();
+        let slots = used.len() + 3;
+        let mut best = None;
+        for target in (1..=9).flat_map(|voters| all_counts(voters, slots)) {
+            let from = |index: usize| used.get(index).copied().unwrap_or_default();
+            let removed: usize = (0..slots)
+                .map(|index| from(index).saturating_sub(target[index]))
+                .sum();
+            let added: usize = (0..slots)
+                .map(|index| target[index].saturating_sub(from(index)))
+                .sum();
+            let new = (used.len()..slots)
+                .filter(|&index| target[index] > 0)
+                .count();
+            let cost = (removed.max(added), new, target.iter().sum::<usize>());
+            if best.is_none_or(|best| cost < best) && target.iter().any(|&count| count > 0) {
+                let filled: Vec<usize> =
+                    target.iter().copied().filter(|&count| count > 0).collect();
+                if survives(&filled) {
+                    best = Some(cost);
+                }
+            }
+        }
+        let cost = (
+            change.moved + change.added + change.removed,
+            change.new_domains,
+            change.voters,
+        );
+        assert_eq!(Some(cost), best, "{counts:?}: {change:?}");
+    }
+}
+
+/// The article's placement needs one voting member moved to a third site; four members across three
+/// sites need one removed.
+#[test]
+fn recommended_changes_for_known_placements() {
+    let change = |counts: &[usize]| {
+        let change = sites(counts)
+            .recommend_change(DomainKind::Site)
+            .expect("a change is recommended");
+        (
+            change.moved,
+            change.added,
+            change.removed,
+            change.new_domains,
+        )
+    };
+    assert_eq!(change(&[2, 1]), (1, 0, 0, 1));
+    assert_eq!(change(&[2, 1, 1]), (0, 0, 1, 0));
+    assert_eq!(change(&[3, 2]), (1, 0, 0, 1));
+    assert_eq!(change(&[2, 2]), (0, 1, 0, 1));
+    assert_eq!(change(&[1]), (0, 2, 0, 2));
+}

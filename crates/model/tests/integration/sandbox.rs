@@ -1,0 +1,4 @@
+//! Tests of the late-binding sandbox model.
+
+mod exploration;
+mod lifecycle;

@@ -1,0 +1,698 @@
+//! Explores late binding: every interleaving of the orchestrator, controllers, kubelet, agent and
+//! one fault, with one volume, two sandboxes and two nodes.
+//!
+//! With all guards enabled, no reachable state has any harm. With one guard disabled, the
+//! breadth-first search finds the harm with the shortest history. Those histories are pinned here,
+//! and the page shows them as a table.
+//!
+//! Bounds: one volume that already has files, so no agent has to write to it first; at most two
+//! claims, each selecting the volume when it is created; the pool is not refilled after an
+//! adoption; with two sessions there is no third pod, and the second claim gets its sandbox
+//! immediately; one fault, which affects something that a claim uses, and its repair. [`Sessions`]
+//! determines which faults apply. Commands that are useless to an orchestrator are omitted:
+//! protecting free pool members (unless that guard is bypassed) and deleting a claim twice.
+//! Commands beyond the bounds are not followed. States are identified by a 64-bit fingerprint;
+//! among a million states, the chance of a collision is one in 10^7.
+
+use std::collections::{BTreeSet, HashSet, VecDeque};
+use std::hash::{Hash, Hasher};
+use tsunagu_model::Model;
+use tsunagu_model::place::Name;
+use tsunagu_model::sandbox::{
+    Agent, Cascade, ClaimSpec, Command, Cwd, FileOwner, Harm, MountMethod, MountMode,
+    MountPropagation, MountTarget, NodeHealth, Pod, PodId, ReadyLocation, Rule, SandboxOwner,
+    SandboxPhase, Setup, TamperAction, Template, VolumeId, VolumePhase, VolumeSpec, World, presets,
+};
+
+/// A search that exceeds this many states is assumed not to terminate.
+const MAX_STATES: usize = 3_000_000;
+
+/// The number of sessions. With one, every fault can occur and a third pod replaces a deleted one.
+/// With two, which share the volume, only machine faults occur, and the second claim gets its
+/// sandbox immediately.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Sessions {
+    One,
+    Two,
+}
+
+/// Whether the kubelet may evict a pod under pressure.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Eviction {
+    Disabled,
+    Enabled,
+}
+
+/// Creates two warm sandboxes and a volume with three files from an earlier session.
+fn start_with(setup: Setup) -> World {
+    let owner = if setup.storage.root_squash {
+        FileOwner::Agent
+    } else {
+        FileOwner::Root
+    };
+    let mut world = World::new(setup);
+    world.run_until_stable();
+    let spec = VolumeSpec {
+        files: 3,
+        owner,
+        ..VolumeSpec::new(Name::new("data").unwrap())
+    };
+    world.apply(&Command::CreateVolume { spec }).unwrap();
+    world.run_until_stable();
+    world
+}
+
+fn start(squash: bool) -> World {
+    let mut setup = presets::setup();
+    setup.storage.root_squash = squash;
+    start_with(setup)
+}
+
+fn volume(world: &World) -> VolumeId {
+    world.volume_ids().next().unwrap()
+}
+
+/// Returns the possible faults. A history contains at most one.
+fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
+    let used = |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].removed;
+    let node = |pod: PodId| world.pods()[pod.index()].node;
+    if !world.pod_ids().any(|pod| used(&pod)) {
+        return Vec::new();
+    }
+    let mut faults = vec![Command::StorageDown];
+    for node in world.node_ids().filter(|&id| {
+        world
+            .pod_ids()
+            .any(|pod| used(&pod) && node(pod) == Some(id))
+    }) {
+        faults.extend([
+            Command::PowerOff { node },
+            Command::Disconnect { node },
+            Command::StopDaemon { node },
+        ]);
+        faults.extend(all.then_some(Command::Drain { node }));
+    }
+    for pod in world.pod_ids().filter(used) {
+        faults.extend([
+            Command::RestartContainer { pod },
+            Command::DeletePod { pod, force: false },
+        ]);
+        faults.extend((eviction == Eviction::Enabled).then_some(Command::Evict { pod }));
+    }
+    if !all {
+        return faults;
+    }
+    for claim in world
+        .claim_ids()
+        .filter(|id| !world.claims()[id.index()].removed)
+    {
+        faults.push(Command::ExpireClaim { claim });
+    }
+    for (sandbox, state) in world.sandbox_ids().zip(world.sandboxes()) {
+        if state.phase == SandboxPhase::Running && state.owner != SandboxOwner::Pool {
+            faults.extend([
+                Command::Suspend { sandbox },
+                Command::DeleteSandbox { sandbox },
+            ]);
+        }
+    }
+    faults
+}
+
+/// Returns the commands that repair a fault.
+fn repairs(world: &World) -> Vec<Command> {
+    let mut repairs = Vec::new();
+    for (node, state) in world.node_ids().zip(world.nodes()) {
+        if state.health != NodeHealth::Up {
+            repairs.extend([Command::RestoreNode { node }, Command::Fence { node }]);
+        }
+        if !state.daemon_running {
+            repairs.push(Command::StartDaemon { node });
+        }
+    }
+    if !world.storage().up {
+        repairs.push(Command::StorageUp);
+    }
+    repairs
+}
+
+/// Returns everything that the orchestrator may try, safe or not. Only the guards prevent harm.
+fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
+    let mut moves = Vec::new();
+    let volume = volume(world);
+    let bound = world.volumes()[volume.index()].phase == VolumePhase::Bound;
+    if world.claims().len() <= sessions as usize && bound {
+        let name = Name::new(["session-1", "session-2"][world.claims().len()]).unwrap();
+        for finalizer in [true, false] {
+            moves.push(Command::CreateClaim {
+                spec: ClaimSpec {
+                    finalizer,
+                    ..ClaimSpec::new(name.clone())
+                },
+            });
+        }
+    }
+    for (claim, state) in world
+        .claim_ids()
+        .zip(world.claims())
+        .filter(|(_, state)| !state.removed)
+    {
+        if state.deletion.is_none() {
+            moves.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Background,
+            });
+        }
+        if state.deletion.is_none() {
+            moves.push(Command::DeleteClaim {
+                claim,
+                cascade: Cascade::Foreground,
+            });
+        }
+        moves.push(Command::RemoveFinalizers { claim });
+    }
+    for (pod, state) in world
+        .pod_ids()
+        .zip(world.pods())
+        .filter(|(_, state)| !state.removed)
+    {
+        if world.claim_of(pod).is_none() && !world.is_bypassed(Rule::MountBeforeOwnership) {
+            continue;
+        }
+        if state.finalizer && (state.terminating || state.failed) {
+            moves.push(Command::RemovePodFinalizer { pod });
+        } else if !state.finalizer {
+            moves.push(Command::AddFinalizer { pod });
+        }
+        if state.mounts.len() < 2 {
+            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
+            moves.push(Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target,
+            });
+            moves.push(Command::BindMount {
+                pod,
+                volume,
+                mode,
+                target: MountTarget::Root,
+            });
+        }
+        if !state.mounts.is_empty() {
+            moves.extend([
+                Command::Unmount { pod, lazy: false },
+                Command::Unmount { pod, lazy: true },
+            ]);
+        }
+        if !state.signaled {
+            moves.extend(
+                [ReadyLocation::Directory, ReadyLocation::Volume]
+                    .map(|location| Command::SignalReady { pod, location }),
+            );
+        }
+        if matches!(state.agent, Agent::Working(_)) {
+            moves.push(Command::StopAgent { pod });
+        }
+    }
+    if bound {
+        moves.push(Command::DeleteVolume { volume });
+    }
+    moves
+}
+
+fn agent(world: &World) -> Vec<Command> {
+    let mut moves = Vec::new();
+    for (pod, state) in world.pod_ids().zip(world.pods()) {
+        if state.agent == Agent::Working(Cwd::Directory) && !state.has_local_work {
+            moves.push(Command::Write { pod });
+        }
+        if state.agent == Agent::Waiting && state.mounts.is_empty() {
+            moves.push(Command::Tamper {
+                pod,
+                action: TamperAction::Symlink,
+            });
+        }
+    }
+    moves
+}
+
+/// Returns the automatic steps that are due, within the bounds.
+fn due(world: &World, sessions: Sessions) -> Vec<Command> {
+    let bounded = |command: &Command| match command {
+        Command::RefillPool | Command::DeletePoolMember { .. } => false,
+        Command::CreatePod { .. } => sessions == Sessions::One && world.pods().len() < 3,
+        Command::PickSandbox { .. } => world.sandboxes().len() < 3,
+        _ => true,
+    };
+    world.due_actions().into_iter().filter(bounded).collect()
+}
+
+struct Exploration {
+    states: usize,
+    /// The conditions that occurred in some state, which show that the absence of harm is not
+    /// vacuous.
+    covered: BTreeSet<&'static str>,
+    /// The first harm found and the commands that led to it.
+    harm: Option<(Harm, Vec<Command>)>,
+}
+
+/// A rotate-and-multiply hasher over 8-byte words. A state has about a thousand words, and the
+/// default hasher would dominate the search time.
+#[derive(Default)]
+struct FastHasher(u64);
+
+impl Hasher for FastHasher {
+    fn write(&mut self, bytes: &[u8]) {
+        for chunk in bytes.chunks(8) {
+            let mut word = [0; 8];
+            word[..chunk.len()].copy_from_slice(chunk);
+            self.write_u64(u64::from_le_bytes(word));
+        }
+    }
+
+    fn write_u64(&mut self, word: u64) {
+        self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+        self.0 ^= self.0 >> 29;
+    }
+
+    fn finish(&self) -> u64 {
+        self.0
+    }
+}
+
+fn fingerprint(world: &World, faulty: bool) -> u64 {
+    let mut hasher = FastHasher::default();
+    (world, faulty).hash(&mut hasher);
+    hasher.finish()
+}
+
+fn explore(start: World, eviction: Eviction, sessions: Sessions) -> Exploration {
+    explore_for(start, eviction, sessions, |_| true)
+}
+
+/// Applies every command in every reachable state, until the first harm that matches `is_target`.
+fn explore_for(
+    start: World,
+    eviction: Eviction,
+    sessions: Sessions,
+    is_target: fn(&Harm) -> bool,
+) -> Exploration {
+    let mut visited = HashSet::from([fingerprint(&start, false)]);
+    let guard_bypassed = Rule::GUARDS.iter().any(|guard| start.is_bypassed(*guard));
+    // How each state was reached: the index of its parent and the command.
+    let mut parents: Vec<(usize, Option<Command>)> = vec![(0, None)];
+    let mut queue = VecDeque::from([(0_usize, start, false)]);
+    let mut states = 1;
+    let mut covered = BTreeSet::new();
+    while let Some((index, world, faulty)) = queue.pop_front() {
+        let mut moves: Vec<(Command, bool)> = Vec::new();
+        let fault_free = [
+            orchestrator(&world, sessions),
+            agent(&world),
+            repairs(&world),
+            due(&world, sessions),
+        ];
+        moves.extend(
+            fault_free
+                .into_iter()
+                .flatten()
+                .map(|command| (command, faulty)),
+        );
+        if !faulty {
+            moves.extend(
+                faults(&world, eviction, sessions == Sessions::One)
+                    .into_iter()
+                    .map(|command| (command, true)),
+            );
+        }
+        for (command, faulty) in moves {
+            if world.decide(&command).is_err() {
+                continue;
+            }
+            let mut after = world.clone();
+            after.apply(&command).unwrap();
+            if let Command::CreateClaim { .. } = command {
+                let claim = after.claim_ids().last().unwrap();
+                after
+                    .apply(&Command::SelectVolume {
+                        claim,
+                        volume: volume(&after),
+                    })
+                    .unwrap();
+                let adoption = [
+                    Command::PickSandbox {
+                        claim,
+                        waited: false,
+                    },
+                    Command::AdoptSandbox { claim },
+                ];
+                if claim.index() == 1
+                    && adoption.iter().any(|command| after.apply(command).is_err())
+                {
+                    continue;
+                }
+            }
+            if !visited.insert(fingerprint(&after, faulty)) {
+                continue;
+            }
+            assert_eq!(after.violated_invariant(), None, "after {command:?}");
+            if !guard_bypassed {
+                assert_eq!(
+                    violated_transition_invariant(&world, &command, &after),
+                    None,
+                    "{command:?}"
+                );
+            }
+            record_coverage(&after, &mut covered);
+            states += 1;
+            assert!(states <= MAX_STATES, "more than {MAX_STATES} states");
+            parents.push((index, Some(command)));
+            let current = parents.len() - 1;
+            if let Some(harm) = after.harms().into_iter().find(is_target) {
+                return Exploration {
+                    states,
+                    covered,
+                    harm: Some((harm, history(&parents, current))),
+                };
+            }
+            queue.push_back((current, after, faulty));
+        }
+    }
+    Exploration {
+        states,
+        covered,
+        harm: None,
+    }
+}
+
+/// Checks the invariants that concern a transition rather than a single state. The other invariants
+/// are either harms or hold even without guards (`World::violated_invariant`).
+fn violated_transition_invariant(
+    before: &World,
+    command: &Command,
+    after: &World,
+) -> Option<&'static str> {
+    let pods = || before.pods().iter().zip(after.pods());
+    if pods().any(|(pod, next)| pod.finalizer && !next.finalizer && !pod.mounts.is_empty()) {
+        return Some("I2: a pod's finalizer was removed while its volume was mounted");
+    }
+    for (claim, (state, next)) in before
+        .claim_ids()
+        .zip(before.claims().iter().zip(after.claims()))
+    {
+        let pod = before.pod_of(claim).map(|pod| &before.pods()[pod.index()]);
+        let mounted = pod.is_some_and(|pod| !pod.removed && !pod.mounts.is_empty());
+        if state.finalizer && !next.finalizer && mounted {
+            return Some("I2: a claim's finalizer was removed while its volume was mounted");
+        }
+    }
+    let is_unbound =
+        |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
+    let mut volumes = before.volumes().iter().zip(after.volumes());
+    if volumes.any(|(volume, next)| is_unbound(&volume.phase, &next.phase))
+        && !matches!(command, Command::DeleteVolume { .. })
+    {
+        return Some("I7: a volume was deleted with its session");
+    }
+    if pods().any(|(pod, next)| pod.removed && next.mounts.len() > pod.mounts.len()) {
+        return Some("I12: a volume was mounted for a deleted pod");
+    }
+    None
+}
+
+fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Command> {
+    let mut moves = Vec::new();
+    while let (before, Some(command)) = &parents[index] {
+        moves.push(command.clone());
+        index = *before;
+    }
+    moves.reverse();
+    moves
+}
+
+fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
+    let volume = volume(world);
+    let is_working = |pod: &&Pod| {
+        world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true))
+    };
+    let working = world.pods().iter().filter(is_working).count();
+    let finished = world.claims().iter().filter(|claim| claim.removed).count();
+    let mounted = world.pods().iter().any(|pod| !pod.mounts.is_empty());
+    let facts = [
+        (working == 1, "an agent is using the volume"),
+        (
+            finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed),
+            "a session has ended",
+        ),
+        (
+            finished == 1 && working == 1,
+            "the next session reuses the volume",
+        ),
+        (finished == 2, "two sessions have ended"),
+        (world.pods().len() == 3, "a pod was recreated"),
+        (
+            world.volumes()[volume.index()].phase == VolumePhase::Deleted,
+            "the volume was deleted on purpose",
+        ),
+        (
+            mounted
+                && world
+                    .nodes()
+                    .iter()
+                    .any(|node| node.health == NodeHealth::Partitioned),
+            "a node is partitioned while a volume is mounted",
+        ),
+    ];
+    covered.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
+}
+
+/// Formats a history with the step names of stories. The implicit pick and adopt are shown only for
+/// the second claim.
+fn format_history(moves: &[Command]) -> String {
+    let mut claims = 0;
+    let name_of = |command: &Command| {
+        claims += u32::from(matches!(command, Command::CreateClaim { .. }));
+        match (command, claims) {
+            (Command::CreateClaim { .. }, 2) => "claim pick adopt",
+            _ => command.as_str(),
+        }
+    };
+    moves.iter().map(name_of).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
+fn story_commands(guard: Rule) -> String {
+    let path = format!(
+        "{}/../../tests/stories/sandbox/guards/{}.yaml",
+        env!("CARGO_MANIFEST_DIR"),
+        guard.as_str()
+    );
+    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let steps = text
+        .split("steps:")
+        .nth(1)
+        .unwrap()
+        .split("expect:")
+        .next()
+        .unwrap();
+    let moves = steps
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
+    moves
+        .filter(|name| !["provision", "settle", "select"].contains(name))
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+#[test]
+fn no_harm_with_all_guards_enabled() {
+    let one = explore(start(false), Eviction::Disabled, Sessions::One);
+    assert!(one.harm.is_none(), "{:?}", one.harm);
+    assert_eq!(one.states, 18_932);
+    let common = [
+        "a node is partitioned while a volume is mounted",
+        "a session has ended",
+        "an agent is using the volume",
+        "the volume was deleted on purpose",
+    ];
+    let only_one = ["a pod was recreated"];
+    assert_eq!(one.covered, common.into_iter().chain(only_one).collect());
+
+    // Two sessions reach 40 times as many states.
+    if tsunagu_tests::is_full_run() {
+        let two = explore(start(false), Eviction::Disabled, Sessions::Two);
+        assert!(two.harm.is_none(), "{:?}", two.harm);
+        assert_eq!(two.states, 771_688);
+        let only_two = [
+            "the next session reuses the volume",
+            "two sessions have ended",
+        ];
+        assert_eq!(two.covered, common.into_iter().chain(only_two).collect());
+    }
+}
+
+/// An eviction deletes no object, so nothing that watches objects can stop the kubelet. A server
+/// with root squash can, even if every other precaution is missing.
+#[test]
+fn only_root_squash_protects_against_eviction() {
+    let found = explore(start(false), Eviction::Enabled, Sessions::One);
+    let (harm, moves) = found.harm.unwrap();
+    assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
+    assert_eq!(
+        format_history(&moves),
+        "claim pick adopt protect bind evict remove-dir end-removal"
+    );
+
+    let wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
+    let found = explore_for(start(true), Eviction::Enabled, Sessions::One, wiped);
+    assert_eq!((found.harm, found.states), (None, 16_364));
+}
+
+/// Each guard, with the shortest history that causes harm without it.
+const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
+    (
+        Rule::ClaimFinalizer,
+        "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal",
+    ),
+    (Rule::MountBeforeOwnership, "protect bind"),
+    (
+        Rule::PodUnprotected,
+        "claim pick adopt drain bind stop remove-dir end-removal",
+    ),
+    (Rule::MountOnRoot, "claim pick adopt protect bind signal"),
+    (
+        Rule::MountPointOutside,
+        "claim tamper pick adopt protect bind",
+    ),
+    (
+        Rule::IncompatibleTemplate,
+        "claim pick adopt protect bind signal wake",
+    ),
+    (Rule::AlreadyMounted, "claim pick adopt protect bind bind"),
+    (
+        Rule::VolumeHasLiveWriter,
+        "claim claim pick adopt protect bind pick adopt protect bind",
+    ),
+    (Rule::SignalBeforeMount, "claim pick adopt signal wake"),
+    (Rule::ReadyOnVolume, "claim pick adopt protect bind signal"),
+    (
+        Rule::StopWritersFirst,
+        "claim pick adopt protect bind signal wake unbind delete-sandbox pick adopt protect bind",
+    ),
+    (
+        Rule::FinalizerBeforeUnmount,
+        "claim pick adopt protect bind delete-claim release collect stop remove-dir end-removal",
+    ),
+    (
+        Rule::UnmountFirst,
+        "claim pick adopt protect bind drain stop remove-dir end-removal",
+    ),
+    (
+        Rule::NodeNotFenced,
+        "claim pick adopt protect bind delete-claim cut-off release revive collect stop remove-dir end-removal",
+    ),
+    (
+        Rule::VolumeInUse,
+        "claim pick adopt protect bind delete-volume",
+    ),
+];
+
+/// The first harm that occurs without each guard.
+const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
+    "FilesWiped",
+    "ForeignVolume",
+    "FilesWiped",
+    "StaleReady",
+    "MountOutsidePod",
+    "WorkingOutsideVolume",
+    "StackedMounts",
+    "ConcurrentWriters",
+    "WorkingOutsideVolume",
+    "StaleReady",
+    "ConcurrentWriters",
+    "FilesWiped",
+    "FilesWiped",
+    "FilesWiped",
+    "DeletedWhileMounted",
+];
+
+/// Returns the first harm that occurs without `guard`, and the history that leads to it.
+fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
+    let mut world = start_with(setup);
+    world
+        .apply(&Command::BypassGuard {
+            guard,
+            bypass: true,
+        })
+        .unwrap();
+    // A competing writer requires two sessions.
+    let two = guard == Rule::VolumeHasLiveWriter;
+    let found = explore(
+        world,
+        Eviction::Disabled,
+        if two { Sessions::Two } else { Sessions::One },
+    );
+    let (harm, moves) = found
+        .harm
+        .unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
+    let harm = format!("{harm:?}");
+    (
+        harm.split('(').next().unwrap().to_owned(),
+        format_history(&moves),
+    )
+}
+
+#[test]
+fn each_guard_is_needed() {
+    for ((&(guard, moves), harm), listed) in SHORTEST.iter().zip(FIRST_HARMS).zip(Rule::GUARDS) {
+        assert_eq!(guard, *listed);
+        let mut setup = presets::setup();
+        match guard {
+            Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,
+            // Mounting the same share twice has no effect, but a second bind mount does.
+            Rule::AlreadyMounted => setup.storage.mount_method = MountMethod::Bind,
+            _ => {}
+        }
+        assert_eq!(
+            first_harm_without(guard, setup),
+            (harm.to_owned(), moves.to_owned()),
+            "{guard:?}"
+        );
+        assert_eq!(
+            story_commands(guard),
+            moves,
+            "the story of {guard:?} is the shortest history"
+        );
+    }
+}
+
+/// The other ways in which a template can be unsuitable.
+#[test]
+fn each_part_of_the_template_is_needed() {
+    let late_binding = presets::setup().template;
+    let wait = "claim pick adopt protect bind signal";
+    let outside_volume = "claim pick adopt protect bind signal wake";
+    for (template, shared, harm, moves) in [
+        (
+            Template {
+                force_shared: false,
+                ..late_binding
+            },
+            true,
+            "ReadyNotVisible",
+            wait,
+        ),
+        (late_binding, false, "WorkingOutsideVolume", outside_volume),
+    ] {
+        let mut setup = presets::setup();
+        setup.template = template;
+        for node in &mut setup.nodes {
+            node.shared_mounts = shared;
+        }
+        assert_eq!(
+            first_harm_without(Rule::IncompatibleTemplate, setup),
+            (harm.to_owned(), moves.to_owned())
+        );
+    }
+}

@@ -1,0 +1,412 @@
+//! Late binding with the default setup: the normal lifecycle, the warm pool and both kinds of
+//! pause.
+
+use tsunagu_model::Model;
+use tsunagu_model::place::Name;
+use tsunagu_model::sandbox::{
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, SandboxOwner,
+    SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase, Wiped, World,
+    presets,
+};
+use tsunagu_model::volume::ReclaimPolicy;
+
+fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+fn apply_ok(world: &mut World, command: Command) -> Vec<Event> {
+    let events = world
+        .apply(&command)
+        .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
+    assert_eq!(world.violated_invariant(), None);
+    events
+}
+
+#[track_caller]
+fn assert_rejected(world: &mut World, command: Command, rule: Rule) {
+    let before = world.clone();
+    assert_eq!(
+        world.apply(&command).map_err(|rejection| rejection.rule),
+        Err(rule),
+        "{command:?}"
+    );
+    assert_eq!(*world, before, "a rejected command changed the state");
+}
+
+/// Runs a careful orchestrator's steps, and lets the other components act in between.
+fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'static str> {
+    let mut steps = Vec::new();
+    loop {
+        world.run_until_stable();
+        let Some(next) = world.next_start_step(claim, volume) else {
+            return steps;
+        };
+        steps.push(next.as_str());
+        apply_ok(world, next);
+    }
+}
+
+fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
+    let mut steps = Vec::new();
+    while let Some(next) = world.next_pause_step(claim) {
+        steps.push(next.as_str());
+        apply_ok(world, next);
+        world.run_until_stable();
+    }
+    steps
+}
+
+/// Returns a working session that has written one line to its volume.
+fn working_session() -> (World, ClaimId, VolumeId, PodId) {
+    let mut world = presets::warm_world();
+    apply_ok(&mut world, presets::claim(1));
+    apply_ok(&mut world, presets::volume(1));
+    let (claim, volume) = (
+        world.claim_ids().next().unwrap(),
+        world.volume_ids().next().unwrap(),
+    );
+    assert_eq!(
+        use_volume(&mut world, claim, volume),
+        ["select", "protect", "bind", "signal"]
+    );
+    let pod = world.pod_of(claim).unwrap();
+    apply_ok(&mut world, Command::VerifyMount { pod });
+    apply_ok(&mut world, Command::Write { pod });
+    (world, claim, volume, pod)
+}
+
+#[test]
+fn paused_session_resumes_in_another_pod_with_its_files() {
+    let (mut world, claim, volume, first) = working_session();
+    assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
+    assert_eq!(
+        pause(&mut world, claim),
+        ["delete-claim", "stop-agent", "unbind", "release"]
+    );
+    assert!(world.pods()[first.index()].removed);
+    assert_eq!(
+        world.volumes()[volume.index()].phase,
+        VolumePhase::Bound,
+        "the volume outlives the session"
+    );
+
+    apply_ok(&mut world, presets::claim(2));
+    let next_claim = world.claim_ids().last().unwrap();
+    use_volume(&mut world, next_claim, volume);
+    let second = world.pod_of(next_claim).unwrap();
+    assert_ne!(first, second);
+    apply_ok(&mut world, Command::Write { pod: second });
+    assert_eq!(world.volumes()[volume.index()].written_by, [first, second]);
+    assert_eq!(world.harms(), []);
+}
+
+#[test]
+fn claim_that_loses_the_last_pool_member_starts_cold() {
+    let mut world = presets::warm_world();
+    apply_ok(
+        &mut world,
+        Command::EditPool {
+            replicas: 1,
+            strategy: UpdateStrategy::OnReplenish,
+        },
+    );
+    world.run_until_stable();
+    let (first, second) = (presets::claim(1), presets::claim(2));
+    apply_ok(&mut world, first);
+    apply_ok(&mut world, second);
+    let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
+    let pick = |claim| Command::PickSandbox {
+        claim,
+        waited: false,
+    };
+    apply_ok(&mut world, pick(first));
+    apply_ok(&mut world, pick(second));
+    assert!(matches!(
+        apply_ok(&mut world, Command::AdoptSandbox { claim: second })[..],
+        [Event::SandboxAdopted { .. }]
+    ));
+    assert!(matches!(
+        apply_ok(&mut world, Command::AdoptSandbox { claim: first })[..],
+        [Event::AdoptionConflict { .. }]
+    ));
+    assert!(matches!(
+        apply_ok(&mut world, pick(first))[..],
+        [Event::ColdStarted { .. }]
+    ));
+    let cold = &world.sandboxes()[world.claims()[first.index()].sandbox.unwrap().index()];
+    assert_eq!((cold.name.as_str(), cold.warm), ("session-1", Some(false)));
+}
+
+#[test]
+fn claim_waits_for_a_starting_member_until_the_timeout() {
+    let mut world = World::new(presets::setup());
+    apply_ok(&mut world, Command::RefillPool);
+    apply_ok(&mut world, presets::claim(1));
+    let claim = world.claim_ids().next().unwrap();
+    assert!(
+        !world.due_actions().contains(&Command::PickSandbox {
+            claim,
+            waited: false
+        }),
+        "the pick is not due yet"
+    );
+    let waiting = apply_ok(
+        &mut world,
+        Command::PickSandbox {
+            claim,
+            waited: false,
+        },
+    );
+    assert_eq!(waiting, [Event::WaitingForPoolMember { claim }]);
+    let cold = apply_ok(
+        &mut world,
+        Command::PickSandbox {
+            claim,
+            waited: true,
+        },
+    );
+    assert!(matches!(cold[..], [Event::ColdStarted { .. }]));
+}
+
+#[test]
+fn claim_with_overrides_starts_cold() {
+    let mut world = presets::warm_world();
+    let spec = ClaimSpec {
+        has_overrides: true,
+        ..ClaimSpec::new(name("session-1"))
+    };
+    apply_ok(&mut world, Command::CreateClaim { spec });
+    world.run_until_stable();
+    assert_eq!(world.sandboxes().last().unwrap().warm, Some(false));
+}
+
+#[test]
+fn only_non_annotation_changes_make_members_stale() {
+    let mut world = presets::warm_world();
+    let original = *world.template();
+    apply_ok(
+        &mut world,
+        Command::EditTemplate {
+            template: Template {
+                force_shared: false,
+                ..original
+            },
+        },
+    );
+    assert!(world.sandboxes().iter().all(|sandbox| !sandbox.stale));
+    apply_ok(
+        &mut world,
+        Command::EditTemplate {
+            template: Template {
+                sticky: true,
+                ..original
+            },
+        },
+    );
+    assert!(world.sandboxes().iter().all(|sandbox| sandbox.stale));
+    // OnReplenish keeps stale members, and a claim may adopt one. Recreate replaces them.
+    assert_eq!(world.due_actions(), []);
+    apply_ok(
+        &mut world,
+        Command::EditPool {
+            replicas: 2,
+            strategy: UpdateStrategy::Recreate,
+        },
+    );
+    world.run_until_stable();
+    let running = world
+        .sandboxes()
+        .iter()
+        .filter(|sandbox| sandbox.phase == SandboxPhase::Running);
+    assert!(running.clone().count() == 2 && running.clone().all(|sandbox| sandbox.template.sticky));
+}
+
+#[test]
+fn pool_replaces_unready_members_but_not_unschedulable_ones() {
+    let mut world = World::new(presets::setup());
+    apply_ok(&mut world, Command::RefillPool);
+    let sandbox = world.sandbox_ids().next().unwrap();
+    apply_ok(&mut world, Command::CreatePod { sandbox });
+    assert_rejected(
+        &mut world,
+        Command::ReplacePoolMember { sandbox },
+        Rule::PoolNotProgressing,
+    );
+    let (pod, node) = (
+        world.pod_ids().next().unwrap(),
+        world.node_ids().next().unwrap(),
+    );
+    apply_ok(&mut world, Command::SchedulePod { pod, node });
+    apply_ok(&mut world, Command::ReplacePoolMember { sandbox });
+    world.run_until_stable();
+    assert_eq!(
+        world
+            .sandboxes()
+            .iter()
+            .filter(|sandbox| sandbox.phase == SandboxPhase::Running)
+            .count(),
+        2
+    );
+}
+
+#[test]
+fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
+    let (mut world, claim, _, pod) = working_session();
+    apply_ok(&mut world, Command::DeletePool);
+    world.run_until_stable();
+    assert_eq!(
+        world.pods()[pod.index()].containers,
+        ContainerState::Running
+    );
+    assert_eq!(
+        world
+            .sandboxes()
+            .iter()
+            .filter(|sandbox| sandbox.phase == SandboxPhase::Running)
+            .count(),
+        1
+    );
+    apply_ok(&mut world, presets::claim(2));
+    let other = world.claim_ids().last().unwrap();
+    assert_ne!(claim, other);
+    assert_rejected(
+        &mut world,
+        Command::PickSandbox {
+            claim: other,
+            waited: false,
+        },
+        Rule::PoolNotFound,
+    );
+}
+
+#[test]
+fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
+    let (mut world, claim, volume, first) = working_session();
+    let sandbox = world.claims()[claim.index()].sandbox.unwrap();
+    assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
+    apply_ok(&mut world, Command::StopAgent { pod: first });
+    apply_ok(
+        &mut world,
+        Command::Unmount {
+            pod: first,
+            lazy: false,
+        },
+    );
+    apply_ok(&mut world, Command::Suspend { sandbox });
+    world.run_until_stable();
+    assert!(
+        !world.pods()[first.index()].removed,
+        "its finalizer keeps the object"
+    );
+    apply_ok(&mut world, Command::RemovePodFinalizer { pod: first });
+    apply_ok(&mut world, Command::Resume { sandbox });
+    world.run_until_stable();
+    let second = world.pod_of(claim).unwrap();
+    assert_ne!(first, second);
+    assert_eq!(
+        world.pod_name(first),
+        world.pod_name(second),
+        "the new pod has the same name but a new UID"
+    );
+    assert_eq!(
+        use_volume(&mut world, claim, volume),
+        ["protect", "bind", "signal"]
+    );
+}
+
+#[test]
+fn failed_pod_is_replaced_only_after_suspend_and_resume() {
+    let mut world = presets::warm_world();
+    apply_ok(&mut world, presets::claim(1));
+    world.run_until_stable();
+    let claim = world.claim_ids().next().unwrap();
+    let (sandbox, pod) = (
+        world.claims()[0].sandbox.unwrap(),
+        world.pod_of(claim).unwrap(),
+    );
+    apply_ok(&mut world, Command::Evict { pod });
+    world.run_until_stable();
+    assert_eq!(world.pod_of(claim), Some(pod));
+    apply_ok(&mut world, Command::Suspend { sandbox });
+    world.run_until_stable();
+    apply_ok(&mut world, Command::Resume { sandbox });
+    world.run_until_stable();
+    assert_ne!(world.pod_of(claim), Some(pod));
+}
+
+#[test]
+fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
+    for (reclaim, after) in [
+        (ReclaimPolicy::Delete, VolumePhase::Deleted),
+        (ReclaimPolicy::Retain, VolumePhase::Released),
+    ] {
+        let mut setup = presets::setup();
+        setup.template.disk = Some(reclaim);
+        let mut world = World::new(setup);
+        world.run_until_stable();
+        assert_eq!(
+            world.volumes().len(),
+            2,
+            "each member has a disk, claimed or not"
+        );
+        let spec = ClaimSpec {
+            shutdown: ShutdownPolicy::Retain,
+            ..ClaimSpec::new(name("session-1"))
+        };
+        apply_ok(&mut world, Command::CreateClaim { spec });
+        apply_ok(&mut world, presets::volume(1));
+        world.run_until_stable();
+        let claim = world.claim_ids().next().unwrap();
+        let sandbox = world.claims()[0].sandbox.unwrap();
+        let disk = world
+            .volumes()
+            .iter()
+            .position(|volume| volume.owner == Some(sandbox))
+            .unwrap();
+        // When the claim expires, its controller deletes the adopted sandbox.
+        apply_ok(&mut world, Command::ExpireClaim { claim });
+        assert_eq!(world.volumes()[disk].phase, after);
+        assert!(world.claims()[0].expired && !world.claims()[0].removed);
+        let session_volume = world.volume_named(&name("data-1")).unwrap();
+        assert_eq!(
+            world.volumes()[session_volume.index()].phase,
+            VolumePhase::Bound
+        );
+    }
+}
+
+#[test]
+fn session_on_a_failed_node_moves_only_after_fencing() {
+    let (mut world, claim, volume, pod) = working_session();
+    let node = world.pods()[pod.index()].node.unwrap();
+    apply_ok(&mut world, Command::PowerOff { node });
+    apply_ok(
+        &mut world,
+        Command::DeleteClaim {
+            claim,
+            cascade: Cascade::Background,
+        },
+    );
+    assert_rejected(
+        &mut world,
+        Command::RemoveFinalizers { claim },
+        Rule::NodeNotFenced,
+    );
+    apply_ok(&mut world, Command::Fence { node });
+    apply_ok(&mut world, Command::RemoveFinalizers { claim });
+    world.run_until_stable();
+    apply_ok(&mut world, presets::claim(2));
+    let next_claim = world.claim_ids().last().unwrap();
+    use_volume(&mut world, next_claim, volume);
+    let second = world.pod_of(next_claim).unwrap();
+    apply_ok(&mut world, Command::Write { pod: second });
+    let volume = &world.volumes()[volume.index()];
+    assert_eq!(
+        (volume.wiped, &volume.written_by[..]),
+        (Wiped::No, &[pod, second][..])
+    );
+    assert!(matches!(
+        world.sandboxes()[world.pods()[second.index()].sandbox.index()].owner,
+        SandboxOwner::Claim(_)
+    ));
+}

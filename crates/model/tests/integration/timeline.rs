@@ -1,0 +1,198 @@
+//! Property tests of undo, redo, seek, replay and branch on random histories.
+
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use tsunagu_model::volume::{Command, World};
+use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::volume_fixture::Fixture;
+
+/// An operation on a timeline.
+#[derive(Clone, Debug)]
+enum Op {
+    Apply(Command),
+    Undo,
+    Redo,
+    Seek(usize),
+}
+
+/// Returns commands that often interact: two names, every kind of StorageClass, two nodes and two
+/// pods. Some use IDs that do not exist yet, so every kind of rejection occurs.
+fn commands() -> Vec<Command> {
+    let mut fixture = Fixture::new(true);
+    let mut lines = Vec::new();
+    for class in ["now", "now-kept", "late", "late-kept", "gold"] {
+        for mode in ["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"] {
+            lines.push(format!("request data {class} {mode}"));
+            lines.push(format!("request logs {class} {mode} 10 zone-b"));
+        }
+    }
+    let mut commands: Vec<Command> = lines
+        .iter()
+        .filter_map(|line| fixture.command(line).ok())
+        .collect();
+    for name in ["one", "two", "three"] {
+        fixture.ok(&format!("request {name} now"));
+        let mut lines = vec![];
+        for node in ["node-a", "node-b"] {
+            lines.extend(
+                ["attach", "detach", "force-detach"].map(|text| format!("{text} {name} {node}")),
+            );
+            for pod in ["web-1", "web-2"] {
+                lines
+                    .extend(["mount", "unmount"].map(|text| format!("{text} {name} {node} {pod}")));
+            }
+        }
+        lines
+            .extend(["unmount-all", "delete-claim", "detach"].map(|text| format!("{text} {name}")));
+        commands.extend(lines.iter().filter_map(|line| fixture.command(line).ok()));
+    }
+    let volumes = fixture.world.volume_ids();
+    commands.extend(volumes.map(|volume| Command::ClearClaimRef { volume }));
+    commands
+}
+
+fn history() -> impl Strategy<Value = Vec<Command>> {
+    vec(select(commands()), 0..40)
+}
+
+fn ops() -> impl Strategy<Value = Vec<Op>> {
+    let op = prop_oneof![
+        6 => select(commands()).prop_map(Op::Apply),
+        2 => Just(Op::Undo),
+        2 => Just(Op::Redo),
+        1 => (0..30usize).prop_map(Op::Seek),
+    ];
+    vec(op, 0..60)
+}
+
+fn start() -> World {
+    Fixture::new(true).world
+}
+
+/// Returns the state after these commands, computed without a timeline.
+fn apply_all<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
+    let mut world = start();
+    for command in commands {
+        let _ = world.apply(command);
+    }
+    world
+}
+
+fn commands_of(steps: &[tsunagu_model::Step<World>]) -> Vec<Command> {
+    steps.iter().map(|step| step.command.clone()).collect()
+}
+
+proptest! {
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    /// A timeline is equivalent to a list of commands and a cursor into it.
+    #[test]
+    fn timeline_behaves_like_a_command_list_with_a_cursor(ops in ops()) {
+        let mut timeline = Timeline::new(start());
+        let (mut list, mut cursor) = (Vec::new(), 0);
+        for op in ops {
+            match op {
+                Op::Apply(command) => {
+                    list.truncate(cursor);
+                    list.push(command.clone());
+                    cursor += 1;
+                    let outcome = apply_all(&list[..cursor - 1]).decide(&command);
+                    let step = timeline.apply(command);
+                    prop_assert_eq!(&step.outcome, &outcome);
+                }
+                Op::Undo => {
+                    prop_assert_eq!(timeline.undo(), cursor > 0);
+                    cursor = cursor.saturating_sub(1);
+                }
+                Op::Redo => {
+                    prop_assert_eq!(timeline.redo(), cursor < list.len());
+                    cursor = list.len().min(cursor + 1);
+                }
+                Op::Seek(step) => {
+                    timeline.seek(step);
+                    cursor = list.len().min(step);
+                }
+            }
+            prop_assert_eq!(timeline.now(), &apply_all(&list[..cursor]));
+            prop_assert_eq!(commands_of(timeline.past()), &list[..cursor]);
+            prop_assert_eq!(commands_of(timeline.future()), &list[cursor..]);
+            prop_assert_eq!(timeline.last(), timeline.past().last());
+            prop_assert_eq!(timeline.now().violated_invariant(), None);
+        }
+    }
+
+    #[test]
+    fn redo_reverts_undo(history in history(), steps in 1..10usize) {
+        let mut timeline = Timeline::replay(start(), history);
+        let before = timeline.clone();
+        let undone = (0..steps).filter(|_| timeline.undo()).count();
+        prop_assert_eq!(timeline.past().len() + undone, before.past().len());
+        for _ in 0..undone {
+            prop_assert!(timeline.redo());
+        }
+        prop_assert_eq!(timeline, before);
+    }
+
+    #[test]
+    fn seek_is_replay_of_the_first_steps(history in history(), step in 0..50usize) {
+        let mut timeline = Timeline::replay(start(), history.clone());
+        timeline.seek(step);
+        let first = history[..step.min(history.len())].to_vec();
+        let replayed = Timeline::replay(start(), first);
+        prop_assert_eq!(timeline.now(), replayed.now());
+        prop_assert_eq!(timeline.past(), replayed.past());
+    }
+
+    #[test]
+    fn new_command_after_undo_discards_the_redo_history(history in history(), next in select(commands())) {
+        let mut timeline = Timeline::replay(start(), history.clone());
+        timeline.undo();
+        let kept = history.len().saturating_sub(1);
+        timeline.apply(next.clone());
+        prop_assert!(timeline.future().is_empty());
+        prop_assert!(!timeline.redo());
+        let list = history[..kept].iter().cloned().chain([next]);
+        prop_assert_eq!(timeline, Timeline::replay(start(), list));
+    }
+
+    #[test]
+    fn rejected_command_adds_a_step_but_keeps_the_state(history in history(), next in select(commands())) {
+        let mut timeline = Timeline::replay(start(), history);
+        let (world, steps) = (timeline.now().clone(), timeline.past().len());
+        let rejected = timeline.apply(next).rejection().is_some();
+        prop_assert_eq!(timeline.past().len(), steps + 1);
+        if rejected {
+            prop_assert_eq!(timeline.now(), &world);
+        }
+    }
+}
+
+/// The properties above would hold vacuously if every command were rejected.
+#[test]
+fn random_histories_cover_accepted_and_rejected_commands() {
+    use proptest::strategy::ValueTree;
+    use proptest::test_runner::TestRunner;
+    let mut runner = TestRunner::deterministic();
+    let mut slugs = std::collections::BTreeSet::new();
+    for _ in 0..256 {
+        let history = history()
+            .new_tree(&mut runner)
+            .expect("the strategy always yields a value")
+            .current();
+        let timeline = Timeline::replay(start(), history);
+        slugs.extend(timeline.past().iter().map(|step| step.slug()));
+    }
+    for slug in [
+        "ok",
+        "unknown-class",
+        "claim-exists",
+        "unknown-claim",
+        "zone-mismatch",
+        "not-attached-here",
+    ] {
+        assert!(slugs.contains(slug), "{slug} never occurred: {slugs:?}");
+    }
+}

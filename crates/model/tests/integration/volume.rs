@@ -1,0 +1,5 @@
+//! Tests of the step-by-step volume model.
+
+mod edge_cases;
+mod exploration;
+mod rules;

@@ -1,0 +1,251 @@
+//! A small model instance: its settings, its commands, and the key that identifies its states.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, ClaimPhase, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, Volume,
+    VolumeBindingMode, VolumeId, VolumePhase, World,
+};
+
+/// The maximum number of volumes that exist at a time.
+pub(crate) const VOLUMES: usize = 2;
+/// The PVC names. Either PVC may bind to a volume that the other released.
+const CLAIMS: [&str; 2] = ["data", "logs"];
+/// The pods, each with the index of its node. Any pod may use either or both PVCs.
+const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Setting {
+    pub(crate) mode: AccessMode,
+    pub(crate) binding: VolumeBindingMode,
+    pub(crate) reclaim: ReclaimPolicy,
+    pub(crate) zones: bool,
+}
+
+impl Setting {
+    pub(crate) fn all(mode: AccessMode) -> Vec<Setting> {
+        let mut all = Vec::new();
+        for binding in VolumeBindingMode::ALL {
+            for reclaim in ReclaimPolicy::ALL {
+                all.extend([false, true].map(|zones| Setting {
+                    mode,
+                    binding,
+                    reclaim,
+                    zones,
+                }));
+            }
+        }
+        all
+    }
+
+    pub(crate) fn start(self) -> World {
+        let zone = |text| self.zones.then(|| Zone::new(text).unwrap());
+        let node = |text, zone| Node {
+            name: name(text),
+            zone,
+        };
+        let class = StorageClass {
+            name: name("disk"),
+            binding_mode: self.binding,
+            reclaim_policy: self.reclaim,
+        };
+        World::new(
+            [class],
+            [
+                node("node-a", zone("zone-a")),
+                node("node-b", zone("zone-b")),
+            ],
+        )
+        .unwrap()
+    }
+
+    /// `data` requests a zone and `logs` does not. For `logs`, an `Immediate` StorageClass
+    /// provisions a volume without a zone, which every node can attach.
+    fn spec(self, text: &str) -> ClaimSpec {
+        let zone = (self.zones && text == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
+        ClaimSpec {
+            zone,
+            ..ClaimSpec::new(name(text), name("disk"), 20, self.mode)
+        }
+    }
+
+    /// Returns whether a volume can exist that both nodes can attach.
+    fn reaches_both(self) -> bool {
+        !self.zones || self.binding == VolumeBindingMode::Immediate
+    }
+
+    /// Returns exactly the conditions that the search must cover; no others may occur.
+    pub(crate) fn expected(self, force: bool) -> BTreeSet<&'static str> {
+        let multi_attach = self.mode.is_multi_attach_allowed();
+        let single_pod = self.mode == AccessMode::ReadWriteOncePod;
+        let retain = self.reclaim == ReclaimPolicy::Retain;
+        let rows = [
+            // Rejections.
+            ("claim-exists", true),
+            ("unknown-claim", retain),
+            ("claim-terminating", true),
+            (
+                "not-provisioned",
+                self.binding == VolumeBindingMode::WaitForFirstConsumer,
+            ),
+            ("zone-mismatch", self.zones),
+            ("attached-elsewhere", !multi_attach && self.reaches_both()),
+            ("not-attached-here", true),
+            ("single-pod-only", single_pod),
+            ("still-mounted", true),
+            ("not-released", true),
+            // States.
+            ("two pods share a volume on one node", !single_pod),
+            (
+                "a volume is attached to two nodes",
+                multi_attach && self.reaches_both(),
+            ),
+            ("a Released volume is still attached", true),
+            ("an Available volume is still attached", retain),
+            ("a pod's termination is unconfirmed", force),
+            (
+                "two pods may be writing",
+                force && !multi_attach && (single_pod || self.reaches_both()),
+            ),
+            // Transitions.
+            ("a PVC is deleted after its last unmount", true),
+            ("a PVC is deleted after a force detach", force),
+            ("a PVC reuses the name of a Released volume's PVC", true),
+            ("a retained volume is bound again", retain),
+            ("a volume is deleted after its last detach", !retain),
+            ("a node confirms termination late", force),
+            ("a command is a no-op", true),
+        ];
+        rows.into_iter()
+            .filter(|row| row.1)
+            .map(|row| row.0)
+            .collect()
+    }
+}
+
+impl fmt::Display for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (mode, binding, reclaim) = (
+            self.mode.as_str(),
+            self.binding.as_str(),
+            self.reclaim.as_str(),
+        );
+        write!(
+            f,
+            "{mode}, {binding}, {reclaim}, zones {}",
+            if self.zones { "on" } else { "off" }
+        )
+    }
+}
+
+pub(crate) fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+/// Returns every command, in an order that does not depend on deleted objects.
+pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
+    let nodes: Vec<NodeId> = world.node_ids().collect();
+    let targets = || [None, Some(nodes[0]), Some(nodes[1])];
+    let mut moves = Vec::new();
+    for text in CLAIMS {
+        moves.push(Command::CreateClaim(setting.spec(text)));
+        let Ok(claim) = world.claim_named(&name(text)) else {
+            continue;
+        };
+        moves.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
+        for (node, pod) in PODS {
+            moves.push(Command::Mount {
+                claim,
+                node: nodes[node],
+                pod: name(pod),
+            });
+            moves.push(Command::Unmount {
+                claim,
+                node: nodes[node],
+                pod: name(pod),
+            });
+        }
+        moves.extend([
+            Command::UnmountAll { claim },
+            Command::DeleteClaim { claim },
+        ]);
+        moves.extend(targets().map(|node| Command::Detach { claim, node }));
+        moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
+    }
+    for (id, volume) in existing(world) {
+        moves.push(Command::ClearClaimRef { volume: id });
+        if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } =
+            volume.phase
+        {
+            moves.extend(targets().map(|node| Command::Detach { claim, node }));
+            moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
+        }
+    }
+    moves
+}
+
+/// Encodes the live objects of a state as one number. Deleted PVCs and volumes are omitted, and the
+/// rest are renumbered in creation order.
+pub(crate) fn key(world: &World) -> u64 {
+    let volumes: Vec<(VolumeId, &Volume)> = existing(world).collect();
+    let slot = |id| volumes.iter().position(|volume| volume.0 == id).unwrap() as u64;
+    let mut key = 0;
+    let mut digit = |value: u64, base: u64| {
+        assert!(value < base);
+        key = key * base + value;
+    };
+    for text in CLAIMS {
+        // Take the newest PVC with this name; older ones are deleted.
+        let claims = world.claim_ids().map(|id| world.claim(id).unwrap());
+        let newest = claims
+            .filter(|claim| claim.spec.name.as_str() == text)
+            .last();
+        let value = match newest.map(|claim| claim.phase) {
+            None | Some(ClaimPhase::Deleted { .. }) => 0,
+            Some(ClaimPhase::Pending) => 1,
+            Some(ClaimPhase::Bound { volume }) => 2 + slot(volume),
+            Some(ClaimPhase::Terminating { volume }) => 2 + VOLUMES as u64 + slot(volume),
+        };
+        digit(value, 2 + 2 * VOLUMES as u64);
+    }
+    digit(volumes.len() as u64, 1 + VOLUMES as u64);
+    for (_, volume) in &volumes {
+        digit(
+            match volume.phase {
+                VolumePhase::Available { .. } => 0,
+                VolumePhase::Bound { .. } => 1,
+                VolumePhase::Released { .. } => 2,
+                VolumePhase::Deleted => unreachable!("deleted volumes are filtered out"),
+            },
+            3,
+        );
+        let zone = volume.zone.as_ref().map(Zone::as_str);
+        digit(
+            [None, Some("zone-a"), Some("zone-b")]
+                .iter()
+                .position(|candidate| *candidate == zone)
+                .unwrap() as u64,
+            3,
+        );
+        for node in world.node_ids() {
+            digit(u64::from(volume.attachment_on(node).is_some()), 2);
+            for (_, pod) in PODS.iter().filter(|pod| pod.0 == node.index()) {
+                let mounted = volume.attachment_on(node).is_some_and(|attachment| {
+                    attachment.pods.iter().any(|other| other.as_str() == *pod)
+                });
+                let unconfirmed = volume
+                    .unconfirmed
+                    .iter()
+                    .any(|writer| writer.node == node && writer.pod.as_str() == *pod);
+                digit(u64::from(mounted) + 2 * u64::from(unconfirmed), 3);
+            }
+        }
+    }
+    key
+}
+
+pub(crate) fn existing(world: &World) -> impl Iterator<Item = (VolumeId, &Volume)> {
+    let all = world.volume_ids().map(|id| (id, world.volume(id).unwrap()));
+    all.filter(|(_, volume)| volume.phase != VolumePhase::Deleted)
+}

@@ -1,0 +1,386 @@
+//! Triggers every rule in order of precedence, and checks that the earlier rule is reported when
+//! two reject a command.
+
+use tsunagu_model::Model;
+use tsunagu_model::place::NodeId;
+use tsunagu_model::volume::{Command, Node, Rejection, Rule, StorageClass, World};
+use tsunagu_tests::volume_fixture::{Fixture, name};
+
+/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
+/// arm, so a new rule does not compile until it has a scenario and a position.
+fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
+    let scenario = |setup: &[&str], line: &str, next| {
+        let fixture = Fixture::after(true, setup);
+        let command = fixture.command(line).unwrap();
+        (fixture, command, next)
+    };
+    let data = "request data late";
+    let mounted = [data, "attach data node-a", "mount data node-a web-1"];
+    let pod = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
+    match rule {
+        Rule::UnknownStorageClass => scenario(&[], "request data gold", Some(Rule::InvalidSize)),
+        Rule::InvalidSize => scenario(
+            &[],
+            "request data now ReadWriteOnce 0",
+            Some(Rule::ClaimExists),
+        ),
+        Rule::ClaimExists => scenario(&[data], "request data now", Some(Rule::UnknownClaim)),
+        Rule::UnknownClaim => {
+            let (mut fixture, command, next) =
+                scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
+            fixture.ok("delete-claim data");
+            (fixture, command, next)
+        }
+        Rule::UnknownNode => {
+            let fixture = Fixture::after(true, &[data]);
+            let command = Command::Attach {
+                claim: fixture.claim("data"),
+                node: unknown_node(),
+            };
+            (fixture, command, Some(Rule::UnknownVolume))
+        }
+        Rule::UnknownVolume => scenario(
+            &["request data now", "delete-claim data"],
+            "clear-claim-ref pv-1",
+            Some(Rule::ClaimTerminating),
+        ),
+        Rule::ClaimTerminating => {
+            let setup = [&mounted[..], &["delete-claim data"]].concat();
+            scenario(
+                &setup,
+                "mount data node-a web-2",
+                Some(Rule::NotProvisioned),
+            )
+        }
+        Rule::NotProvisioned => {
+            scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch))
+        }
+        Rule::ZoneMismatch => scenario(
+            &["request data now ReadWriteOnce 20 zone-a"],
+            "attach data node-b",
+            Some(Rule::AttachedElsewhere),
+        ),
+        Rule::AttachedElsewhere => {
+            let setup = ["request data now", "attach data node-a"];
+            scenario(&setup, "attach data node-b", Some(Rule::NotAttachedToNode))
+        }
+        Rule::NotAttachedToNode => scenario(
+            &mounted,
+            "mount data node-b web-1",
+            Some(Rule::ReadWriteOncePodConflict),
+        ),
+        Rule::ReadWriteOncePodConflict => {
+            scenario(&pod, "mount data node-a web-2", Some(Rule::StillMounted))
+        }
+        Rule::StillMounted => scenario(&mounted, "detach data", Some(Rule::NotReleased)),
+        Rule::NotReleased => scenario(&mounted, "clear-claim-ref pv-1", None),
+    }
+}
+
+/// Returns a node ID that does not exist in a two-node cluster.
+fn unknown_node() -> NodeId {
+    let nodes = ["node-a", "node-b", "node-c"].map(|text| Node {
+        name: name(text),
+        zone: None,
+    });
+    World::new([] as [StorageClass; 0], nodes)
+        .unwrap()
+        .node_ids()
+        .last()
+        .unwrap()
+}
+
+/// Asserts that `rule` rejects the command, that `decide` and `apply` agree, and that the state is
+/// unchanged.
+#[track_caller]
+fn assert_rejected(fixture: &mut Fixture, command: &Command, rule: Rule) {
+    let before = fixture.world.clone();
+    let decided: Result<_, Rejection> = fixture.world.decide(command);
+    assert_eq!(
+        decided.as_ref().map_err(Rejection::rule),
+        Err(rule),
+        "{command:?}"
+    );
+    assert_eq!(
+        fixture.world, before,
+        "decide changed the state: {command:?}"
+    );
+    assert_eq!(
+        fixture.world.apply(command),
+        decided,
+        "apply agrees with decide"
+    );
+    assert_eq!(
+        fixture.world, before,
+        "a rejected command changed the state: {command:?}"
+    );
+    assert_eq!(fixture.world.violated_invariant(), None);
+}
+
+#[test]
+fn every_rule_is_triggered_in_order_of_precedence() {
+    let mut triggered = Vec::new();
+    let mut next = Some(Rule::UnknownStorageClass);
+    while let Some(rule) = next {
+        let (mut fixture, command, successor) = scenario(rule);
+        assert_rejected(&mut fixture, &command, rule);
+        triggered.push(rule);
+        next = successor;
+    }
+    assert_eq!(
+        triggered,
+        Rule::ALL,
+        "Rule::ALL lists every rule in order of precedence"
+    );
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
+}
+
+#[test]
+fn every_rule_has_a_unique_slug_and_a_source() {
+    let mut slugs: Vec<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
+    slugs.sort_unstable();
+    slugs.dedup();
+    assert_eq!(slugs.len(), Rule::ALL.len());
+    for rule in Rule::ALL {
+        let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
+        assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
+        let source = rule.source();
+        assert!(
+            !source.document.is_empty() && !source.location.is_empty(),
+            "{rule:?}"
+        );
+    }
+}
+
+/// Two rules that both reject a command. `later_only` is the same command without the cause of the
+/// earlier rule, so that the later rule is reported.
+struct Pair {
+    earlier: Rule,
+    later: Rule,
+    both: (bool, &'static [&'static str], &'static str),
+    later_only: (bool, &'static [&'static str], &'static str),
+}
+
+const ZONES: bool = true;
+const NO_ZONES: bool = false;
+const USED: &[&str] = &[
+    "request data now",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
+const USED_LATE: &[&str] = &[
+    "request data late",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
+const TERMINATING: &[&str] = &[
+    "request data now",
+    "attach data node-a",
+    "mount data node-a web-1",
+    "delete-claim data",
+];
+const TERMINATING_LATE: &[&str] = &[
+    "request data late",
+    "attach data node-a",
+    "mount data node-a web-1",
+    "delete-claim data",
+];
+const POD: &[&str] = &[
+    "request data now ReadWriteOncePod",
+    "attach data node-a",
+    "mount data node-a web-1",
+];
+const TERMINATING_POD: &[&str] = &[
+    "request data now ReadWriteOncePod",
+    "attach data node-a",
+    "mount data node-a web-1",
+    "delete-claim data",
+];
+const PENDING: &[&str] = &["request data late"];
+
+#[test]
+fn earlier_of_two_violated_rules_is_reported() {
+    use Rule::{
+        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedToNode,
+        NotProvisioned, NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume,
+        ZoneMismatch,
+    };
+    let pair = |earlier, later, both, later_only| Pair {
+        earlier,
+        later,
+        both,
+        later_only,
+    };
+    let pairs = [
+        pair(
+            UnknownStorageClass,
+            InvalidSize,
+            (NO_ZONES, &[], "request data gold ReadWriteOnce 0"),
+            (NO_ZONES, &[], "request data now ReadWriteOnce 0"),
+        ),
+        pair(
+            UnknownStorageClass,
+            ClaimExists,
+            (NO_ZONES, PENDING, "request data gold"),
+            (NO_ZONES, PENDING, "request data now"),
+        ),
+        pair(
+            InvalidSize,
+            ClaimExists,
+            (NO_ZONES, PENDING, "request data now ReadWriteOnce 0"),
+            (NO_ZONES, PENDING, "request data now ReadWriteOnce 20"),
+        ),
+        pair(
+            UnknownVolume,
+            NotReleased,
+            (
+                NO_ZONES,
+                &["request data now", "delete-claim data"],
+                "clear-claim-ref pv-1",
+            ),
+            (NO_ZONES, &["request data now"], "clear-claim-ref pv-1"),
+        ),
+        pair(
+            ClaimTerminating,
+            ZoneMismatch,
+            (ZONES, TERMINATING_LATE, "attach data node-b"),
+            (ZONES, USED_LATE, "attach data node-b"),
+        ),
+        pair(
+            ClaimTerminating,
+            AttachedElsewhere,
+            (NO_ZONES, TERMINATING, "attach data node-b"),
+            (NO_ZONES, USED, "attach data node-b"),
+        ),
+        pair(
+            ClaimTerminating,
+            NotAttachedToNode,
+            (NO_ZONES, TERMINATING, "mount data node-b web-2"),
+            (NO_ZONES, USED, "mount data node-b web-2"),
+        ),
+        pair(
+            ClaimTerminating,
+            ReadWriteOncePodConflict,
+            (NO_ZONES, TERMINATING_POD, "mount data node-a web-2"),
+            (NO_ZONES, POD, "mount data node-a web-2"),
+        ),
+        pair(
+            NotProvisioned,
+            NotAttachedToNode,
+            (NO_ZONES, PENDING, "mount data node-a web-1"),
+            (NO_ZONES, &["request data now"], "mount data node-a web-1"),
+        ),
+        pair(
+            ZoneMismatch,
+            AttachedElsewhere,
+            (ZONES, USED_LATE, "attach data node-b"),
+            (NO_ZONES, USED_LATE, "attach data node-b"),
+        ),
+        pair(
+            NotAttachedToNode,
+            ReadWriteOncePodConflict,
+            (NO_ZONES, POD, "mount data node-b web-2"),
+            (NO_ZONES, POD, "mount data node-a web-2"),
+        ),
+    ];
+    for Pair {
+        earlier,
+        later,
+        both,
+        later_only,
+    } in pairs
+    {
+        assert!(earlier < later);
+        for (rule, (zones, setup, line)) in [(earlier, both), (later, later_only)] {
+            let mut fixture = Fixture::after(zones, setup);
+            let command = fixture.command(line).unwrap();
+            assert_rejected(&mut fixture, &command, rule);
+        }
+    }
+}
+
+/// Returns the commands that take both a PVC and a node.
+fn on_claim_and_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
+    let claim = fixture.claim("data");
+    [
+        Command::Attach { claim, node },
+        Command::Mount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Unmount {
+            claim,
+            node,
+            pod: name("web-2"),
+        },
+        Command::Detach {
+            claim,
+            node: Some(node),
+        },
+        Command::ForceDetach {
+            claim,
+            node: Some(node),
+        },
+    ]
+}
+
+#[test]
+fn unknown_claim_precedes_unknown_node() {
+    let mut fixture = Fixture::after(NO_ZONES, PENDING);
+    let commands = on_claim_and_node(&fixture, unknown_node());
+    for command in &commands {
+        assert_rejected(&mut fixture, command, Rule::UnknownNode);
+    }
+    fixture.ok("delete-claim data");
+    for command in &commands {
+        assert_rejected(&mut fixture, command, Rule::UnknownClaim);
+    }
+}
+
+#[test]
+fn unknown_node_precedes_all_later_rules() {
+    use Rule::{AttachedElsewhere, ClaimTerminating, NotAttachedToNode, NotProvisioned};
+    // The rules that reject attach, mount and detach if the node exists.
+    let later = [
+        (PENDING, [None, Some(NotProvisioned), Some(NotProvisioned)]),
+        (
+            USED,
+            [Some(AttachedElsewhere), Some(NotAttachedToNode), None],
+        ),
+        (
+            TERMINATING,
+            [Some(ClaimTerminating), Some(ClaimTerminating), None],
+        ),
+    ];
+    for (setup, rules) in later {
+        let mut fixture = Fixture::after(NO_ZONES, setup);
+        for command in &on_claim_and_node(&fixture, unknown_node()) {
+            assert_rejected(&mut fixture, command, Rule::UnknownNode);
+        }
+        let [attach, mount, _, detach, _] = on_claim_and_node(&fixture, fixture.node("node-b"));
+        for (command, rule) in [attach, mount, detach].iter().zip(rules) {
+            let actual = fixture
+                .world
+                .decide(command)
+                .err()
+                .map(|rejection| rejection.rule());
+            assert_eq!(actual, rule, "{command:?}");
+        }
+    }
+}
+
+#[test]
+fn unknown_name_is_included_in_the_rejection() {
+    let fixture = Fixture::new(NO_ZONES);
+    let claim = name("data");
+    assert_eq!(
+        fixture.world.claim_named(&claim),
+        Err(Rejection::UnknownClaim { claim: Some(claim) })
+    );
+    let node = name("node-z");
+    assert_eq!(
+        fixture.world.node_named(&node),
+        Err(Rejection::UnknownNode { node: Some(node) })
+    );
+}

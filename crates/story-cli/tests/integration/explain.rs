@@ -1,0 +1,116 @@
+//! Tests of `story explain`.
+
+use crate::support::{PASSING, failing, run, run_with_env, run_with_stdin};
+
+#[test]
+fn output_matches_snapshots() {
+    for (directory, name) in [
+        ("reports", "R01-rollout-deadlock"),
+        ("chapter", "zones-immediate-comes-first"),
+        ("chapter", "force-detach-leaves-a-writer"),
+    ] {
+        for lang in ["en", "ja"] {
+            let output = run(&[
+                "explain",
+                &format!("tests/stories/{directory}/{name}.yaml"),
+                "--lang",
+                lang,
+            ]);
+            output.assert_success();
+            insta::assert_snapshot!(format!("{name}.{lang}"), output.stdout);
+        }
+    }
+}
+
+#[test]
+fn failed_expectation_is_shown_but_exits_with_0() {
+    let output = run_with_stdin(&["explain", "-"], &failing());
+    output.assert_success();
+    assert!(
+        output
+            .stdout
+            .contains("expected  ✗ outcome: ok, but got attached-elsewhere\n"),
+        "{output:?}"
+    );
+    assert!(
+        output
+            .stdout
+            .ends_with("\nExpectations: 1 passed, 1 failed.\n"),
+        "{output:?}"
+    );
+}
+
+#[test]
+fn because_is_omitted_if_it_names_the_rejecting_rule() {
+    let because_lines = |reason: &str| {
+        let story = PASSING.replace(
+            ": attached-elsewhere}",
+            &format!(": attached-elsewhere}}\n    because: {reason}"),
+        );
+        let output = run_with_stdin(&["explain", "-"], &story);
+        output.assert_success();
+        output
+            .stdout
+            .lines()
+            .filter(|line| line.starts_with("   because"))
+            .map(str::to_owned)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(because_lines("attached-elsewhere"), [""; 0]);
+    assert_eq!(because_lines("Report R01"), ["   because   Report R01"]);
+}
+
+#[test]
+fn language_comes_from_the_flag_or_the_locale() {
+    const JAPANESE: &str = "二台目は断られる";
+    const ENGLISH: &str = "A second node is rejected";
+    let title = |args: &[&str], env: &[(&str, &str)]| {
+        run_with_env(args, PASSING, env)
+            .stdout
+            .lines()
+            .next()
+            .unwrap()
+            .to_owned()
+    };
+    let args = &["explain", "-"];
+    assert_eq!(title(args, &[]), ENGLISH);
+    assert_eq!(title(args, &[("LANG", "ja_JP.UTF-8")]), JAPANESE);
+    assert_eq!(title(args, &[("LANG", "de_DE.UTF-8")]), ENGLISH);
+    assert_eq!(
+        title(args, &[("LANG", "ja_JP.UTF-8"), ("LC_ALL", "C")]),
+        ENGLISH
+    );
+    assert_eq!(
+        title(
+            args,
+            &[("LANG", "C"), ("LC_MESSAGES", "ja_JP"), ("LC_ALL", "")]
+        ),
+        JAPANESE
+    );
+    assert_eq!(
+        title(
+            &["explain", "-", "--lang", "en"],
+            &[("LANG", "ja_JP.UTF-8")]
+        ),
+        ENGLISH
+    );
+}
+
+#[test]
+fn time_flag_has_no_effect_on_a_model_without_a_clock() {
+    let plain = run_with_stdin(&["explain", "-"], PASSING).stdout;
+    let timed = run_with_stdin(&["explain", "--time", "-"], PASSING).stdout;
+    assert_eq!(plain, timed);
+    assert!(!plain.contains("   time "), "{plain}");
+}
+
+#[test]
+fn given_is_shown_with_one_line_per_list_item() {
+    let story = "{title: 一, model: sandbox, given: {nodes: [{name: node-a}, {name: node-b}], \
+                 pool: {name: warm, replicas: 2}, storage: {mount: bind}}, steps: []}";
+    let output = run_with_stdin(&["explain", "-"], story);
+    output.assert_success();
+    let given = "\nGiven\n   nodes {name: node-a}\n   nodes {name: node-b}\n   \
+                 pool {name: warm, replicas: 2}\n   storage {mount: bind}\n";
+    assert!(output.stdout.contains(given), "{output:?}");
+}

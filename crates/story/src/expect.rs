@@ -1,0 +1,16 @@
+//! Expectations about the state of a simulator.
+//!
+//! An `expect` block is deserialized into a model's [`Pattern`] types and compiled to a
+//! [`Matcher`]. Comparing that with the observed [`Fact`]s yields one [`Check`] per value.
+
+mod fact;
+mod matcher;
+mod pattern;
+
+pub(crate) use fact::Fact;
+pub use matcher::Check;
+pub(crate) use matcher::{FieldMatcher, Matcher};
+pub(crate) use pattern::{
+    ClaimName, ClassName, Count, DomainName, Expect, Is, List, Map, MemberName, NodeName, Number,
+    Pattern, Scope, Time, compile_field, facts, is_expected_unknown,
+};

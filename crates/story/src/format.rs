@@ -1,0 +1,13 @@
+//! The parts of the file format that all models share.
+
+mod document;
+mod names;
+mod values;
+
+pub use document::{Because, Title};
+pub(crate) use document::{Document, STEP_FIELDS, Sentence, Step, TitleField};
+pub(crate) use names::Names;
+pub(crate) use values::{
+    Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary,
+    Zone, inline_schema, named_schema, vocabulary,
+};

@@ -1,0 +1,151 @@
+//! The adapter for [`tsunagu_lessons::blackout`].
+
+mod facts;
+mod input;
+
+use super::topology::{find_id, placement_error, resolve_domains, resolve_needs};
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::runner::{Aliases, Context, ModelAdapter, Narrator, RuleInfo};
+use crate::unit::Unit;
+use crate::yaml::Spanned;
+use input::{Action, Given, WorkloadKind};
+use tsunagu_i18n::{Lang, blackout as messages};
+use tsunagu_lessons::blackout::{
+    AppSpec, Command, InvalidLayout, Layout, Machine, Outage, Rule, World,
+};
+use tsunagu_model::quorum::{Link, LinkEnds};
+use tsunagu_model::time::Millis;
+
+const MAX_REPLICAS: u32 = 20;
+const MAX_SESSIONS: u32 = 20;
+
+pub(crate) struct Adapter;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = ();
+
+    const NAME: &'static str = "blackout";
+    const ACTORS: &'static [&'static str] = &["fate"];
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |_, lang| messages::actor(lang),
+        event: |world, event, lang| {
+            format!(
+                "{} {}",
+                Unit::Milliseconds.format(event.at.0),
+                messages::event(world, event, lang)
+            )
+        },
+        rejection: |_, refusal, lang| messages::rejection(refusal, lang),
+        state: describe_impact,
+    };
+
+    fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
+        match (given.town, &given.machines) {
+            (Some(example), None) => Ok(example.0.world()),
+            (None, Some(machines)) => Ok(World::new(layout(given, machines)?)),
+            _ => Err(given
+                .location
+                .error("`given` must have either `town` or `machines`")),
+        }
+    }
+
+    fn command(action: &Action, context: &Context<'_, Self>) -> Result<Command> {
+        let Action::Lose { domains, lasts } = action;
+        Ok(Command::SimulateOutage(Outage {
+            failed: resolve_domains(context, domains, context.world.layout().domains())?,
+            duration: lasts.map(|duration| duration.0),
+        }))
+    }
+
+    fn observe(world: &World, _: &Aliases<()>) -> Fact {
+        facts::observe(world)
+    }
+
+    fn actor(_: &Command) -> &'static str {
+        "fate"
+    }
+}
+
+/// Describes the impact of the outage and the recommended recovery steps.
+fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
+    let mut lines = messages::report(world, lang);
+    if let Some(answer) = world.report() {
+        lines.extend(
+            answer
+                .steps
+                .iter()
+                .map(|step| messages::step(world, answer, step, lang)),
+        );
+    }
+    lines
+}
+
+fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<Layout> {
+    let domain_names: Vec<&str> = given
+        .domains
+        .iter()
+        .map(|domain| domain.name.as_str())
+        .collect();
+    let mut machines = Vec::new();
+    for machine in given_machines {
+        let needs = resolve_needs(&machine.needs, &domain_names)?;
+        machines.push(Machine {
+            name: machine.name.get(),
+            role: machine.part.0,
+            dependencies: needs,
+        });
+    }
+    let mut links = Vec::new();
+    for link in &given.links {
+        let [a, b] = &*link.domains else {
+            return Err(link.location.error("a link must have two `domains`"));
+        };
+        links.push(Link {
+            ends: LinkEnds::Domains(
+                find_id("domain", a, &domain_names)?,
+                find_id("domain", b, &domain_names)?,
+            ),
+            dependencies: resolve_needs(&link.needs, &domain_names)?,
+            round_trip: link.round_trip.map_or(Millis::ZERO, |duration| duration.0),
+        });
+    }
+    let mut workloads = Vec::new();
+    for workload in &given.works {
+        let replicas = workload.replicas.unwrap_or(1);
+        if replicas > MAX_REPLICAS {
+            return Err(workload
+                .location
+                .error(format!("`replicas` must be at most {MAX_REPLICAS}")));
+        }
+        let stateful = matches!(workload.kind, Some(WorkloadKind::StatefulSet));
+        workloads.push(AppSpec {
+            name: workload.name.get(),
+            stateful,
+            replicas,
+            has_volume: workload.disk,
+        });
+    }
+    if given.sessions > MAX_SESSIONS {
+        return Err(given
+            .location
+            .error(format!("`sessions` must be at most {MAX_SESSIONS}")));
+    }
+    let domains = given
+        .domains
+        .iter()
+        .map(|domain| domain.to_model())
+        .collect();
+    Layout::new(domains, machines, links, workloads, given.sessions as usize).map_err(|error| {
+        given.location.error(match error {
+            InvalidLayout::Placement(error) => placement_error(&error),
+            InvalidLayout::NoSite(name) => format!("machine `{name}` must be in exactly one site"),
+            InvalidLayout::DuplicateName(name) => format!("duplicate name `{name}`"),
+        })
+    })
+}

@@ -1,0 +1,322 @@
+//! The facts of the `blackout` model. They describe the outage that was simulated last.
+
+use crate::expect::{Count, Fact, Is, List, Map, Time, facts};
+use crate::format::{Name, Set};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use tsunagu_lessons::blackout::{
+    AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
+    RunbookStep, SessionReport, VolumeReport, WorkloadReport, World,
+};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
+
+facts! {
+    pub(crate) struct Facts {
+        /// The availability of writes to the control plane.
+        writes: WriteFacts,
+        /// Whether each API server serves requests.
+        api_servers: Map<Name, Phases<bool>>,
+        /// How many requests are served, by load balancer and then by workload.
+        doors: Map<Name, Map<Name, TrafficFacts>>,
+        workloads: Map<Name, WorkloadFacts>,
+        volumes: Map<Name, VolumeFacts>,
+        /// The agent sessions, named `session-1`, `session-2` and so on.
+        sessions: Map<Name, SessionFacts>,
+        /// The recommended recovery steps, in order.
+        steps: List<Is<RecoveryStep>>,
+        /// The nodes that should get the `out-of-service` taint.
+        taints: Set<Name>,
+    }
+
+    #[schemars(inline)]
+    struct Phases<T> {
+        /// During the outage.
+        dark: T,
+        /// After the outage.
+        end: T,
+    }
+
+    struct WriteFacts {
+        /// Whether writes succeed during the outage, after a leader election.
+        dark: bool,
+        /// The earliest time at which writes recover.
+        from: Time,
+        /// The latest time at which writes recover.
+        to: Time,
+    }
+
+    struct TrafficFacts {
+        /// Immediately after the failure.
+        first: Is<ServedRequests>,
+        /// During the outage.
+        dark: Is<ServedRequests>,
+        /// After the outage.
+        end: Is<ServedRequests>,
+        /// The rule that explains `dark`.
+        why: Name,
+    }
+
+    struct WorkloadFacts {
+        /// The lowest number of working pods.
+        least: Count,
+        /// The earliest time at which one pod works again.
+        one_from: Time,
+        /// The latest time at which one pod works again.
+        one_to: Time,
+        /// The earliest time at which all pods work again.
+        all_from: Time,
+        /// The latest time at which all pods work again.
+        all_to: Time,
+        /// The nodes on which its containers run.
+        runs_on: Phases<List<Name>>,
+        /// The rule of the `cluster` model that blocks it.
+        waits_for: Phases<Name>,
+    }
+
+    struct VolumeFacts {
+        /// The storage machine that holds the volume.
+        store: Name,
+        /// The nodes that Kubernetes considers the volume attached to.
+        attached: Phases<Set<Name>>,
+        /// The risk to its data.
+        risk: Phases<Is<VolumeRisk>>,
+    }
+
+    struct SessionFacts {
+        /// The node on which the session ran before the outage.
+        node: Name,
+        /// The status of the session.
+        standing: Phases<Is<SessionStatus>>,
+        /// The rule of the `sandbox` model that blocks it.
+        why: Phases<Name>,
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum ServedRequests {
+    All,
+    Some,
+    None,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum VolumeRisk {
+    None,
+    Held,
+    StoreDown,
+    Cut,
+    TwoWriters,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum SessionStatus {
+    Works,
+    Hangs,
+    Unwritten,
+    Resumable,
+    AfterFencing,
+    Blocked,
+    Waits,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum RecoveryStep {
+    WaitForQuorum,
+    RestoreQuorum,
+    AnotherDoor,
+    Taint,
+    LeaveAlone,
+    MendStore,
+    CheckFiles,
+}
+
+pub(super) fn observe(world: &World) -> Fact {
+    let Some(answer) = world.report() else {
+        return Fact::Record(Vec::new());
+    };
+    let layout = world.layout();
+    let machine_name = |index: usize| layout.machines()[index].name.as_str();
+
+    let (from, to) = recovery_times(answer.write_recovery);
+    let writes = [
+        ("from", from),
+        ("to", to),
+        (
+            "dark",
+            Fact::Bool(answer.during_outage.quorum.leader().is_some()),
+        ),
+    ];
+    let api_servers = layout
+        .machines_with_role(MachineRole::ControlPlane)
+        .zip(&answer.api_servers)
+        .map(|(index, serves)| {
+            (
+                machine_name(index),
+                phases(serves, |serves| Fact::Bool(*serves)),
+            )
+        });
+    let load_balancers = answer.balancers.iter().map(|balancer| {
+        (
+            machine_name(balancer.machine),
+            observe_load_balancer(layout, answer, balancer),
+        )
+    });
+    let workloads = layout
+        .workloads()
+        .iter()
+        .zip(&answer.apps)
+        .map(|(workload, app)| (workload.name.as_str(), observe_workload(answer, app)));
+    let volumes = answer.volumes.iter().filter_map(|volume| {
+        let name = answer.end.cluster.volume(volume.volume)?.spec.name.as_str();
+        Some((name, observe_volume(layout, answer, volume)))
+    });
+    let sessions = (1..).zip(&answer.sessions).map(|(number, session)| {
+        (
+            format!("session-{number}"),
+            observe_session(answer, session),
+        )
+    });
+    let tainted = answer.steps.iter().filter_map(|step| match step {
+        RunbookStep::Taint { node, .. } => Some(node_name(answer, *node)),
+        _ => None,
+    });
+    Fact::record([
+        ("writes", Fact::record(writes)),
+        ("apiServers", Fact::record(api_servers)),
+        ("doors", Fact::record(load_balancers)),
+        ("workloads", Fact::record(workloads)),
+        ("volumes", Fact::record(volumes)),
+        ("sessions", Fact::record(sessions)),
+        (
+            "steps",
+            Fact::texts(answer.steps.iter().map(|step| step.as_str())),
+        ),
+        ("taints", Fact::List(tainted.collect())),
+    ])
+}
+
+/// Returns the earliest and the latest time of a recovery.
+fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
+    match recovery {
+        Recovery::Unaffected => (Fact::time(Millis::ZERO), Fact::time(Millis::ZERO)),
+        Recovery::Between(from, to) => (Fact::time(from), Fact::time(to)),
+        Recovery::Uncertain(from) => (Fact::time(from), Fact::Never),
+        Recovery::Never => (Fact::Never, Fact::Never),
+    }
+}
+
+fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
+    Fact::record([
+        ("dark", observe(&values.during_outage)),
+        ("end", observe(&values.end)),
+    ])
+}
+
+fn observe_load_balancer(
+    layout: &Layout,
+    answer: &OutageReport,
+    balancer: &LoadBalancerReport,
+) -> Fact {
+    let during_outage = |(time, _): &&(Millis, Availability)| {
+        *time < answer.during_outage.at || answer.outage.duration.is_none()
+    };
+    let served = |entry: Option<&(Millis, Availability)>| {
+        Fact::optional(entry.map(|(_, served)| served.as_str()))
+    };
+    Fact::record(
+        layout
+            .workloads()
+            .iter()
+            .zip(&balancer.served)
+            .map(|(workload, history)| {
+                let dark = history.iter().rfind(during_outage).or(history.first());
+                let rule = dark.and_then(|(_, served)| served.rule());
+                let facts = Fact::record([
+                    ("first", served(history.first())),
+                    ("dark", served(dark)),
+                    ("end", served(history.last())),
+                    ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
+                ]);
+                (workload.name.as_str(), facts)
+            }),
+    )
+}
+
+fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
+    let min_working = app
+        .working
+        .iter()
+        .map(|(_, pods)| *pods)
+        .min()
+        .unwrap_or_default();
+    let (one_from, one_to) = recovery_times(app.first_pod_recovery);
+    let (all_from, all_to) = recovery_times(app.all_pods_recovery);
+    Fact::record([
+        ("least", Fact::count(min_working as usize)),
+        (
+            "runsOn",
+            phases(&app.nodes, |nodes| node_names(answer, nodes)),
+        ),
+        (
+            "waitsFor",
+            phases(&app.blockers, |causes| {
+                Fact::optional(causes.last().map(|cause| cause.rule.as_str()))
+            }),
+        ),
+        ("oneFrom", one_from),
+        ("oneTo", one_to),
+        ("allFrom", all_from),
+        ("allTo", all_to),
+    ])
+}
+
+fn observe_volume(layout: &Layout, answer: &OutageReport, volume: &VolumeReport) -> Fact {
+    Fact::record([
+        (
+            "store",
+            Fact::optional(volume.store.map(|index| &layout.machines()[index].name)),
+        ),
+        (
+            "attached",
+            phases(&volume.attached, |nodes| node_names(answer, nodes)),
+        ),
+        (
+            "risk",
+            phases(&volume.risk, |risk| Fact::text(risk.as_str())),
+        ),
+    ])
+}
+
+fn observe_session(answer: &OutageReport, session: &SessionReport) -> Fact {
+    Fact::record([
+        (
+            "node",
+            session
+                .node
+                .map_or(Fact::Absent, |node| node_name(answer, node)),
+        ),
+        (
+            "standing",
+            phases(&session.status, |status| Fact::text(status.as_str())),
+        ),
+        (
+            "why",
+            phases(&session.status, |status| {
+                Fact::optional(status.rule().map(|rule| rule.as_str()))
+            }),
+        ),
+    ])
+}
+
+fn node_name(answer: &OutageReport, id: NodeId) -> Fact {
+    Fact::optional(answer.end.cluster.node(id).map(|node| &node.spec.name))
+}
+
+fn node_names(answer: &OutageReport, ids: &[NodeId]) -> Fact {
+    Fact::List(ids.iter().map(|&id| node_name(answer, id)).collect())
+}

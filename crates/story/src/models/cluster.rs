@@ -1,0 +1,445 @@
+//! The adapter for [`tsunagu_model::cluster`].
+
+mod facts;
+mod input;
+mod objects;
+
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::format::{Duration, Keyword, NameRef, Names};
+use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::unit::Unit;
+use crate::yaml::Spanned;
+use input::{Action, FinalPhase, Given, TaintEffectInput};
+use objects::{Namespace, workload_kind};
+use tsunagu_i18n::{Lang, cluster as messages};
+use tsunagu_model::cluster::{
+    self as model, Actor, ClaimId, ClassId, Command, ControllerAction, Event, EventKind,
+    InvalidInitialState, PodId, Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
+};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::volume::ReclaimPolicy;
+
+/// The pace of each variant in [`ModelAdapter::VARIANTS`].
+pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
+
+const MAX_STEP_HOURS: u64 = 240;
+
+pub(crate) struct Adapter;
+
+type Context<'a> = runner::Context<'a, Adapter>;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = PodId;
+
+    const NAME: &'static str = "cluster";
+    const ACTORS: &'static [&'static str] = &["person", "nature", "clock"];
+    const CREATES: Option<Creates> = Some(Creates {
+        action: "create-pod",
+        kind: "pod",
+    });
+    const SETUP_KEYS: &'static [&'static str] = &["claims", "pods", "deployments", "statefulSets"];
+    const VARIANTS: &'static [&'static str] = &["usual", "earliest", "latest"];
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: describe_event,
+        rejection: messages::rejection,
+        state: describe_blocked_objects,
+    };
+
+    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+        for action in actions {
+            if let Action::Join(node) = action {
+                names.declare("node", &node.name);
+            }
+        }
+        names.declare_unique("class", given.classes.iter().map(|class| &class.name))?;
+        names.declare_unique("node", given.nodes.iter().map(|node| &node.name))
+    }
+
+    fn initial_world(given: &Spanned<Given>, variant: usize) -> Result<World> {
+        let world = World::new(model::InitialState {
+            drivers: given
+                .drivers
+                .iter()
+                .map(objects::CsiDriver::to_model)
+                .collect(),
+            classes: given
+                .classes
+                .iter()
+                .map(objects::StorageClass::to_model)
+                .collect(),
+            nodes: given.nodes.iter().map(objects::Node::to_model).collect(),
+            volumes: given
+                .volumes
+                .iter()
+                .map(objects::Volume::to_model)
+                .collect(),
+            snapshot_classes: given
+                .snapshot_classes
+                .iter()
+                .map(objects::SnapshotClass::to_model)
+                .collect(),
+            pace: PACES[variant],
+            disable_force_detach: given.disable_force_detach_on_timeout,
+            ..model::InitialState::default()
+        });
+        world.map_err(|error| {
+            given.location.error(match error {
+                InvalidInitialState::DuplicateName(name) => format!("duplicate name `{name}`"),
+                InvalidInitialState::UnknownName(name) => {
+                    format!("`{name}` is referenced but not defined")
+                }
+            })
+        })
+    }
+
+    fn setup(given: &Given) -> Vec<SetupAction<Action>> {
+        setup_actions(&given.claims, "create-claim", Action::CreateClaim)
+            .chain(setup_actions(&given.pods, "create-pod", Action::CreatePod))
+            .chain(setup_actions(
+                &given.deployments,
+                "create-deployment",
+                Action::CreateDeployment,
+            ))
+            .chain(setup_actions(
+                &given.stateful_sets,
+                "create-stateful-set",
+                Action::CreateStatefulSet,
+            ))
+            .collect()
+    }
+
+    fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
+        let claim_id = |namespace, name| resolve_claim(context, namespace, name);
+        let node_id = |name| resolve_node(context, name);
+        let pod_id = |namespace, name| resolve_pod(context, namespace, name);
+        let volume_id = |name| resolve_volume(context, name);
+        let workload_id = |namespace, name| resolve_workload(context, namespace, name);
+        Ok(match action {
+            Action::CreateClaim(claim) => Command::CreateClaim(claim.to_model()),
+            Action::DeleteClaim { namespace, claim } => {
+                Command::DeleteClaim(claim_id(namespace, claim)?)
+            }
+            Action::ResizeClaim {
+                namespace,
+                claim,
+                storage,
+            } => Command::ResizeClaim(claim_id(namespace, claim)?, storage.get()),
+            Action::ResizeTemplate {
+                namespace,
+                workload,
+                storage,
+            } => Command::ResizeClaimTemplate(workload_id(namespace, workload)?, storage.get()),
+            Action::AllowExpansion {
+                class,
+                allow_volume_expansion,
+            } => Command::SetAllowVolumeExpansion(
+                resolve_class(context, class)?,
+                allow_volume_expansion.unwrap_or(true),
+            ),
+            Action::CreateSnapshot(snapshot) => Command::CreateSnapshot(snapshot.to_model()),
+            Action::DeleteSnapshot {
+                namespace,
+                snapshot,
+            } => Command::DeleteSnapshot(resolve_snapshot(context, namespace, snapshot)?),
+            Action::CreateClass(class) => Command::CreateStorageClass(class.to_model()),
+            Action::CreateVolume(volume) => Command::CreateVolume(volume.to_model()),
+            Action::DeleteVolume { volume } => Command::DeleteVolume(volume_id(volume)?),
+            Action::ClearClaimRef { volume, uid_only } => {
+                Command::ClearClaimRef(volume_id(volume)?, *uid_only)
+            }
+            Action::SetReclaimPolicy {
+                volume,
+                reclaim_policy,
+            } => Command::SetReclaimPolicy(
+                volume_id(volume)?,
+                Keyword::or(*reclaim_policy, ReclaimPolicy::Delete),
+            ),
+            Action::CreatePod(pod) => {
+                if let Some(node) = &pod.node_name {
+                    context.check_declared("node", node)?;
+                }
+                Command::CreatePod(pod.to_model())
+            }
+            Action::FinishPod {
+                namespace,
+                pod,
+                phase,
+            } => Command::FinishPod(
+                pod_id(namespace, pod)?,
+                !matches!(phase, Some(FinalPhase::Failed)),
+            ),
+            Action::Write {
+                namespace,
+                pod,
+                claim,
+                word,
+                sync,
+            } => Command::Write {
+                pod: pod_id(namespace, pod)?,
+                claim: claim.get(),
+                record: word.get(),
+                sync: *sync,
+            },
+            Action::DeletePod { namespace, pod } => Command::DeletePod(pod_id(namespace, pod)?),
+            Action::ForceDeletePod { namespace, pod } => {
+                Command::ForceDeletePod(pod_id(namespace, pod)?)
+            }
+            Action::CreateDeployment(deployment) => Command::CreateWorkload(deployment.to_model()?),
+            Action::CreateStatefulSet(stateful_set) => {
+                Command::CreateWorkload(stateful_set.to_model()?)
+            }
+            Action::Rollout {
+                namespace,
+                workload,
+            } => Command::Rollout(workload_id(namespace, workload)?),
+            Action::UndoRollout {
+                namespace,
+                workload,
+            } => Command::RolloutUndo(workload_id(namespace, workload)?),
+            Action::SetStrategy {
+                namespace,
+                workload,
+                strategy,
+                max_surge,
+                max_unavailable,
+            } => Command::SetStrategy(
+                workload_id(namespace, workload)?,
+                workload_kind(*strategy, *max_surge, *max_unavailable),
+            ),
+            Action::Scale {
+                namespace,
+                workload,
+                replicas,
+            } => Command::Scale(workload_id(namespace, workload)?, *replicas),
+            Action::DeleteWorkload {
+                namespace,
+                workload,
+                orphan,
+            } => Command::DeleteWorkload(workload_id(namespace, workload)?, *orphan),
+            Action::PowerOff { node } => Command::PowerOff(node_id(node)?),
+            Action::PowerOn { node } => Command::PowerOn(node_id(node)?),
+            Action::Disconnect { node } => Command::Disconnect(node_id(node)?),
+            Action::Connect { node } => Command::Connect(node_id(node)?),
+            Action::TaintOutOfService { node, effect } => {
+                let effect = match effect {
+                    Some(TaintEffectInput::NoSchedule) => TaintEffect::NoSchedule,
+                    Some(TaintEffectInput::NoExecute) | None => TaintEffect::NoExecute,
+                };
+                Command::TaintOutOfService(node_id(node)?, effect)
+            }
+            Action::Untaint { node } => Command::RemoveOutOfServiceTaint(node_id(node)?),
+            Action::Cordon { node } => Command::Cordon(node_id(node)?),
+            Action::Uncordon { node } => Command::Uncordon(node_id(node)?),
+            Action::DeleteNode { node } => Command::DeleteNode(node_id(node)?),
+            Action::Join(node) => Command::RegisterNode(node.to_model()),
+            Action::RestartControllers {} => Command::RestartControllers,
+            Action::LoseWrites {} => Command::StartApiOutage,
+            Action::RegainWrites {} => Command::EndApiOutage,
+            Action::RemoveAttachment { volume, node } => {
+                Command::RemoveAttachment(volume_id(volume)?, node_id(node)?)
+            }
+            Action::MissEvent { namespace, pod } => {
+                Command::DropSchedulerEvent(pod_id(namespace, pod)?)
+            }
+            Action::LoseAnswer { volume, node } => {
+                Command::DropCallResponse(volume_id(volume)?, node_id(node)?)
+            }
+            Action::FailCall { volume, node } => {
+                Command::FailCall(volume_id(volume)?, node_id(node)?)
+            }
+            Action::Advance { by } => Command::Advance(step_duration(context, *by)?),
+            Action::Settle { within } => Command::Settle(step_duration(context, *within)?),
+        })
+    }
+
+    fn created(events: &[Event]) -> Option<PodId> {
+        events
+            .iter()
+            .find(|event| event.kind == EventKind::PodCreated)
+            .and_then(|event| event.refs.pod)
+    }
+
+    fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
+        facts::observe(world, aliases)
+    }
+
+    fn actor(command: &Command) -> &'static str {
+        // The controllers are not the actor of any step; they act while time passes.
+        match command.actor() {
+            Actor::Environment => "nature",
+            Actor::Clock => "clock",
+            _ => "person",
+        }
+    }
+
+    fn time(world: &World) -> Option<Millis> {
+        Some(world.now())
+    }
+}
+
+fn setup_actions<T: Clone>(
+    objects: &[Spanned<T>],
+    name: &'static str,
+    create: fn(T) -> Action,
+) -> impl Iterator<Item = SetupAction<Action>> {
+    objects.iter().map(move |object| SetupAction {
+        location: object.location,
+        name,
+        action: create(object.value.clone()),
+        alias: None,
+    })
+}
+
+fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<Millis> {
+    if duration.0 > MAX_STEP_HOURS * 3_600_000 {
+        return Err(context.location.error(format!(
+            "a step can advance the clock by at most {MAX_STEP_HOURS}h"
+        )));
+    }
+    Ok(duration)
+}
+
+/// Formats an event as `time actor: description [CSI call]…`.
+fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
+    let time = Unit::Milliseconds.format(event.at.0);
+    let mut text = format!(
+        "{time} {}: {}",
+        messages::actor(event.actor, lang),
+        messages::event(world, event, lang)
+    );
+    for call in messages::calls(world, event) {
+        text += &format!(" [{call}]");
+    }
+    text
+}
+
+/// Lists each blocked pod, PVC and snapshot with its chain of causes.
+fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec<String> {
+    if matches!(
+        command,
+        Command::RunController(ControllerAction::ReconcileAttachments)
+    ) {
+        return Vec::new();
+    }
+    let pods = world
+        .pods()
+        .map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
+    let claims = world
+        .claims()
+        .map(|(id, claim)| (&claim.spec.name, world.claim_blockers(id)));
+    let snapshots = world
+        .snapshots()
+        .map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
+    let blocked = pods
+        .chain(claims)
+        .chain(snapshots)
+        .filter(|(_, causes)| !causes.is_empty());
+    let lines = blocked.map(|(name, causes)| {
+        let causes: Vec<String> = causes
+            .iter()
+            .map(|cause| messages::blocker(world, cause, lang))
+            .collect();
+        format!("{name}: {}", causes.join(" <- "))
+    });
+    lines.collect()
+}
+
+fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<PodId> {
+    let world = context.world;
+    let namespace = namespace.get();
+    let found = context
+        .alias(name)
+        .or_else(|| world.pod_named(&namespace, &name.get()));
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| pod.spec.namespace == namespace)
+        .map(|(id, pod)| (id, pod.name.as_str()));
+    context.resolve_latest("pod", name, found, pods, || {
+        Some(PodId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<ClaimId> {
+    let world = context.world;
+    let namespace = namespace.get();
+    let found = world.claim_named(&namespace, &name.get());
+    let claims = world
+        .claims()
+        .filter(|(_, claim)| claim.spec.namespace == namespace);
+    let claims = claims.map(|(id, claim)| (id, claim.spec.name.as_str()));
+    context.resolve_latest("claim", name, found, claims, || {
+        Some(ClaimId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_snapshot(
+    context: &Context<'_>,
+    namespace: &Namespace,
+    name: &NameRef,
+) -> Result<SnapshotId> {
+    let found = context.world.snapshot_named(&namespace.get(), &name.get());
+    let names = context
+        .world
+        .snapshots()
+        .map(|(_, snapshot)| snapshot.spec.name.as_str());
+    context.resolve("snapshot", name, found, names, || {
+        Some(SnapshotId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_workload(
+    context: &Context<'_>,
+    namespace: &Namespace,
+    name: &NameRef,
+) -> Result<WorkloadId> {
+    let found = context.world.workload_named(&namespace.get(), &name.get());
+    let names = context
+        .world
+        .workloads()
+        .map(|(_, workload)| workload.name().as_str());
+    context.resolve("workload", name, found, names, || {
+        Some(WorkloadId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
+    let found = context.world.node_named(&name.get());
+    let names = context
+        .world
+        .nodes()
+        .map(|(_, node)| node.spec.name.as_str());
+    context.resolve("node", name, found, names, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
+    let found = context.world.volume_named(&name.get());
+    let names = context
+        .world
+        .volumes()
+        .map(|(_, volume)| volume.spec.name.as_str());
+    context.resolve("volume", name, found, names, || {
+        Some(VolumeId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_class(context: &Context<'_>, name: &NameRef) -> Result<ClassId> {
+    let names = context
+        .world
+        .classes()
+        .iter()
+        .map(|class| class.name.as_str());
+    let classes = (0..).map(ClassId::from_index).zip(names);
+    context.resolve_latest("class", name, None, classes, || {
+        Some(ClassId::from_index(u32::MAX))
+    })
+}

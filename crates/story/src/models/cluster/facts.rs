@@ -1,0 +1,585 @@
+//! The facts of the `cluster` model.
+
+use super::objects::LabelText;
+use crate::expect::{Count, Fact, Is, List, Map, Time, facts};
+use crate::format::{Keyword, Name, Quantity, Set, vocabulary};
+use crate::runner::Aliases;
+use crate::unit::Unit;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use tsunagu_model::cluster::csi::VolumeState;
+use tsunagu_model::cluster::{
+    Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Snapshot,
+    SnapshotId, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
+};
+use tsunagu_model::place::{self, NodeId};
+
+vocabulary! {
+    "Rule" => Rule,
+}
+
+type RuleSlug = Is<Keyword<Rule>>;
+
+facts! {
+    pub(crate) struct Facts {
+        /// The simulated time since the start of the story.
+        time: Time,
+        /// Whether the API server accepts writes.
+        writes: bool,
+        nodes: Map<Name, NodeFacts>,
+        /// Pods by name or alias.
+        pods: Map<Name, PodFacts>,
+        claims: Map<Name, ClaimFacts>,
+        /// PVs by name. Dynamically provisioned PVs are named `pv-1`, `pv-2` and so on.
+        volumes: Map<Name, VolumeFacts>,
+        snapshots: Map<Name, SnapshotFacts>,
+        /// Deployments and StatefulSets.
+        workloads: Map<Name, WorkloadFacts>,
+    }
+
+    struct NodeFacts {
+        /// Whether the Ready condition is True.
+        ready: bool,
+        /// Whether the node has the `unreachable:NoExecute` taint.
+        unreachable: bool,
+        /// Whether the node has the `out-of-service` taint.
+        out_of_service: bool,
+        /// `status.volumesInUse`.
+        volumes_in_use: Set<Name>,
+        /// `status.volumesAttached`.
+        volumes_attached: Set<Name>,
+        /// The pods whose containers actually run on the node, whatever the API server reports.
+        processes: Set<Name>,
+    }
+
+    struct PodFacts {
+        status: Is<PodStatus>,
+        node: Name,
+        /// Whether the Ready condition is True.
+        ready: bool,
+        /// Whether the containers actually run, whatever the API server reports.
+        process_runs: bool,
+        /// When the pod started running, or `never` if it is not Ready.
+        running_since: Time,
+        /// The number of nodes that each scheduling rule excludes.
+        unschedulable: Map<Name, Count>,
+        /// The words that the pod reads from each of its PVCs.
+        sees: Map<Name, List<Name>>,
+        /// The number of Multi-Attach events.
+        multi_attach: Count,
+        /// Like `multiAttach`, but 0 once the events have expired after an hour.
+        multi_attach_shown: Count,
+        waits_for: RuleSlug,
+        why: List<RuleSlug>,
+        code: Is<GrpcCode>,
+        wait_ends: Time,
+    }
+
+    struct ClaimFacts {
+        phase: Is<PvcPhase>,
+        /// The PV that the PVC is bound to.
+        volume: Name,
+        /// For a Pending PVC without `volumeName`, the rule that excludes each PV.
+        passes_over: Map<Name, RuleSlug>,
+        /// The requested size.
+        storage: Quantity,
+        /// `status.capacity`, or `absent` until the PVC is bound.
+        capacity: Quantity,
+        /// The StorageClass, including one that was assigned by default.
+        storage_class_name: Name,
+        /// The progress of volume expansion.
+        condition: Is<ResizeCondition>,
+        /// The `volume.kubernetes.io/selected-node` annotation.
+        selected_node: Name,
+        waits_for: RuleSlug,
+        why: List<RuleSlug>,
+        code: Is<GrpcCode>,
+        wait_ends: Time,
+    }
+
+    struct VolumeFacts {
+        phase: Is<PvPhase>,
+        /// `spec.capacity`.
+        capacity: Quantity,
+        /// The PVC in `claimRef`.
+        claim: Name,
+        terminating: bool,
+        /// The nodes that the attach/detach controller knows the volume to be attached to.
+        attached: Set<Name>,
+        /// The nodes that the volume may be attached to after a failed CSI call.
+        uncertain: Set<Name>,
+        /// The nodes that have a VolumeAttachment for the volume.
+        attachments: Set<Name>,
+        /// The label values in the node affinity.
+        places: Set<Is<LabelText>>,
+        /// The CSI lifecycle state on each node where it is not `CREATED`.
+        csi: Map<Name, Is<CsiState>>,
+        /// The CSI access mode, or `absent` if the PV's access modes have no equivalent.
+        csi_mode: Is<CsiAccessMode>,
+        /// The rule that prevents the volume from being deleted.
+        kept_by: RuleSlug,
+        /// The words on the disk.
+        contents: List<Name>,
+        /// The number of processes that can currently write to the volume.
+        writers: Count,
+        /// The highest number of simultaneous writers so far.
+        most_writers: Count,
+        /// The worst damage that the data may have suffered.
+        damage: Is<Damage>,
+    }
+
+    struct SnapshotFacts {
+        ready_to_use: bool,
+        terminating: bool,
+        /// The source PV.
+        volume: Name,
+        /// The words in the snapshot.
+        contents: List<Name>,
+        /// The minimum size of a volume that is restored from the snapshot.
+        restore_size: Quantity,
+        waits_for: RuleSlug,
+        why: List<RuleSlug>,
+        code: Is<GrpcCode>,
+        wait_ends: Time,
+    }
+
+    struct WorkloadFacts {
+        /// The number of active pods.
+        pods: Count,
+        /// The number of active pods that are Ready.
+        ready: Count,
+        waits_for: RuleSlug,
+        why: List<RuleSlug>,
+        code: Is<GrpcCode>,
+        wait_ends: Time,
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum PodStatus {
+    Pending,
+    ContainerCreating,
+    Running,
+    Succeeded,
+    Failed,
+    Terminating,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum PvcPhase {
+    Pending,
+    Bound,
+    Lost,
+    Terminating,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum PvPhase {
+    Available,
+    Bound,
+    Released,
+    Failed,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum ResizeCondition {
+    Resizing,
+    ControllerResizeError,
+    FileSystemResizePending,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+enum GrpcCode {
+    InvalidArgument,
+    DeadlineExceeded,
+    NotFound,
+    ResourceExhausted,
+    FailedPrecondition,
+    OutOfRange,
+    Unimplemented,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+enum CsiState {
+    NodeReady,
+    VolReady,
+    Published,
+    #[serde(rename = "none")]
+    None,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "SCREAMING_SNAKE_CASE")]
+enum CsiAccessMode {
+    SingleNodeWriter,
+    MultiNodeReaderOnly,
+    MultiNodeMultiWriter,
+    SingleNodeSingleWriter,
+    SingleNodeMultiWriter,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum Damage {
+    None,
+    Cut,
+    TwoWriters,
+}
+
+pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
+    let named = world.pods().map(|(id, pod)| (pod.name.as_str(), id, pod));
+    let aliased = aliases
+        .iter()
+        .filter_map(|(alias, id)| Some((alias.as_str(), *id, world.pod(*id)?)));
+    let pods = named
+        .chain(aliased)
+        .map(|(name, id, pod)| (name, observe_pod(world, id, pod)));
+    let nodes = world
+        .nodes()
+        .map(|(id, node)| (node.spec.name.as_str(), observe_node(world, id, node)));
+    let claims = world
+        .claims()
+        .map(|(id, claim)| (claim.spec.name.as_str(), observe_claim(world, id, claim)));
+    let volumes = world
+        .volumes()
+        .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
+    let snapshots = world.snapshots().map(|(id, snapshot)| {
+        (
+            snapshot.spec.name.as_str(),
+            observe_snapshot(world, id, snapshot),
+        )
+    });
+    let workloads = world.workloads().map(|(id, workload)| {
+        (
+            workload.name().as_str(),
+            observe_workload(world, id, workload),
+        )
+    });
+    Fact::record([
+        ("time", Fact::time(world.now())),
+        ("writes", Fact::Bool(world.api_outage_since().is_none())),
+        ("nodes", Fact::by_name(nodes)),
+        ("pods", Fact::by_name(pods)),
+        ("claims", Fact::by_name(claims)),
+        ("volumes", Fact::by_name(volumes)),
+        ("snapshots", Fact::by_name(snapshots)),
+        ("workloads", Fact::by_name(workloads)),
+    ])
+}
+
+/// Returns the facts about why an object is blocked. The last of `causes` is the root cause.
+fn observe_blockers(world: &World, causes: &[Blocker]) -> [(&'static str, Fact); 4] {
+    let root_cause = causes.last();
+    let remaining = root_cause.map_or(Fact::Absent, |cause| match cause.resolution {
+        Resolution::Never | Resolution::WithNext => Fact::Never,
+        Resolution::Between(from, to) => Fact::Interval(
+            Unit::Milliseconds,
+            (from - world.now()).0,
+            (to - world.now()).0,
+        ),
+    });
+    [
+        (
+            "waitsFor",
+            Fact::optional(root_cause.map(|cause| cause.rule.as_str())),
+        ),
+        (
+            "why",
+            Fact::texts(causes.iter().map(|cause| cause.rule.as_str())),
+        ),
+        (
+            "code",
+            Fact::optional(
+                root_cause
+                    .and_then(|cause| cause.rule.code())
+                    .map(|code| code.as_str()),
+            ),
+        ),
+        ("waitEnds", remaining),
+    ]
+}
+
+fn observe_node(world: &World, id: NodeId, node: &Node) -> Fact {
+    if node.removed_at.is_some() {
+        return Fact::Absent;
+    }
+    let running = world
+        .pods()
+        .filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
+    Fact::record([
+        ("ready", Fact::Bool(node.ready())),
+        ("unreachable", Fact::Bool(node.no_execute_since.is_some())),
+        ("outOfService", Fact::Bool(node.out_of_service.is_some())),
+        (
+            "volumesInUse",
+            volume_names(world, node.volumes_in_use.iter().copied()),
+        ),
+        (
+            "volumesAttached",
+            volume_names(world, node.volumes_attached.iter().copied()),
+        ),
+        ("processes", Fact::texts(running.map(|(_, pod)| &pod.name))),
+    ])
+}
+
+fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
+    if pod.removed {
+        return Fact::Absent;
+    }
+    let status = match pod.phase {
+        _ if pod.deletion_timestamp.is_some() => "Terminating",
+        PodPhase::Succeeded => "Succeeded",
+        PodPhase::Failed => "Failed",
+        PodPhase::Running => "Running",
+        _ if pod.node.is_some() => "ContainerCreating",
+        _ => "Pending",
+    };
+    let excluded_nodes = pod
+        .unschedulable
+        .iter()
+        .map(|(rule, nodes)| (rule.as_str(), Fact::count(*nodes as usize)));
+    let contents = |claim: &place::Name| {
+        Some((
+            claim.to_string(),
+            Fact::texts(world.visible_records(id, claim)?),
+        ))
+    };
+    let events_visible = pod
+        .last_multi_attach_at
+        .is_some_and(|time| time + EVENT_TTL > world.now());
+    let fields = [
+        ("status", Fact::text(status)),
+        ("node", node_name(world, pod.node_id())),
+        ("ready", Fact::Bool(pod.ready)),
+        ("processRuns", Fact::Bool(pod.process_running)),
+        (
+            "runningSince",
+            Fact::time(pod.running_since.filter(|_| pod.ready)),
+        ),
+        ("unschedulable", Fact::record(excluded_nodes)),
+        (
+            "sees",
+            Fact::record(pod.spec.claims.iter().filter_map(contents)),
+        ),
+        ("multiAttach", Fact::count(pod.multi_attach_events as usize)),
+        (
+            "multiAttachShown",
+            Fact::count(if events_visible {
+                pod.multi_attach_events as usize
+            } else {
+                0
+            }),
+        ),
+    ];
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.pod_blockers(id))),
+    )
+}
+
+fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
+    if claim.removed {
+        return Fact::Absent;
+    }
+    let phase = if claim.deletion_timestamp.is_some() {
+        "Terminating"
+    } else if world.is_claim_lost(id) {
+        "Lost"
+    } else if claim.bound {
+        "Bound"
+    } else {
+        "Pending"
+    };
+    let volume = claim
+        .volume
+        .filter(|_| claim.bound)
+        .and_then(|id| world.volume(id));
+    let excluded = world
+        .mismatched_volumes(id)
+        .map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
+    let fields = [
+        ("phase", Fact::text(phase)),
+        ("passesOver", Fact::record(excluded)),
+        (
+            "volume",
+            Fact::optional(volume.map(|volume| &volume.spec.name)),
+        ),
+        ("storage", Fact::text(&claim.spec.size)),
+        (
+            "condition",
+            Fact::optional(claim.resize_condition().map(|condition| condition.as_str())),
+        ),
+        ("capacity", Fact::optional(claim.capacity.as_ref())),
+        (
+            "storageClassName",
+            Fact::optional(claim.spec.class.as_ref()),
+        ),
+        ("selectedNode", node_name(world, claim.selected_node)),
+    ];
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.claim_blockers(id))),
+    )
+}
+
+fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
+    let phase = match volume.phase {
+        VolumePhase::Available => "Available",
+        VolumePhase::Bound => "Bound",
+        VolumePhase::Released => "Released",
+        VolumePhase::Failed => "Failed",
+        VolumePhase::Deleted => return Fact::Absent,
+    };
+    let attached_nodes = |confirmed| {
+        let entries = world.attach_detach().entries(id);
+        entries
+            .filter(move |entry| entry.confirmed == confirmed)
+            .map(|entry| entry.node)
+    };
+    let csi_states =
+        world
+            .nodes()
+            .filter_map(|(node_id, node)| match world.csi_state(id, node_id) {
+                Some(VolumeState::Created) => None,
+                state => Some((
+                    node.spec.name.as_str(),
+                    Fact::text(state.map_or("none", |state| state.as_str())),
+                )),
+            });
+    let csi_mode = world
+        .driver_of(id)
+        .and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok());
+    let bound_claim = volume
+        .claim
+        .and_then(|id| world.claim(id))
+        .map(|claim| &claim.spec.name);
+    let claim = bound_claim.or(volume.spec.claim_ref.as_ref().map(|claim| &claim.name));
+    Fact::record([
+        ("phase", Fact::text(phase)),
+        ("capacity", Fact::text(&volume.spec.size)),
+        ("claim", Fact::optional(claim)),
+        (
+            "terminating",
+            Fact::Bool(volume.deletion_timestamp.is_some()),
+        ),
+        ("attached", node_names(world, attached_nodes(true))),
+        ("uncertain", node_names(world, attached_nodes(false))),
+        (
+            "attachments",
+            node_names(
+                world,
+                world.attachments_of(id).map(|attachment| attachment.node),
+            ),
+        ),
+        (
+            "places",
+            Fact::texts(
+                volume
+                    .spec
+                    .requirements()
+                    .flat_map(|requirement| &requirement.values),
+            ),
+        ),
+        ("csi", Fact::record(csi_states)),
+        (
+            "csiMode",
+            Fact::optional(csi_mode.map(|mode| mode.as_str())),
+        ),
+        (
+            "keptBy",
+            Fact::optional(volume.delete_blocker.map(|rule| rule.as_str())),
+        ),
+        ("contents", Fact::texts(world.contents(id))),
+        (
+            "writers",
+            Fact::count(
+                volume
+                    .writes
+                    .iter()
+                    .filter(|session| session.end.is_none())
+                    .count(),
+            ),
+        ),
+        ("mostWriters", Fact::count(volume.max_concurrent_writers())),
+        (
+            "damage",
+            Fact::text(volume.damage().map_or("none", |damage| damage.as_str())),
+        ),
+    ])
+}
+
+fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact {
+    if snapshot.removed {
+        return Fact::Absent;
+    }
+    let content = snapshot.content.as_ref();
+    let source = content.and_then(|content| world.volume(content.volume));
+    let fields = [
+        ("readyToUse", Fact::Bool(snapshot.ready)),
+        (
+            "terminating",
+            Fact::Bool(snapshot.deletion_timestamp.is_some()),
+        ),
+        (
+            "volume",
+            Fact::optional(source.map(|volume| &volume.spec.name)),
+        ),
+        (
+            "contents",
+            Fact::texts(content.map_or(&[][..], |content| &content.records)),
+        ),
+        (
+            "restoreSize",
+            Fact::optional(content.map(|content| &content.size)),
+        ),
+    ];
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.snapshot_blockers(id))),
+    )
+}
+
+fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact {
+    if workload.removed {
+        return Fact::Absent;
+    }
+    let active = || {
+        workload
+            .pods
+            .iter()
+            .filter_map(|&id| world.pod(id))
+            .filter(|pod| pod.is_active())
+    };
+    let fields = [
+        ("pods", Fact::count(active().count())),
+        (
+            "ready",
+            Fact::count(active().filter(|pod| pod.ready).count()),
+        ),
+    ];
+    Fact::record(
+        fields
+            .into_iter()
+            .chain(observe_blockers(world, &world.workload_blockers(id))),
+    )
+}
+
+fn node_name(world: &World, id: Option<NodeId>) -> Fact {
+    Fact::optional(id.and_then(|id| world.node(id)).map(|node| &node.spec.name))
+}
+
+fn node_names(world: &World, ids: impl Iterator<Item = NodeId>) -> Fact {
+    Fact::List(ids.map(|id| node_name(world, Some(id))).collect())
+}
+
+fn volume_names(world: &World, ids: impl Iterator<Item = VolumeId>) -> Fact {
+    Fact::texts(
+        ids.filter_map(|id| world.volume(id))
+            .map(|volume| &volume.spec.name),
+    )
+}

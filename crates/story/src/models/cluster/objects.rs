@@ -1,0 +1,638 @@
+//! The Kubernetes objects that `cluster` stories can create, and their conversion to model types.
+
+use crate::error::Result;
+use crate::format::{
+    Duration, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Zone, vocabulary,
+};
+use crate::yaml::Spanned;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use tsunagu_model::cluster::{self as model, NoExecuteToleration, Operator, WorkloadKind};
+use tsunagu_model::place;
+use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+const MAX_REPLICAS: u32 = 1000;
+/// The highest priority that Kubernetes allows for a user-defined PriorityClass.
+const MAX_PRIORITY: u32 = 1_000_000_000;
+
+vocabulary! {
+    "Operator" => Operator,
+}
+
+/// A label key or value.
+pub(super) type LabelText = Text<100>;
+
+#[derive(Clone, Default, Deserialize, JsonSchema)]
+#[serde(transparent)]
+pub(crate) struct Namespace(Option<Name>);
+
+impl Namespace {
+    pub(super) fn get(&self) -> place::Name {
+        self.0.as_ref().map_or_else(
+            || place::Name::new("default").expect("a valid name"),
+            Name::get,
+        )
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+struct Label {
+    key: LabelText,
+    value: LabelText,
+}
+
+fn labels(labels: &[Label]) -> Vec<model::Label> {
+    labels
+        .iter()
+        .map(|label| model::Label::new(&label.key.0, &label.value.0))
+        .collect()
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+struct Requirement {
+    /// The label key.
+    key: LabelText,
+    operator: Keyword<Operator>,
+    #[serde(default)]
+    values: Vec<LabelText>,
+}
+
+impl Requirement {
+    fn to_model(&self) -> model::Requirement {
+        model::Requirement {
+            key: self.key.0.as_str().into(),
+            operator: self.operator.0,
+            values: self
+                .values
+                .iter()
+                .map(|value| value.0.as_str().into())
+                .collect(),
+        }
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CsiDriver {
+    name: Name,
+    /// A zonal block device, a shared file system, or node-local storage. Defaults to `disk`.
+    kind: Option<DriverKind>,
+    /// The node label that determines where the volumes are accessible.
+    topology_key: Option<LabelText>,
+    /// Which multi-node volumes the driver supports.
+    #[serde(rename = "manyNodes")]
+    multi_node: Option<MultiNodeSupport>,
+    /// Whether volumes are provisioned dynamically. Defaults to `true`; `false` corresponds to
+    /// `kubernetes.io/no-provisioner`.
+    #[serde(rename = "provisions")]
+    has_provisioner: Option<bool>,
+    /// Whether detaching from a machine that no longer exists returns an error.
+    #[serde(default)]
+    fails_when_machine_is_gone: bool,
+    /// Support for volume expansion. Defaults to `Online`, or to `None` for `local` drivers.
+    expansion: Option<Expansion>,
+    /// Whether expansion calls `ControllerExpandVolume`. Defaults to `true`.
+    expands_controller: Option<bool>,
+    /// Whether expansion calls `NodeExpandVolume`. Defaults to `true`, except for `file` drivers.
+    expands_node: Option<bool>,
+    /// The maximum volume size. Unlimited by default.
+    #[serde(rename = "largest")]
+    max_size: Option<Quantity>,
+    /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
+    snapshots: Option<bool>,
+    /// Whether a snapshot can only be restored in the topology of its source volume.
+    #[serde(default)]
+    snapshots_stay_in_place: bool,
+    /// Whether a volume cannot be deleted while it has snapshots.
+    #[serde(default)]
+    snapshots_hold_disk: bool,
+    /// Whether cloning is supported. Defaults to `true`, except for `local` drivers.
+    clones: Option<bool>,
+    /// Whether the driver uses `NodeStageVolume`. Defaults to `true` for `disk` drivers.
+    stages: Option<bool>,
+    /// Whether the driver has the `SINGLE_NODE_MULTI_WRITER` capability.
+    #[serde(default)]
+    single_node_multi_writer: bool,
+    /// Whether `SINGLE_NODE_WRITER` allows only one pod, as the CSI specification says.
+    #[serde(rename = "oneTarget", default)]
+    strict_single_writer: bool,
+    /// Whether the external-attacher attaches volumes read-only if their only access mode is
+    /// ReadOnlyMany.
+    #[serde(default)]
+    controller_publish_read_only: bool,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "lowercase")]
+enum DriverKind {
+    Disk,
+    File,
+    Local,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum MultiNodeSupport {
+    Never,
+    Block,
+    Always,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum Expansion {
+    None,
+    Offline,
+    Online,
+}
+
+impl CsiDriver {
+    pub(super) fn to_model(&self) -> model::CsiDriver {
+        let mut driver = match self.kind {
+            Some(DriverKind::Disk) | None => model::CsiDriver::disk(self.name.get()),
+            Some(DriverKind::File) => model::CsiDriver::file(self.name.get()),
+            Some(DriverKind::Local) => model::CsiDriver::local(self.name.get()),
+        };
+        driver.topology_key = self
+            .topology_key
+            .as_ref()
+            .map(|key| key.0.as_str().into())
+            .or(driver.topology_key);
+        driver.multi_node = match self.multi_node {
+            Some(MultiNodeSupport::Never) => model::MultiNodeSupport::Never,
+            Some(MultiNodeSupport::Block) => model::MultiNodeSupport::Block,
+            Some(MultiNodeSupport::Always) => model::MultiNodeSupport::Always,
+            None => driver.multi_node,
+        };
+        driver.expansion = match self.expansion {
+            Some(Expansion::None) => model::ExpansionSupport::Never,
+            Some(Expansion::Offline) => model::ExpansionSupport::Offline,
+            Some(Expansion::Online) => model::ExpansionSupport::Online,
+            None => driver.expansion,
+        };
+        driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
+        driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
+        driver.max_size = self
+            .max_size
+            .as_ref()
+            .map(Quantity::get)
+            .or(driver.max_size);
+        driver.snapshots = self.snapshots.unwrap_or(driver.snapshots);
+        driver.clones = self.clones.unwrap_or(driver.clones);
+        driver.cross_zone_restore = !self.snapshots_stay_in_place;
+        driver.snapshots_block_delete = self.snapshots_hold_disk;
+        driver.stage_unstage = self.stages.unwrap_or(driver.stage_unstage);
+        driver.multi_writer = self.single_node_multi_writer;
+        driver.strict_single_writer = self.strict_single_writer;
+        driver.publish_read_only = self.controller_publish_read_only;
+        driver.has_provisioner = self.has_provisioner.unwrap_or(true);
+        driver.detaches_from_missing_node = !self.fails_when_machine_is_gone;
+        driver
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct StorageClass {
+    pub(super) name: NameRef,
+    /// The name of the driver.
+    provisioner: Name,
+    /// Defaults to `Immediate`.
+    volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
+    /// Defaults to `Delete`.
+    reclaim_policy: Option<Keyword<ReclaimPolicy>>,
+    #[serde(default)]
+    allow_volume_expansion: bool,
+    /// Whether this is the default StorageClass. If there are several, the last one is used.
+    #[serde(default)]
+    default: bool,
+    /// Where volumes can be provisioned. All labels must have the same key.
+    #[serde(default)]
+    allowed_topologies: Vec<Label>,
+}
+
+impl StorageClass {
+    pub(super) fn to_model(&self) -> model::StorageClass {
+        model::StorageClass {
+            name: self.name.get(),
+            driver: self.provisioner.get(),
+            binding_mode: Keyword::or(self.volume_binding_mode, VolumeBindingMode::Immediate),
+            reclaim_policy: Keyword::or(self.reclaim_policy, ReclaimPolicy::Delete),
+            allow_volume_expansion: self.allow_volume_expansion,
+            is_default: self.default,
+            allowed_topologies: labels(&self.allowed_topologies),
+        }
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Node {
+    pub(super) name: NameRef,
+    /// The value of the `topology.kubernetes.io/zone` label.
+    zone: Option<Zone>,
+    /// Additional labels.
+    #[serde(default)]
+    labels: Vec<Label>,
+    /// The allocatable capacity, in abstract units. Defaults to 10.
+    room: Option<u32>,
+    /// The maximum number of attached volumes, per driver.
+    #[serde(default)]
+    volume_limits: Vec<VolumeLimit>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+struct VolumeLimit {
+    driver: Name,
+    /// The limit that the CSINode reports. Unlimited by default.
+    count: Option<u32>,
+    /// The limit that the machine actually enforces. Unlimited by default.
+    #[serde(rename = "real")]
+    actual: Option<u32>,
+}
+
+impl Node {
+    pub(super) fn to_model(&self) -> model::NodeSpec {
+        let limits = self.volume_limits.iter();
+        let limits = limits.map(|limit| model::VolumeLimit {
+            driver: limit.driver.get(),
+            advertised: limit.count,
+            actual: limit.actual,
+        });
+        model::NodeSpec {
+            zone: self.zone.as_ref().map(Zone::get),
+            labels: labels(&self.labels),
+            capacity: self.room.unwrap_or(10),
+            limits: limits.collect(),
+            ..model::NodeSpec::new(self.name.get())
+        }
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+enum VolumeMode {
+    Filesystem,
+    Block,
+}
+
+fn access_modes(access_modes: &Set<Keyword<AccessMode>>) -> model::AccessModes {
+    model::AccessModes::from_slice(&access_modes.iter().map(|mode| mode.0).collect::<Vec<_>>())
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Volume {
+    name: Name,
+    driver: Name,
+    storage_class_name: Option<NameOrEmpty>,
+    /// The capacity.
+    storage: Quantity,
+    access_modes: Set<Keyword<AccessMode>>,
+    /// Defaults to `Filesystem`.
+    volume_mode: Option<VolumeMode>,
+    /// Defaults to `Delete`.
+    reclaim_policy: Option<Keyword<ReclaimPolicy>>,
+    volume_attributes_class_name: Option<Name>,
+    /// The PVC that the PV is reserved for.
+    claim_ref: Option<ClaimRef>,
+    /// Where the volume is accessible. All labels must have the same key.
+    #[serde(default)]
+    node_affinity: Vec<Label>,
+    /// The general form of `nodeAffinity`, which it overrides. One of the terms must match.
+    node_selector_terms: Option<Vec<NodeSelectorTerm>>,
+    #[serde(default)]
+    labels: Vec<Label>,
+    /// `spec.csi.readOnly`.
+    #[serde(default)]
+    read_only: bool,
+}
+
+#[derive(Deserialize, JsonSchema)]
+struct ClaimRef {
+    #[serde(default)]
+    namespace: Namespace,
+    name: Name,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct NodeSelectorTerm {
+    /// Requirements that must all match.
+    #[serde(default)]
+    match_expressions: Vec<Requirement>,
+    /// Whether the term also has `matchFields`, which Kubernetes ignores for volumes.
+    #[serde(default)]
+    match_fields: bool,
+}
+
+impl Volume {
+    pub(super) fn to_model(&self) -> model::VolumeSpec {
+        let term = |term: &NodeSelectorTerm| model::NodeSelectorTerm {
+            expressions: term
+                .match_expressions
+                .iter()
+                .map(Requirement::to_model)
+                .collect(),
+            has_match_fields: term.match_fields,
+        };
+        let claim_ref = |claim: &ClaimRef| model::ClaimRef {
+            namespace: claim.namespace.get(),
+            name: claim.name.get(),
+        };
+        model::VolumeSpec {
+            name: self.name.get(),
+            driver: self.driver.get(),
+            handle: self.name.as_str().into(),
+            class: self.storage_class_name.clone().and_then(|name| name.0),
+            size: self.storage.get(),
+            access_modes: access_modes(&self.access_modes),
+            block: matches!(self.volume_mode, Some(VolumeMode::Block)),
+            attributes_class: self.volume_attributes_class_name.as_ref().map(Name::get),
+            claim_ref: self.claim_ref.as_ref().map(claim_ref),
+            node_affinity: match &self.node_selector_terms {
+                Some(terms) => Some(terms.iter().map(term).collect()),
+                None => model::terms_for_any_label(labels(&self.node_affinity)),
+            },
+            labels: labels(&self.labels),
+            reclaim_policy: Keyword::or(self.reclaim_policy, ReclaimPolicy::Delete),
+            read_only: self.read_only,
+        }
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Claim {
+    #[serde(default)]
+    namespace: Namespace,
+    name: Name,
+    /// If omitted, the default StorageClass is used. `""` requests a PV without a class.
+    storage_class_name: Option<NameOrEmpty>,
+    /// The requested size.
+    storage: Quantity,
+    access_modes: Set<Keyword<AccessMode>>,
+    /// Defaults to `Filesystem`.
+    volume_mode: Option<VolumeMode>,
+    data_source: Option<DataSource>,
+    volume_attributes_class_name: Option<Name>,
+    /// Requirements on the labels of the PV.
+    #[serde(default)]
+    selector: Vec<Requirement>,
+    /// The PV to bind to.
+    volume_name: Option<Name>,
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+struct DataSource {
+    /// The VolumeSnapshot to restore.
+    snapshot: Option<Name>,
+    /// The PVC to clone, as an alternative to `snapshot`.
+    claim: Option<Name>,
+}
+
+impl Claim {
+    pub(super) fn to_model(&self) -> model::ClaimSpec {
+        let data_source = |data_source: &DataSource| match &data_source.snapshot {
+            Some(snapshot) => Some(model::DataSource::Snapshot(snapshot.get())),
+            None => data_source
+                .claim
+                .as_ref()
+                .map(|claim| model::DataSource::Claim(claim.get())),
+        };
+        model::ClaimSpec {
+            namespace: self.namespace.get(),
+            name: self.name.get(),
+            class: self.storage_class_name.clone().and_then(|name| name.0),
+            explicitly_no_class: matches!(self.storage_class_name, Some(NameOrEmpty(None))),
+            size: self.storage.get(),
+            access_modes: access_modes(&self.access_modes),
+            block: matches!(self.volume_mode, Some(VolumeMode::Block)),
+            data_source: self.data_source.as_ref().and_then(data_source),
+            attributes_class: self.volume_attributes_class_name.as_ref().map(Name::get),
+            selector: self.selector.iter().map(Requirement::to_model).collect(),
+            volume_name: self.volume_name.as_ref().map(Name::get),
+        }
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct SnapshotClass {
+    name: Name,
+    driver: Name,
+    /// Defaults to `Delete`.
+    deletion_policy: Option<Keyword<ReclaimPolicy>>,
+    /// Whether this is the driver's default VolumeSnapshotClass.
+    #[serde(default)]
+    default: bool,
+}
+
+impl SnapshotClass {
+    pub(super) fn to_model(&self) -> model::SnapshotClass {
+        model::SnapshotClass {
+            name: self.name.get(),
+            driver: self.driver.get(),
+            deletion_policy: Keyword::or(self.deletion_policy, ReclaimPolicy::Delete),
+            is_default: self.default,
+        }
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Snapshot {
+    #[serde(default)]
+    namespace: Namespace,
+    name: Name,
+    /// The source PVC.
+    claim: Name,
+    /// Defaults to the driver's default VolumeSnapshotClass.
+    volume_snapshot_class_name: Option<Name>,
+}
+
+impl Snapshot {
+    pub(super) fn to_model(&self) -> model::SnapshotSpec {
+        model::SnapshotSpec {
+            namespace: self.namespace.get(),
+            name: self.name.get(),
+            claim: self.claim.get(),
+            class: self.volume_snapshot_class_name.as_ref().map(Name::get),
+        }
+    }
+}
+
+// The fields that pods, Deployments and StatefulSets share.
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct PodTemplate {
+    #[serde(default)]
+    namespace: Namespace,
+    name: Name,
+    /// The PVCs to mount.
+    #[serde(default)]
+    claims: Vec<Name>,
+    /// The PVCs among `claims` that are mounted read-only.
+    #[serde(default)]
+    read_only: Vec<Name>,
+    #[serde(default)]
+    node_selector: Vec<Label>,
+    /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
+    #[serde(rename = "apart", default)]
+    one_per_node: bool,
+    /// The resource request, in the units of a node's `room`. Defaults to 1.
+    room: Option<u32>,
+    /// The scheduling priority. Defaults to 0.
+    #[serde(default)]
+    priority: u32,
+    /// How long a pod tolerates an unreachable node. Defaults to `5m`.
+    #[serde(rename = "tolerates")]
+    unreachable_toleration: Option<Duration>,
+    /// Whether a pod tolerates an unreachable node indefinitely.
+    #[serde(default)]
+    tolerates_forever: bool,
+}
+
+impl PodTemplate {
+    fn to_model(&self) -> model::PodSpec {
+        let mut pod = model::PodSpec::new(
+            self.name.get(),
+            self.claims.iter().map(Name::get).collect::<Vec<_>>(),
+        );
+        pod.namespace = self.namespace.get();
+        pod.read_only = self.read_only.iter().map(Name::get).collect();
+        pod.node_selector = labels(&self.node_selector);
+        pod.one_per_node = self.one_per_node;
+        pod.capacity_request = self.room.unwrap_or(1);
+        pod.priority = self.priority.min(MAX_PRIORITY).cast_signed();
+        if self.tolerates_forever {
+            pod.unreachable_toleration = NoExecuteToleration::Forever;
+        } else if let Some(Duration(duration)) = self.unreachable_toleration {
+            pod.unreachable_toleration = NoExecuteToleration::For(duration);
+        }
+        pod
+    }
+
+    /// Builds a workload that has no PVCs of its own.
+    fn to_workload(
+        &self,
+        kind: WorkloadKind,
+        replicas: Option<&Spanned<u32>>,
+    ) -> Result<model::WorkloadSpec> {
+        if let Some(replicas) = replicas.filter(|replicas| replicas.value > MAX_REPLICAS) {
+            return Err(replicas
+                .location
+                .error(format!("`replicas` must be at most {MAX_REPLICAS}")));
+        }
+        Ok(model::WorkloadSpec {
+            kind,
+            replicas: replicas.map_or(1, |replicas| replicas.value),
+            template: self.to_model(),
+            claim_templates: Vec::new(),
+            when_scaled: ReclaimPolicy::Retain,
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: Default::default(),
+        })
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Pod {
+    #[serde(rename = "$flatten")]
+    #[schemars(flatten)]
+    template: PodTemplate,
+    /// Assigns the pod to a node, bypassing the scheduler.
+    pub(super) node_name: Option<NameRef>,
+}
+
+impl Pod {
+    pub(super) fn to_model(&self) -> model::PodSpec {
+        let mut pod = self.template.to_model();
+        pod.node_name = self.node_name.as_ref().map(|name| name.get());
+        pod
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Deployment {
+    #[serde(rename = "$flatten")]
+    #[schemars(flatten)]
+    template: PodTemplate,
+    /// Defaults to 1.
+    replicas: Option<Spanned<u32>>,
+    /// Defaults to `RollingUpdate`.
+    strategy: Option<Strategy>,
+    /// Defaults to 1.
+    max_surge: Option<u32>,
+    /// Defaults to 0.
+    max_unavailable: Option<u32>,
+}
+
+#[derive(Clone, Copy, Deserialize, JsonSchema)]
+pub(crate) enum Strategy {
+    RollingUpdate,
+    Recreate,
+}
+
+/// Converts the update strategy of a Deployment.
+pub(super) fn workload_kind(
+    strategy: Option<Strategy>,
+    max_surge: Option<u32>,
+    max_unavailable: Option<u32>,
+) -> WorkloadKind {
+    match strategy {
+        Some(Strategy::Recreate) => WorkloadKind::Recreate,
+        Some(Strategy::RollingUpdate) | None => WorkloadKind::RollingUpdate {
+            max_surge: max_surge.unwrap_or(1),
+            max_unavailable: max_unavailable.unwrap_or(0),
+        },
+    }
+}
+
+impl Deployment {
+    pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
+        let kind = workload_kind(self.strategy, self.max_surge, self.max_unavailable);
+        self.template.to_workload(kind, self.replicas.as_ref())
+    }
+}
+
+#[derive(Clone, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct StatefulSet {
+    #[serde(rename = "$flatten")]
+    #[schemars(flatten)]
+    template: PodTemplate,
+    /// Defaults to 1.
+    replicas: Option<Spanned<u32>>,
+    /// Each pod gets its own PVC from each template, with a name such as `data-web-0`.
+    #[serde(default)]
+    volume_claim_templates: Vec<Claim>,
+    #[serde(default)]
+    persistent_volume_claim_retention_policy: RetentionPolicy,
+}
+
+#[derive(Clone, Default, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+struct RetentionPolicy {
+    /// Defaults to `Retain`.
+    when_scaled: Option<Keyword<ReclaimPolicy>>,
+    /// Defaults to `Retain`.
+    when_deleted: Option<Keyword<ReclaimPolicy>>,
+}
+
+impl StatefulSet {
+    pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
+        let retention = &self.persistent_volume_claim_retention_policy;
+        Ok(model::WorkloadSpec {
+            claim_templates: self
+                .volume_claim_templates
+                .iter()
+                .map(Claim::to_model)
+                .collect(),
+            when_scaled: Keyword::or(retention.when_scaled, ReclaimPolicy::Retain),
+            when_deleted: Keyword::or(retention.when_deleted, ReclaimPolicy::Retain),
+            ..self
+                .template
+                .to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?
+        })
+    }
+}

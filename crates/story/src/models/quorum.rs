@@ -1,0 +1,269 @@
+//! The adapter for [`tsunagu_model::quorum`].
+
+mod facts;
+mod input;
+
+use super::topology::{find_id, id_from_index, placement_error, resolve_domains, resolve_needs};
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::format::{NameRef, Names};
+use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo};
+use crate::yaml::Spanned;
+use input::{Action, Given};
+use tsunagu_i18n::{Lang, quorum as messages};
+use tsunagu_model::quorum::{
+    Actor, ApiServer, Command, Dependencies, Event, Link, LinkEnds, Member, MemberId, Members,
+    Placement, Rule, Settings, Timers, World,
+};
+use tsunagu_model::time::Millis;
+
+pub(crate) struct Adapter;
+
+type Context<'a> = runner::Context<'a, Adapter>;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = MemberId;
+
+    const NAME: &'static str = "quorum";
+    const ACTORS: &'static [&'static str] = &["fate", "client", "operator"];
+    const CREATES: Option<Creates> = Some(Creates {
+        action: "add-member",
+        kind: "member",
+    });
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
+        state: describe_availability,
+    };
+
+    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+        names.declare_unique("domain", given.domains.iter().map(|domain| &domain.name))?;
+        names.declare_unique("member", given.members.iter().map(|member| &member.name))?;
+        names.declare_unique(
+            "API server",
+            given
+                .api_servers
+                .iter()
+                .flatten()
+                .map(|server| &server.name),
+        )?;
+        for action in actions {
+            if let Action::AddMember(member) = action {
+                names.declare("member", &member.name);
+            }
+        }
+        Ok(())
+    }
+
+    fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
+        let domain_names: Vec<&str> = given
+            .domains
+            .iter()
+            .map(|domain| domain.name.as_str())
+            .collect();
+        let member_names: Vec<&str> = given
+            .members
+            .iter()
+            .map(|member| member.name.as_str())
+            .collect();
+
+        let mut members = Vec::new();
+        for member in &given.members {
+            let constructor = if member.learner {
+                Member::learner
+            } else {
+                Member::voter
+            };
+            members.push(constructor(
+                member.name.as_str(),
+                resolve_needs(&member.needs, &domain_names)?,
+            ));
+        }
+        let links = given
+            .links
+            .iter()
+            .map(|link| resolve_link(link, &domain_names, &member_names));
+        let domains = given
+            .domains
+            .iter()
+            .map(|domain| domain.to_model())
+            .collect();
+        let placement = Placement::new(domains, members, links.collect::<Result<_>>()?)
+            .map_err(|error| given.location.error(placement_error(&error)))?;
+
+        let settings = given
+            .settings
+            .as_ref()
+            .map(settings)
+            .transpose()?
+            .unwrap_or_default();
+        let leader = given
+            .leader
+            .as_ref()
+            .map(|name| find_id("member", name, &member_names))
+            .transpose()?;
+        let world = World::new(placement, settings, leader).map_err(|_| {
+            let location = given
+                .leader
+                .as_ref()
+                .map_or(given.location, |name| name.location);
+            location.error("the leader must be a voting member that can reach a quorum")
+        })?;
+
+        let Some(api_servers) = &given.api_servers else {
+            return Ok(world);
+        };
+        let mut servers = Vec::new();
+        for server in api_servers {
+            let endpoints = server.asks.iter().map(|name| {
+                Ok((
+                    find_id("member", name, &member_names)?,
+                    Dependencies::default(),
+                ))
+            });
+            servers.push(ApiServer {
+                name: server.name.as_str().into(),
+                dependencies: resolve_needs(&server.needs, &domain_names)?,
+                etcd_endpoints: endpoints.collect::<Result<_>>()?,
+            });
+        }
+        Ok(world.with_api_servers(servers))
+    }
+
+    fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
+        let all_domains = context.world.placement().domains();
+        let member_id = |name| resolve_member(context, name);
+        Ok(match action {
+            Action::Fail { domains } => {
+                Command::Fail(resolve_domains(context, domains, all_domains)?)
+            }
+            Action::Repair { domains } => {
+                Command::Repair(resolve_domains(context, domains, all_domains)?)
+            }
+            Action::LoseDisk { member } => Command::LoseDisk(member_id(member)?),
+            Action::Write { via, reaches } => {
+                let reaches = reaches
+                    .as_ref()
+                    .map(|names| names.iter().map(member_id).collect::<Result<Members>>());
+                Command::Write {
+                    via: member_id(via)?,
+                    replicate_to: reaches.transpose()?,
+                }
+            }
+            Action::AddMember(member) => {
+                let domain_names: Vec<&str> =
+                    all_domains.iter().map(|domain| &*domain.name).collect();
+                Command::AddMember {
+                    name: member.name.as_str().into(),
+                    dependencies: resolve_needs(&member.needs, &domain_names)?,
+                    learner: member.learner,
+                    links: Vec::new(),
+                }
+            }
+            Action::Start { member } => Command::StartMember(member_id(member)?),
+            Action::Promote { member } => Command::PromoteMember(member_id(member)?),
+            Action::RemoveMember { member } => Command::RemoveMember(member_id(member)?),
+            Action::MoveLeader { member } => Command::MoveLeader(member_id(member)?),
+            Action::Snapshot { member } => Command::SaveSnapshot(member_id(member)?),
+            Action::ForceNewCluster { member } => Command::ForceNewCluster(member_id(member)?),
+            Action::Restore {} => Command::RestoreSnapshot,
+        })
+    }
+
+    fn created(events: &[Event]) -> Option<MemberId> {
+        events.iter().find_map(|event| match event {
+            Event::MemberAdded { member, .. } => Some(*member),
+            _ => None,
+        })
+    }
+
+    fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
+        facts::observe(world, aliases)
+    }
+
+    fn actor(command: &Command) -> &'static str {
+        match command.actor() {
+            Actor::Environment => "fate",
+            Actor::Client => "client",
+            Actor::Operator => "operator",
+        }
+    }
+}
+
+fn describe_availability(world: &World, _: &Command, lang: Lang) -> Vec<String> {
+    let mut lines = vec![messages::verdict(world, lang).full_text(lang)];
+    lines.extend(messages::single_points(world, lang));
+    lines
+}
+
+fn resolve_link(
+    link: &Spanned<input::Link>,
+    domain_names: &[&str],
+    member_names: &[&str],
+) -> Result<Link> {
+    let ends = match (&*link.domains, &*link.members) {
+        ([a, b], []) => LinkEnds::Domains(
+            find_id("domain", a, domain_names)?,
+            find_id("domain", b, domain_names)?,
+        ),
+        ([], [a, b]) => LinkEnds::Members(
+            find_id("member", a, member_names)?,
+            find_id("member", b, member_names)?,
+        ),
+        _ => {
+            return Err(link
+                .location
+                .error("a link must have either two `domains` or two `members`"));
+        }
+    };
+    let round_trip = link.round_trip.map_or(Millis::ZERO, |duration| duration.0);
+    Ok(Link {
+        ends,
+        dependencies: resolve_needs(&link.needs, domain_names)?,
+        round_trip,
+    })
+}
+
+fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
+    let defaults = Settings::default();
+    let timers = Timers {
+        heartbeat: input
+            .heartbeat_interval
+            .map_or(defaults.timers.heartbeat, |duration| duration.0),
+        election: input
+            .election_timeout
+            .map_or(defaults.timers.election, |duration| duration.0),
+    };
+    let timers = timers.validate().map_err(|_| {
+        input
+            .location
+            .error("etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` and at most 50s")
+    })?;
+    Ok(Settings {
+        strict_reconfig: input
+            .strict_reconfig_check
+            .unwrap_or(defaults.strict_reconfig),
+        pre_vote: input.pre_vote.unwrap_or(defaults.pre_vote),
+        continuous_writes: input.traffic.unwrap_or(defaults.continuous_writes),
+        timers,
+        ..defaults
+    })
+}
+
+fn resolve_member(context: &Context<'_>, name: &NameRef) -> Result<MemberId> {
+    let world = context.world;
+    let found = context
+        .alias(name)
+        .or_else(|| world.member_named(name.as_str()).ok());
+    let members = world.placement().members().iter().enumerate();
+    let members = members.map(|(index, member)| (id_from_index(index), &*member.name));
+    context.resolve_latest("member", name, found, members, || {
+        Some(id_from_index(usize::MAX))
+    })
+}

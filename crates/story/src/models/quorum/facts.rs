@@ -1,0 +1,292 @@
+//! The facts of the `quorum` model.
+
+use crate::expect::{Count, DomainName, Fact, Is, List, Map, MemberName, Time, facts};
+use crate::format::{Keyword, Name, Set, vocabulary};
+use crate::runner::Aliases;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use tsunagu_model::quorum::{
+    ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, quorum,
+};
+use tsunagu_model::time::Millis;
+
+facts! {
+    pub(crate) struct Facts {
+        /// The leader, or `absent` if no leader has a quorum.
+        leader: MemberName,
+        /// How the last step affected the leadership, or `absent` without a leader.
+        pause: Is<Pause>,
+        /// How long writes were unavailable. The durations are `never` without a leader.
+        outage: OutageFacts,
+        /// The voting members that can reach a quorum.
+        possible_leaders: Set<MemberName>,
+        /// How many more of the members that the leader reaches can fail without losing the quorum.
+        margin: Count,
+        /// The single points of failure: domains whose failure would stop all writes.
+        single_points: Set<DomainName>,
+        /// The pairs of domains whose failure would stop all writes, although neither does alone.
+        fatal_pairs: List<Set<DomainName>>,
+        /// The number of writes that were acknowledged to clients.
+        confirmed_writes: Count,
+        /// The number of acknowledged writes in the snapshot, or `absent` without a snapshot.
+        snapshot_writes: Count,
+        /// The members that could lead the old cluster in a split brain.
+        other_history: Set<MemberName>,
+        /// The network latency of a write at the leader, or `never` without a leader.
+        commit_latency: Time,
+        /// The Kubernetes functions that keep working.
+        goes_on: Set<Is<Keyword<ClusterFunction>>>,
+        /// The smallest change that lets the cluster survive the loss of any one site, or `absent`
+        /// if it already does.
+        site_change: SiteChangeFacts,
+        /// Members by name or alias. A removed member is `absent`.
+        members: Map<MemberName, MemberFacts>,
+        domains: Map<DomainName, DomainFacts>,
+        api_servers: Map<Name, ApiServerFacts>,
+    }
+
+    struct OutageFacts {
+        /// The best case.
+        earliest: Time,
+        /// The typical case.
+        usual: Time,
+        /// The case with one split vote.
+        latest: Time,
+    }
+
+    struct SiteChangeFacts {
+        /// The number of voting members to move to another site.
+        moved: Count,
+        /// The number of voting members to add.
+        added: Count,
+        /// The number of voting members to remove.
+        removed: Count,
+        /// The number of additional sites that need a voting member.
+        new_domains: Count,
+        /// The sites that carry the traffic between other sites.
+        carrying: Set<DomainName>,
+    }
+
+    struct MemberFacts {
+        role: Is<MemberRole>,
+        /// Whether the member is running.
+        up: bool,
+        /// Whether a write through this member succeeds.
+        writes: bool,
+        /// Whether it serves linearizable reads.
+        linearizable: bool,
+        /// Whether it serves serializable reads.
+        serializable: bool,
+        /// Whether its serializable reads may be stale.
+        stale: bool,
+        /// The number of acknowledged writes that it has.
+        has_writes: Count,
+    }
+
+    struct DomainFacts {
+        failed: bool,
+        /// The number of running voting members that would fail with this domain.
+        weight: Count,
+    }
+
+    struct ApiServerFacts {
+        /// Whether the API server is running.
+        up: bool,
+        /// Whether it serves writes and consistent reads.
+        serves: bool,
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum Pause {
+    Kept,
+    Free,
+    LeaseBlocked,
+    Returned,
+    Disturbed,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum MemberRole {
+    Voter,
+    Learner,
+}
+
+vocabulary! {
+    "KubernetesFunction" => ClusterFunction,
+}
+
+pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
+    let placement = world.placement();
+    let reach = world.reachability();
+    let leader = world.leader();
+    let voters = placement.voters();
+    let margin = leader.map(|leader| {
+        reach.reachable_from(leader).intersection(voters).len() - quorum(voters.len())
+    });
+    let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
+    let cuts = placement.minimal_cuts(world.failed(), 2);
+    let cuts_of_size = |size: usize| cuts.iter().copied().filter(move |cut| cut.len() == size);
+    let working = ClusterFunction::ALL
+        .iter()
+        .filter(|work| world.is_available(**work));
+    Fact::record([
+        (
+            "leader",
+            Fact::optional(leader.map(|id| member_name(world, id))),
+        ),
+        (
+            "pause",
+            Fact::optional(leader.map(|_| world.pause().as_str())),
+        ),
+        ("outage", observe_outage(world)),
+        (
+            "possibleLeaders",
+            member_names(world, reach.possible_leaders()),
+        ),
+        ("margin", margin.map_or(Fact::Absent, Fact::count)),
+        (
+            "singlePoints",
+            domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::union)),
+        ),
+        (
+            "fatalPairs",
+            Fact::List(
+                cuts_of_size(2)
+                    .map(|pair| domain_names(world, pair))
+                    .collect(),
+            ),
+        ),
+        (
+            "confirmedWrites",
+            Fact::count(world.committed_writes() as usize),
+        ),
+        (
+            "snapshotWrites",
+            world
+                .snapshot_writes()
+                .map_or(Fact::Absent, |writes| Fact::count(writes as usize)),
+        ),
+        (
+            "otherHistory",
+            member_names(world, world.split_brain_leaders()),
+        ),
+        ("commitLatency", Fact::time(latency)),
+        ("goesOn", Fact::texts(working.map(|work| work.as_str()))),
+        ("siteChange", observe_site_change(world)),
+        ("members", observe_members(world, aliases)),
+        ("domains", observe_domains(world)),
+        ("apiServers", observe_api_servers(world)),
+    ])
+}
+
+fn observe_outage(world: &World) -> Fact {
+    let outage = world.pause().duration(world.settings().timers);
+    let duration = |duration: Millis| Fact::time(world.leader().map(|_| duration));
+    Fact::record([
+        ("earliest", duration(outage.earliest)),
+        ("usual", duration(outage.typical)),
+        ("latest", duration(outage.latest)),
+    ])
+}
+
+fn observe_site_change(world: &World) -> Fact {
+    let Some(change) = world.placement().recommend_change(DomainKind::Site) else {
+        return Fact::Absent;
+    };
+    Fact::record([
+        ("moved", Fact::count(change.moved)),
+        ("added", Fact::count(change.added)),
+        ("removed", Fact::count(change.removed)),
+        ("newDomains", Fact::count(change.new_domains)),
+        ("carrying", domain_names(world, change.transit_domains)),
+    ])
+}
+
+fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
+    let named = Members::first_n(world.placement().members().len())
+        .iter()
+        .map(|id| (member_name(world, id), id));
+    let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
+    Fact::record(
+        named
+            .chain(aliased)
+            .map(|(name, id)| (name, observe_member(world, id))),
+    )
+}
+
+fn observe_member(world: &World, id: MemberId) -> Fact {
+    let role = match world.placement().member(id).map(|member| member.role) {
+        Some(Role::Voter) => "voter",
+        Some(Role::Learner) => "learner",
+        Some(Role::Removed) | None => return Fact::Absent,
+    };
+    let endpoint = world.endpoint(id);
+    Fact::record([
+        ("role", Fact::text(role)),
+        ("up", Fact::Bool(endpoint.up)),
+        ("writes", Fact::Bool(endpoint.writes)),
+        ("linearizable", Fact::Bool(endpoint.linearizable)),
+        ("serializable", Fact::Bool(endpoint.serializable)),
+        ("stale", Fact::Bool(endpoint.stale)),
+        (
+            "hasWrites",
+            Fact::count(world.committed_writes_on(id) as usize),
+        ),
+    ])
+}
+
+fn observe_domains(world: &World) -> Fact {
+    let placement = world.placement();
+    Fact::record(placement.domain_ids().iter().filter_map(|id| {
+        let facts = Fact::record([
+            ("failed", Fact::Bool(world.failed().contains(id))),
+            (
+                "weight",
+                Fact::count(placement.voters_lost_with(world.failed(), id)),
+            ),
+        ]);
+        Some((&*placement.domain(id)?.name, facts))
+    }))
+}
+
+fn observe_api_servers(world: &World) -> Fact {
+    Fact::record(
+        world
+            .api_servers()
+            .iter()
+            .enumerate()
+            .map(|(index, server)| {
+                let status = world.api_server_status(index);
+                (
+                    &*server.name,
+                    Fact::record([
+                        ("up", Fact::Bool(status.up)),
+                        ("serves", Fact::Bool(status.serving)),
+                    ]),
+                )
+            }),
+    )
+}
+
+fn member_name(world: &World, id: MemberId) -> &str {
+    world
+        .placement()
+        .member(id)
+        .map_or("", |member| &member.name)
+}
+
+fn member_names(world: &World, members: Members) -> Fact {
+    Fact::texts(members.iter().map(|id| member_name(world, id)))
+}
+
+fn domain_names(world: &World, domains: Domains) -> Fact {
+    Fact::texts(
+        domains
+            .iter()
+            .filter_map(|id| world.placement().domain(id))
+            .map(|domain| &domain.name),
+    )
+}

@@ -1,0 +1,111 @@
+//! The `given` block and the actions of the `quorum` model.
+
+use crate::format::{Duration, Name, NameRef, Set};
+use crate::models::topology::{Domain, DomainGroups};
+use crate::yaml::Spanned;
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Given {
+    /// The failure domains: things that can fail as a unit.
+    pub(super) domains: Vec<Domain>,
+    /// The etcd members, all of which are running.
+    pub(super) members: Vec<Member>,
+    /// Network links. Two members that no link connects can always reach each other.
+    #[serde(default)]
+    pub(super) links: Vec<Spanned<Link>>,
+    /// The initial leader. Defaults to the first member that can be elected.
+    pub(super) leader: Option<NameRef>,
+    pub(super) settings: Option<Spanned<Settings>>,
+    /// The API servers of an external etcd topology. The default is a stacked topology: each voting
+    /// member has an API server with the same name, which uses only that member.
+    pub(super) api_servers: Option<Vec<ApiServer>>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+pub(crate) struct Member {
+    pub(super) name: NameRef,
+    /// Groups of domains, such as `[[site-a], [pdu-a, pdu-b]]`. The member is up if at least one
+    /// domain of every group is up.
+    pub(super) needs: DomainGroups,
+    /// Whether the member is a non-voting learner.
+    #[serde(default)]
+    pub(super) learner: bool,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Link {
+    /// Two domains. The link connects every member in one with every member in the other.
+    #[serde(default)]
+    pub(super) domains: Set<Name>,
+    /// Two members, as an alternative to `domains`.
+    #[serde(default)]
+    pub(super) members: Set<Name>,
+    /// The groups of domains that the link depends on, as for a member.
+    pub(super) needs: DomainGroups,
+    /// The round-trip time. Defaults to `0s`.
+    pub(super) round_trip: Option<Duration>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Settings {
+    /// `--strict-reconfig-check`. Defaults to `true`.
+    pub(super) strict_reconfig_check: Option<bool>,
+    /// `--pre-vote`. Defaults to `true`.
+    pub(super) pre_vote: Option<bool>,
+    /// Whether clients write continuously. Defaults to `false`.
+    pub(super) traffic: Option<bool>,
+    /// `--heartbeat-interval`. Defaults to `100ms`.
+    pub(super) heartbeat_interval: Option<Duration>,
+    /// `--election-timeout`. Defaults to `1s`.
+    pub(super) election_timeout: Option<Duration>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+pub(crate) struct ApiServer {
+    pub(super) name: NameRef,
+    /// The groups of domains that the API server depends on, as for a member.
+    pub(super) needs: DomainGroups,
+    /// The members in its `--etcd-servers`.
+    pub(super) asks: Set<Name>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Action {
+    /// The domains fail simultaneously.
+    Fail { domains: Set<Name> },
+    /// The domains recover, with their data intact.
+    Repair { domains: Set<Name> },
+    /// A member permanently loses its data.
+    LoseDisk { member: NameRef },
+    /// A client writes a key.
+    Write {
+        /// The member that receives the request.
+        via: NameRef,
+        /// The members to which the entry is replicated before the next step. Defaults to all that
+        /// the leader can reach.
+        reaches: Option<Set<Name>>,
+    },
+    /// Runs `etcdctl member add`. A voting member counts toward the quorum even before it starts.
+    /// Accepts `as`.
+    AddMember(Member),
+    /// Starts a member that was added.
+    Start { member: NameRef },
+    /// Runs `etcdctl member promote`, which makes a learner a voting member.
+    Promote { member: NameRef },
+    /// Runs `etcdctl member remove`.
+    RemoveMember { member: NameRef },
+    /// Runs `etcdctl move-leader`.
+    MoveLeader { member: NameRef },
+    /// Runs `etcdctl snapshot save` against a member.
+    Snapshot { member: NameRef },
+    /// Runs `etcd --force-new-cluster`, which starts a one-member cluster from the member's data.
+    ForceNewCluster { member: NameRef },
+    /// Runs `etcdutl snapshot restore` on every voting member that can run.
+    Restore {},
+}

@@ -1,0 +1,405 @@
+//! The adapter for [`tsunagu_model::sandbox`].
+
+mod facts;
+mod input;
+
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::format::{Keyword, NameRef, Names};
+use crate::runner::{self, Aliases, ModelAdapter, Narrator, RuleInfo};
+use crate::yaml::Spanned;
+use input::{Action, Given};
+use tsunagu_i18n::{Lang, sandbox as messages};
+use tsunagu_model::Model;
+use tsunagu_model::place::NodeId;
+use tsunagu_model::sandbox::{
+    Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
+    MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,
+    Template, UpdateStrategy, VolumeId, VolumeSpec, World,
+};
+
+/// The limit for the replicas of a pool and the files of a volume.
+const MAX_COUNT: u32 = 1_000_000;
+
+pub(crate) struct Adapter;
+
+type Context<'a> = runner::Context<'a, Adapter>;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = ();
+
+    const NAME: &'static str = "sandbox";
+    /// In the order of the simulator's `Actor` enum.
+    const ACTORS: &'static [&'static str] = &[
+        "everybody",
+        "person",
+        "orchestrator",
+        "agent",
+        "fault",
+        "provisioner",
+        "claim-controller",
+        "pool-controller",
+        "sandbox-controller",
+        "scheduler",
+        "kubelet",
+        "garbage-collector",
+    ];
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
+        state: describe_claims_and_damage,
+    };
+
+    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+        for action in actions {
+            if let Action::Claim(claim) = action {
+                names.declare("claim", &claim.name);
+            }
+        }
+        names.declare_unique("node", given.nodes.iter().map(|node| &node.name))
+    }
+
+    fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
+        let mut template = Template::LATE_BINDING;
+        if let Some(changes) = &given.template {
+            template = edit_template(template, changes);
+            if template.runtime == Runtime::Gvisor
+                && template.propagation == MountPropagation::Bidirectional
+            {
+                return Err(changes
+                    .location
+                    .error("gVisor does not support `Bidirectional` mount propagation"));
+            }
+        }
+        let nodes = given.nodes.iter().map(|node| Node {
+            daemon_running: node.daemon.unwrap_or(true),
+            shared_mounts: node.shared_mounts.unwrap_or(true),
+            ..Node::new(node.name.get())
+        });
+        let mut world = World::new(Setup {
+            nodes: nodes.collect(),
+            template,
+            pool: Pool {
+                name: given.pool.name.get(),
+                replicas: bounded(given.pool.replicas.as_ref(), 1)?,
+                strategy: Keyword::or(given.pool.update_strategy, UpdateStrategy::OnReplenish),
+                exists: true,
+            },
+            storage: FileServer {
+                up: true,
+                root_squash: given.storage.root_squash,
+                mount_method: Keyword::or(given.storage.mount, MountMethod::Nfs),
+            },
+        });
+        world.run_until_stable();
+        for guard in given.passed.iter() {
+            // This command is never rejected.
+            let _ = world.apply(&Command::BypassGuard {
+                guard: guard.0,
+                bypass: true,
+            });
+        }
+        Ok(world)
+    }
+
+    fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
+        let world = context.world;
+        let claim_id = |name| resolve_claim(context, name);
+        let node_id = |name| resolve_node(context, name);
+        let pod_id = |name| resolve_pod(context, name);
+        let sandbox_id = |name| resolve_sandbox(context, name);
+        let volume_id = |name| resolve_volume(context, name);
+        Ok(match action {
+            Action::Pass { guard } => Command::BypassGuard {
+                guard: guard.0,
+                bypass: true,
+            },
+            Action::Heed { guard } => Command::BypassGuard {
+                guard: guard.0,
+                bypass: false,
+            },
+            Action::Settle {} => Command::Settle,
+            Action::EditTemplate(changes) => Command::EditTemplate {
+                template: edit_template(*world.template(), changes),
+            },
+            Action::EditPool {
+                replicas,
+                update_strategy,
+            } => Command::EditPool {
+                replicas: bounded(replicas.as_ref(), world.pool().replicas)?,
+                strategy: Keyword::or(*update_strategy, world.pool().strategy),
+            },
+            Action::DeletePool {} => Command::DeletePool,
+            Action::Claim(claim) => Command::CreateClaim {
+                spec: claim_spec(claim),
+            },
+            Action::Provision(volume) => Command::CreateVolume {
+                spec: volume_spec(volume)?,
+            },
+            Action::Select { claim, volume } => Command::SelectVolume {
+                claim: claim_id(claim)?,
+                volume: volume_id(volume)?,
+            },
+            Action::Protect { pod } => Command::AddFinalizer { pod: pod_id(pod)? },
+            Action::Bind {
+                pod,
+                volume,
+                mode,
+                target,
+            } => Command::BindMount {
+                pod: pod_id(pod)?,
+                volume: volume_id(volume)?,
+                mode: Keyword::or(*mode, MountMode::ReadWrite),
+                target: Keyword::or(*target, MountTarget::Subdirectory),
+            },
+            Action::Signal { pod, into } => Command::SignalReady {
+                pod: pod_id(pod)?,
+                location: Keyword::or(*into, ReadyLocation::Directory),
+            },
+            Action::Verify { pod } => Command::VerifyMount { pod: pod_id(pod)? },
+            Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
+                claim: claim_id(claim)?,
+                cascade: Keyword::or(*cascade, Cascade::Background),
+            },
+            Action::StopAgent { pod } => Command::StopAgent { pod: pod_id(pod)? },
+            Action::Unbind { pod, lazy } => Command::Unmount {
+                pod: pod_id(pod)?,
+                lazy: *lazy,
+            },
+            Action::Release { claim } => Command::RemoveFinalizers {
+                claim: claim_id(claim)?,
+            },
+            Action::ReleasePod { pod } => Command::RemovePodFinalizer { pod: pod_id(pod)? },
+            Action::DeleteVolume { volume } => Command::DeleteVolume {
+                volume: volume_id(volume)?,
+            },
+            Action::Write { pod } => Command::Write { pod: pod_id(pod)? },
+            Action::RemoveFiles { pod } => Command::RemoveFiles { pod: pod_id(pod)? },
+            Action::Tamper { pod, how } => Command::Tamper {
+                pod: pod_id(pod)?,
+                action: how.0,
+            },
+            Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
+            Action::Suspend { sandbox } => Command::Suspend {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Resume { sandbox } => Command::Resume {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::ExpireSandbox { sandbox } => Command::ExpireSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::DeleteSandbox { sandbox } => Command::DeleteSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::ExpireClaim { claim } => Command::ExpireClaim {
+                claim: claim_id(claim)?,
+            },
+            Action::DeletePod { pod, force } => Command::DeletePod {
+                pod: pod_id(pod)?,
+                force: *force,
+            },
+            Action::Drain { node } => Command::Drain {
+                node: node_id(node)?,
+            },
+            Action::Evict { pod } => Command::Evict { pod: pod_id(pod)? },
+            Action::Restart { pod } => Command::RestartContainer { pod: pod_id(pod)? },
+            Action::Kill { node } => Command::PowerOff {
+                node: node_id(node)?,
+            },
+            Action::CutOff { node } => Command::Disconnect {
+                node: node_id(node)?,
+            },
+            Action::Revive { node } => Command::RestoreNode {
+                node: node_id(node)?,
+            },
+            Action::Fence { node } => Command::Fence {
+                node: node_id(node)?,
+            },
+            Action::StopDaemon { node } => Command::StopDaemon {
+                node: node_id(node)?,
+            },
+            Action::StartDaemon { node } => Command::StartDaemon {
+                node: node_id(node)?,
+            },
+            Action::StorageDown {} => Command::StorageDown,
+            Action::StorageUp {} => Command::StorageUp,
+            Action::BindClaim { volume } => Command::BindVolume {
+                volume: volume_id(volume)?,
+            },
+            Action::Pick { claim, waited } => Command::PickSandbox {
+                claim: claim_id(claim)?,
+                waited: *waited,
+            },
+            Action::Adopt { claim } => Command::AdoptSandbox {
+                claim: claim_id(claim)?,
+            },
+            Action::Refill {} => Command::RefillPool,
+            Action::Drop { sandbox } => Command::DeletePoolMember {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::GiveUp { sandbox } => Command::ReplacePoolMember {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::MakePod { sandbox } => Command::CreatePod {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Place { pod, node } => Command::SchedulePod {
+                pod: pod_id(pod)?,
+                node: node_id(node)?,
+            },
+            Action::Run { pod } => Command::StartContainers { pod: pod_id(pod)? },
+            Action::Wake { pod } => Command::WakeAgent { pod: pod_id(pod)? },
+            Action::Collect { sandbox } => Command::CollectSandbox {
+                sandbox: sandbox_id(sandbox)?,
+            },
+            Action::Finish { claim } => Command::FinishClaimDeletion {
+                claim: claim_id(claim)?,
+            },
+            Action::Stop { pod } => Command::StopContainers { pod: pod_id(pod)? },
+            Action::RemoveDir { pod } => Command::BeginEmptyDirRemoval { pod: pod_id(pod)? },
+            Action::EndRemoval { pod } => Command::FinishEmptyDirRemoval { pod: pod_id(pod)? },
+            Action::Forget { pod } => Command::RemovePod { pod: pod_id(pod)? },
+        })
+    }
+
+    fn observe(world: &World, _: &Aliases<()>) -> Fact {
+        facts::observe(world)
+    }
+
+    fn actor(command: &Command) -> &'static str {
+        Self::ACTORS[command.actor() as usize]
+    }
+}
+
+fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
+    let claims = world
+        .claim_ids()
+        .zip(world.claims())
+        .filter(|(_, claim)| !claim.removed);
+    let mut lines: Vec<String> = claims
+        .map(|(id, _)| messages::verdict(world, id, lang).1)
+        .collect();
+    for harm in world.harms() {
+        let line = messages::harm(world, harm, lang);
+        if !lines.contains(&line) {
+            lines.push(line);
+        }
+    }
+    lines
+}
+
+/// Returns the value of an optional field, which must not exceed [`MAX_COUNT`].
+fn bounded(field: Option<&Spanned<u32>>, default: u32) -> Result<u32> {
+    match field {
+        Some(count) if count.value > MAX_COUNT => {
+            Err(count.location.error(format!("the maximum is {MAX_COUNT}")))
+        }
+        Some(count) => Ok(count.value),
+        None => Ok(default),
+    }
+}
+
+fn edit_template(base: Template, changes: &input::Template) -> Template {
+    Template {
+        runtime: Keyword::or(changes.runtime, base.runtime),
+        propagation: Keyword::or(changes.mount_propagation, base.propagation),
+        force_shared: changes.force_shared.unwrap_or(base.force_shared),
+        gvisor_mount_hint: changes.hint.unwrap_or(base.gvisor_mount_hint),
+        privileged: changes.privileged.unwrap_or(base.privileged),
+        sticky: changes.sticky.unwrap_or(base.sticky),
+        disk: changes
+            .volume_claim_template
+            .map(|policy| policy.0)
+            .or(base.disk),
+    }
+}
+
+fn claim_spec(claim: &input::SandboxClaim) -> ClaimSpec {
+    ClaimSpec {
+        name: claim.name.get(),
+        finalizer: claim.finalizer.unwrap_or(true),
+        has_overrides: claim.env,
+        shutdown: Keyword::or(claim.shutdown_policy, ShutdownPolicy::Retain),
+    }
+}
+
+fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
+    let defaults = VolumeSpec::new(volume.name.get());
+    Ok(VolumeSpec {
+        binding: Keyword::or(volume.volume_binding_mode, defaults.binding),
+        reclaim: Keyword::or(volume.reclaim_policy, defaults.reclaim),
+        owner: Keyword::or(volume.files_of, defaults.owner),
+        files: bounded(volume.files.as_ref(), defaults.files)?,
+        nested: volume.nested.unwrap_or(defaults.nested),
+        ..defaults
+    })
+}
+
+fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
+    let world = context.world;
+    let claims = world
+        .claim_ids()
+        .zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
+    context.resolve_latest(
+        "claim",
+        name,
+        world.claim_named(&name.get()),
+        claims,
+        || Some(ClaimId::UNKNOWN),
+    )
+}
+
+fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
+    let world = context.world;
+    let sandboxes = world.sandbox_ids().zip(
+        world
+            .sandboxes()
+            .iter()
+            .map(|sandbox| sandbox.name.as_str()),
+    );
+    context.resolve_latest(
+        "sandbox",
+        name,
+        world.sandbox_named(&name.get()),
+        sandboxes,
+        || Some(SandboxId::UNKNOWN),
+    )
+}
+
+fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
+    let world = context.world;
+    let pods = world.pod_ids().map(|id| (id, world.pod_name(id).as_str()));
+    context.resolve_latest("pod", name, None, pods, || Some(PodId::UNKNOWN))
+}
+
+fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
+    let world = context.world;
+    let volumes = world.volume_ids().zip(
+        world
+            .volumes()
+            .iter()
+            .map(|volume| volume.spec.name.as_str()),
+    );
+    context.resolve_latest(
+        "volume",
+        name,
+        world.volume_named(&name.get()),
+        volumes,
+        || Some(VolumeId::UNKNOWN),
+    )
+}
+
+fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
+    let world = context.world;
+    let names = world.nodes().iter().map(|node| node.name.as_str());
+    context.resolve("node", name, world.node_named(&name.get()), names, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
+}

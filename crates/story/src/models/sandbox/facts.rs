@@ -1,0 +1,338 @@
+//! The facts of the `sandbox` model.
+
+use crate::expect::{ClaimName, Count, Fact, Is, List, Map, NodeName, facts};
+use crate::format::{Keyword, Name, Set, Vocabulary};
+use schemars::JsonSchema;
+use serde::Deserialize;
+use std::collections::BTreeSet;
+use tsunagu_model::sandbox::{
+    Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileOwner, HARM_SLUGS, MountView, PodId,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumeId, VolumePhase, Wiped, World,
+};
+
+facts! {
+    pub(crate) struct Facts {
+        /// SandboxClaims by name.
+        claims: Map<ClaimName, ClaimFacts>,
+        sandboxes: Map<Name, SandboxFacts>,
+        pods: Map<Name, PodFacts>,
+        /// Volumes by name. A volume from `volumeClaimTemplate` is named `data-SANDBOX`.
+        volumes: Map<Name, VolumeFacts>,
+        /// The number of unclaimed sandboxes in the pool.
+        members: Count,
+        /// The kinds of damage that have occurred.
+        harms: Set<Is<Keyword<Harm>>>,
+    }
+
+    struct ClaimFacts {
+        phase: Is<ClaimPhase>,
+        /// The sandbox that the claim adopted.
+        sandbox: Name,
+        /// The volume that is assigned to the claim.
+        volume: Name,
+        /// Whether the claim has the orchestrator's finalizer.
+        finalizer: bool,
+    }
+
+    struct SandboxFacts {
+        /// The claim that owns the sandbox, or `absent` if the pool does.
+        claim: ClaimName,
+        /// Whether the claim took the sandbox from the pool or started a new one.
+        launch_type: Is<LaunchType>,
+        operating_mode: Is<OperatingMode>,
+        /// Whether the template has changed since the sandbox was created.
+        stale: bool,
+    }
+
+    struct PodFacts {
+        node: NodeName,
+        containers: Is<ContainerStateFact>,
+        /// Whether the pod has failed and has not been deleted.
+        failed: bool,
+        terminating: bool,
+        /// Whether the pod has the orchestrator's finalizer.
+        finalizer: bool,
+        /// The number of pods that have been created with this name.
+        made: Count,
+        /// The volumes that the node has mounted for the pod, with the topmost last.
+        mounts: List<Name>,
+        /// The volume that the container sees at `user_data`.
+        sees: Name,
+        /// Whether `.ready` exists in the emptyDir.
+        ready: bool,
+        agent: Is<AgentState>,
+        /// The volume that contains the agent's working directory.
+        works_in: Name,
+        /// The progress of removing the emptyDir.
+        empty_dir: Is<EmptyDirState>,
+        /// Whether some of the session's data exists only in the emptyDir.
+        local_work: bool,
+    }
+
+    struct VolumeFacts {
+        phase: Is<Phase>,
+        /// The sandbox that owns the volume.
+        sandbox: Name,
+        /// The number of pre-existing files that remain.
+        files: Count,
+        /// The owner of the files.
+        files_of: Is<Keyword<FileOwner>>,
+        /// The pods whose data is on the volume.
+        written_by: Set<Name>,
+        /// The pods that can currently write to the volume.
+        writers: Set<Name>,
+        /// Whether `.ready` exists on the volume.
+        ready: bool,
+        /// How much of the data the kubelet deleted.
+        wiped: Is<WipedData>,
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum ClaimPhase {
+    Claiming,
+    Assigned,
+    Terminating,
+    Expired,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum LaunchType {
+    Warm,
+    Cold,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum OperatingMode {
+    Running,
+    Suspended,
+    Expired,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum ContainerStateFact {
+    Unscheduled,
+    Starting,
+    Running,
+    Stopped,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum AgentState {
+    Waiting,
+    Working,
+    Ended,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum EmptyDirState {
+    There,
+    BeingRemoved,
+    Stuck,
+    Removed,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum Phase {
+    Pending,
+    Bound,
+    Released,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+enum WipedData {
+    Nothing,
+    Part,
+    All,
+}
+
+struct Harm;
+
+impl Vocabulary for Harm {
+    const NAME: &'static str = "Harm";
+
+    fn keywords() -> Vec<(&'static str, Harm)> {
+        HARM_SLUGS.iter().map(|slug| (*slug, Harm)).collect()
+    }
+}
+
+pub(super) fn observe(world: &World) -> Fact {
+    let claims = world
+        .claims()
+        .iter()
+        .map(|claim| (claim.spec.name.as_str(), observe_claim(world, claim)));
+    let sandboxes = world
+        .sandboxes()
+        .iter()
+        .map(|sandbox| (sandbox.name.as_str(), observe_sandbox(world, sandbox)));
+    let pods = world
+        .pod_ids()
+        .map(|id| (world.pod_name(id).as_str(), observe_pod(world, id)));
+    let volumes = world
+        .volume_ids()
+        .zip(world.volumes())
+        .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
+    let unclaimed = world.sandboxes().iter().filter(|sandbox| {
+        sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
+    });
+    let harms: BTreeSet<&str> = world
+        .harms()
+        .into_iter()
+        .map(|harm| harm.as_str())
+        .collect();
+    Fact::record([
+        ("claims", Fact::by_name(claims)),
+        ("sandboxes", Fact::by_name(sandboxes)),
+        ("pods", Fact::by_name(pods)),
+        ("volumes", Fact::by_name(volumes)),
+        ("members", Fact::count(unclaimed.count())),
+        ("harms", Fact::texts(harms)),
+    ])
+}
+
+fn observe_claim(world: &World, claim: &Claim) -> Fact {
+    if claim.removed {
+        return Fact::Absent;
+    }
+    let sandbox = claim.sandbox.map(|id| &world.sandboxes()[id.index()]);
+    let phase = match sandbox.map(|sandbox| sandbox.phase) {
+        _ if claim.deletion.is_some() => "Terminating",
+        _ if claim.expired => "Expired",
+        None | Some(SandboxPhase::Deleted) => "Claiming",
+        Some(_) => "Assigned",
+    };
+    Fact::record([
+        ("phase", Fact::text(phase)),
+        (
+            "sandbox",
+            Fact::optional(sandbox.map(|sandbox| &sandbox.name)),
+        ),
+        (
+            "volume",
+            Fact::optional(
+                claim
+                    .volume
+                    .map(|id| &world.volumes()[id.index()].spec.name),
+            ),
+        ),
+        ("finalizer", Fact::Bool(claim.finalizer)),
+    ])
+}
+
+fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
+    let mode = match sandbox.phase {
+        SandboxPhase::Deleted => return Fact::Absent,
+        SandboxPhase::Running => "Running",
+        SandboxPhase::Suspended => "Suspended",
+        SandboxPhase::Expired => "Expired",
+    };
+    let claim = match sandbox.owner {
+        SandboxOwner::Pool => None,
+        SandboxOwner::Claim(claim) => Some(&world.claims()[claim.index()].spec.name),
+    };
+    Fact::record([
+        ("claim", Fact::optional(claim)),
+        (
+            "launchType",
+            Fact::optional(sandbox.warm.map(|warm| if warm { "warm" } else { "cold" })),
+        ),
+        ("operatingMode", Fact::text(mode)),
+        ("stale", Fact::Bool(sandbox.stale)),
+    ])
+}
+
+fn observe_pod(world: &World, id: PodId) -> Fact {
+    let pod = &world.pods()[id.index()];
+    if pod.removed {
+        return Fact::Absent;
+    }
+    let same_name = world
+        .pod_ids()
+        .filter(|other| world.pod_name(*other) == world.pod_name(id));
+    let containers = match pod.containers {
+        ContainerState::Unscheduled => "unscheduled",
+        ContainerState::Starting => "starting",
+        ContainerState::Running => "running",
+        ContainerState::Stopped => "stopped",
+    };
+    let (agent, working_volume) = match pod.agent {
+        Agent::Waiting => ("waiting", None),
+        Agent::Exited => ("ended", None),
+        Agent::Working(Cwd::Directory) => ("working", None),
+        Agent::Working(Cwd::Volume(volume, _)) => ("working", Some(volume)),
+    };
+    let empty_dir = match pod.removal {
+        EmptyDirRemoval::NotStarted => "there",
+        EmptyDirRemoval::InProgress(_) => "being-removed",
+        EmptyDirRemoval::Stuck => "stuck",
+        EmptyDirRemoval::Done => "removed",
+    };
+    let visible_volume = match world.mount_view(pod) {
+        MountView::Volume(mount) => Some(mount.volume),
+        MountView::Directory | MountView::Internal => None,
+    };
+    let volume_name = |id: VolumeId| &world.volumes()[id.index()].spec.name;
+    Fact::record([
+        (
+            "node",
+            Fact::optional(pod.node.map(|node| &world.nodes()[node.index()].name)),
+        ),
+        ("containers", Fact::text(containers)),
+        ("failed", Fact::Bool(pod.failed)),
+        ("terminating", Fact::Bool(pod.terminating)),
+        ("finalizer", Fact::Bool(pod.finalizer)),
+        ("made", Fact::count(same_name.count())),
+        (
+            "mounts",
+            Fact::texts(pod.mounts.iter().map(|mount| volume_name(mount.volume))),
+        ),
+        ("sees", Fact::optional(visible_volume.map(volume_name))),
+        ("ready", Fact::Bool(pod.has_ready_file)),
+        ("agent", Fact::text(agent)),
+        ("worksIn", Fact::optional(working_volume.map(volume_name))),
+        ("emptyDir", Fact::text(empty_dir)),
+        ("localWork", Fact::Bool(pod.has_local_work)),
+    ])
+}
+
+fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
+    let phase = match volume.phase {
+        VolumePhase::Pending => "Pending",
+        VolumePhase::Bound => "Bound",
+        VolumePhase::Released => "Released",
+        VolumePhase::Deleted => return Fact::Absent,
+    };
+    let wiped = match volume.wiped {
+        Wiped::No => "nothing",
+        Wiped::Partly => "part",
+        Wiped::All => "all",
+    };
+    Fact::record([
+        ("phase", Fact::text(phase)),
+        (
+            "sandbox",
+            Fact::optional(volume.owner.map(|id| &world.sandboxes()[id.index()].name)),
+        ),
+        ("files", Fact::count(volume.initial_files as usize)),
+        ("filesOf", Fact::text(volume.files_owner.as_str())),
+        (
+            "writtenBy",
+            unique_pod_names(world, volume.written_by.iter().copied()),
+        ),
+        ("writers", unique_pod_names(world, world.writers(id))),
+        ("ready", Fact::Bool(volume.has_ready_file)),
+        ("wiped", Fact::text(wiped)),
+    ])
+}
+
+fn unique_pod_names(world: &World, pods: impl Iterator<Item = PodId>) -> Fact {
+    Fact::texts(
+        pods.map(|pod| world.pod_name(pod).as_str())
+            .collect::<BTreeSet<_>>(),
+    )
+}

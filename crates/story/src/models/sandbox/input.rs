@@ -1,0 +1,288 @@
+//! The `given` block and the actions of the `sandbox` model.
+
+use crate::format::{Keyword, Name, NameRef, Set, Vocabulary, vocabulary};
+use crate::yaml::Spanned;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use tsunagu_model::sandbox::{
+    Cascade, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Rule,
+    Runtime, ShutdownPolicy, TamperAction, UpdateStrategy,
+};
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+
+vocabulary! {
+    "Cascade" => Cascade,
+    "FileOwner" => FileOwner,
+    "MountMethod" => MountMethod,
+    "MountMode" => MountMode,
+    "MountPropagation" => MountPropagation,
+    "MountTarget" => MountTarget,
+    "ReadyFileLocation" => ReadyLocation,
+    "Runtime" => Runtime,
+    "ShutdownPolicy" => ShutdownPolicy,
+    "Tampering" => TamperAction,
+    "UpdateStrategy" => UpdateStrategy,
+}
+
+/// Only guards can be named in `given` and in actions.
+impl Vocabulary for Rule {
+    const NAME: &'static str = "Guard";
+
+    fn keywords() -> Vec<(&'static str, Rule)> {
+        Rule::GUARDS
+            .iter()
+            .map(|guard| (guard.as_str(), *guard))
+            .collect()
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+pub(crate) struct Given {
+    pub(super) nodes: Vec<Node>,
+    /// The warm pool. Its sandboxes are running before the first step.
+    pub(super) pool: Pool,
+    /// The template of the sandboxes.
+    pub(super) template: Option<Spanned<Template>>,
+    /// The file server.
+    #[serde(default)]
+    pub(super) storage: Storage,
+    /// The guards that are disabled from the start.
+    #[serde(default)]
+    pub(super) passed: Set<Keyword<Rule>>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Node {
+    pub(super) name: NameRef,
+    /// Whether the storage daemon runs on the node. Defaults to `true`.
+    pub(super) daemon: Option<bool>,
+    /// Whether the node's mounts have shared propagation. Defaults to `true`.
+    pub(super) shared_mounts: Option<bool>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Pool {
+    /// The sandboxes of the pool are named `NAME-1`, `NAME-2` and so on.
+    pub(super) name: Name,
+    /// Defaults to 1.
+    pub(super) replicas: Option<Spanned<u32>>,
+    /// When sandboxes with an outdated template are replaced. Defaults to `OnReplenish`.
+    pub(super) update_strategy: Option<Keyword<UpdateStrategy>>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Template {
+    /// The container runtime. Defaults to `gvisor`.
+    pub(super) runtime: Option<Keyword<Runtime>>,
+    /// The mount propagation of the workspace. Defaults to `HostToContainer`.
+    pub(super) mount_propagation: Option<Keyword<MountPropagation>>,
+    /// Whether the gVisor annotation that forces a shared mount is set. Defaults to `true`.
+    pub(super) force_shared: Option<bool>,
+    /// Whether gVisor gets a mount hint for the volume. Defaults to `true`.
+    pub(super) hint: Option<bool>,
+    /// Whether the agent is allowed to unmount. Defaults to `false`.
+    pub(super) privileged: Option<bool>,
+    /// Whether the emptyDir has the sticky bit. Defaults to `false`.
+    pub(super) sticky: Option<bool>,
+    /// If set, each sandbox gets its own volume with this reclaim policy.
+    pub(super) volume_claim_template: Option<Keyword<ReclaimPolicy>>,
+}
+
+#[derive(Default, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Storage {
+    /// Whether the server maps root to an unprivileged user.
+    #[serde(default)]
+    pub(super) root_squash: bool,
+    /// How the daemon mounts volumes. Defaults to `nfs`.
+    pub(super) mount: Option<Keyword<MountMethod>>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct SandboxClaim {
+    pub(super) name: NameRef,
+    /// Whether the claim has the orchestrator's finalizer. Defaults to `true`.
+    pub(super) finalizer: Option<bool>,
+    /// Whether the claim sets `env` or `volumeClaimTemplates`.
+    #[serde(default)]
+    pub(super) env: bool,
+    /// What happens when the claim expires. Defaults to `Retain`.
+    pub(super) shutdown_policy: Option<Keyword<ShutdownPolicy>>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Volume {
+    pub(super) name: Name,
+    /// Defaults to `Immediate`.
+    pub(super) volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
+    /// Defaults to `Delete`.
+    pub(super) reclaim_policy: Option<Keyword<ReclaimPolicy>>,
+    /// The number of existing files. Defaults to 0.
+    pub(super) files: Option<Spanned<u32>>,
+    /// The owner of the existing files. Defaults to `root`.
+    pub(super) files_of: Option<Keyword<FileOwner>>,
+    /// Whether the existing files are in one subdirectory. Defaults to `true`.
+    pub(super) nested: Option<bool>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
+pub(crate) enum Action {
+    /// Disables a guard.
+    Pass { guard: Keyword<Rule> },
+    /// Enables a guard again.
+    Heed { guard: Keyword<Rule> },
+    /// Runs the controllers until they have nothing left to do.
+    Settle {},
+    /// Updates the template. Omitted fields keep their values.
+    EditTemplate(Template),
+    /// Updates the warm pool. Omitted fields keep their values.
+    EditPool {
+        replicas: Option<Spanned<u32>>,
+        update_strategy: Option<Keyword<UpdateStrategy>>,
+    },
+    /// Deletes the warm pool.
+    DeletePool {},
+
+    /// The orchestrator creates a SandboxClaim.
+    Claim(SandboxClaim),
+    /// The orchestrator creates a PVC for a session.
+    Provision(Volume),
+    /// The orchestrator assigns a volume to a claim.
+    Select { claim: NameRef, volume: NameRef },
+    /// The orchestrator adds its finalizer to a pod.
+    Protect { pod: NameRef },
+    /// The orchestrator has the storage daemon mount a volume into a running pod.
+    Bind {
+        pod: NameRef,
+        volume: NameRef,
+        /// Defaults to `rw`.
+        mode: Option<Keyword<MountMode>>,
+        /// Defaults to `subdirectory`.
+        target: Option<Keyword<MountTarget>>,
+    },
+    /// The orchestrator has the `.ready` file written.
+    Signal {
+        pod: NameRef,
+        /// Defaults to `directory`.
+        into: Option<Keyword<ReadyLocation>>,
+    },
+    /// The orchestrator checks from inside the container that the volume is mounted.
+    Verify { pod: NameRef },
+    /// Deletes a SandboxClaim, to pause or end the session.
+    DeleteClaim {
+        claim: NameRef,
+        /// Defaults to `background`.
+        cascade: Option<Keyword<Cascade>>,
+    },
+    /// The orchestrator tells the agent to exit.
+    StopAgent { pod: NameRef },
+    /// The orchestrator has the topmost mount unmounted.
+    Unbind {
+        pod: NameRef,
+        /// Whether to use `umount -l`.
+        #[serde(default)]
+        lazy: bool,
+    },
+    /// The orchestrator removes its finalizers from a claim and its pod.
+    Release { claim: NameRef },
+    /// The orchestrator removes its finalizer from a pod.
+    ReleasePod { pod: NameRef },
+    /// Deletes the PVC of a volume.
+    DeleteVolume { volume: NameRef },
+
+    /// The agent writes a file.
+    Write { pod: NameRef },
+    /// The agent deletes all files that it can see.
+    RemoveFiles { pod: NameRef },
+    /// The agent modifies the mount point.
+    Tamper {
+        pod: NameRef,
+        how: Keyword<TamperAction>,
+    },
+    /// The agent unmounts the volume inside its container.
+    UnmountInside { pod: NameRef },
+
+    /// Sets `operatingMode: Suspended`.
+    Suspend { sandbox: NameRef },
+    /// Sets `operatingMode: Running`.
+    Resume { sandbox: NameRef },
+    /// A sandbox expires.
+    ExpireSandbox { sandbox: NameRef },
+    /// Deletes a sandbox.
+    DeleteSandbox { sandbox: NameRef },
+    /// A claim expires.
+    ExpireClaim { claim: NameRef },
+    /// Deletes a pod.
+    DeletePod {
+        pod: NameRef,
+        /// Whether to delete it without waiting for the kubelet.
+        #[serde(default)]
+        force: bool,
+    },
+    /// Evicts the pods of a node through the Eviction API.
+    Drain { node: NameRef },
+    /// The kubelet evicts a pod, or the pod exits and is not restarted.
+    Evict { pod: NameRef },
+    /// A pod's container crashes and is restarted.
+    Restart { pod: NameRef },
+    /// A node loses power.
+    Kill { node: NameRef },
+    /// A node loses its network connection.
+    CutOff { node: NameRef },
+    /// A node recovers.
+    Revive { node: NameRef },
+    /// Fences an unreachable node by powering it off.
+    Fence { node: NameRef },
+    /// The storage daemon on a node stops.
+    StopDaemon { node: NameRef },
+    /// The storage daemon on a node starts again.
+    StartDaemon { node: NameRef },
+    /// The file server becomes unreachable.
+    StorageDown {},
+    /// The file server recovers.
+    StorageUp {},
+
+    /// The provisioner provisions a volume and binds its PVC.
+    BindClaim { volume: NameRef },
+    /// The claim controller chooses a sandbox for a claim.
+    Pick {
+        claim: NameRef,
+        /// Whether its two-second wait for a warm sandbox has elapsed.
+        #[serde(default)]
+        waited: bool,
+    },
+    /// The claim controller adopts the sandbox that it chose.
+    Adopt { claim: NameRef },
+    /// The pool controller creates a sandbox.
+    Refill {},
+    /// The pool controller deletes a sandbox.
+    Drop { sandbox: NameRef },
+    /// The pool controller replaces a sandbox that has not been ready for five minutes.
+    GiveUp { sandbox: NameRef },
+    /// The sandbox controller creates the pod of a sandbox.
+    MakePod { sandbox: NameRef },
+    /// The scheduler assigns a pod to a node.
+    Place { pod: NameRef, node: NameRef },
+    /// The kubelet starts a pod's containers.
+    Run { pod: NameRef },
+    /// The agent finds `.ready` and starts working.
+    Wake { pod: NameRef },
+    /// The garbage collector deletes a sandbox whose owner is deleted.
+    Collect { sandbox: NameRef },
+    /// The garbage collector completes the foreground deletion of a claim.
+    Finish { claim: NameRef },
+    /// The kubelet stops a pod's containers.
+    Stop { pod: NameRef },
+    /// The kubelet starts removing a pod's emptyDir.
+    RemoveDir { pod: NameRef },
+    /// The kubelet finishes removing a pod's emptyDir.
+    EndRemoval { pod: NameRef },
+    /// The Pod object is removed from the API server.
+    Forget { pod: NameRef },
+}

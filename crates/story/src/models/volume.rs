@@ -1,0 +1,247 @@
+//! The adapter for [`tsunagu_model::volume`].
+
+mod facts;
+mod input;
+
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::format::{Keyword, NameRef, Names, Zone};
+use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::yaml::Spanned;
+use input::{Action, Claim, Given, VolumeName};
+use tsunagu_i18n::{Lang, volume as messages};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::volume::{
+    self as model, AccessMode, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
+    Rule, StorageClass, VolumeBindingMode, VolumeId, World,
+};
+use tsunagu_model::{Model, Start};
+
+pub(crate) struct Adapter;
+
+type Context<'a> = runner::Context<'a, Adapter>;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = ClaimId;
+
+    const NAME: &'static str = "volume";
+    const ACTORS: &'static [&'static str] = &["person", "attach-detach", "kubelet"];
+    const CREATES: Option<Creates> = Some(Creates {
+        action: "request",
+        kind: "claim",
+    });
+    const SETUP_KEYS: &'static [&'static str] = &["claims"];
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
+        state: describe_affected_claim,
+    };
+
+    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+        names.declare_unique("class", given.classes.iter().map(|class| &class.name))?;
+        names.declare_unique("node", given.nodes.iter().map(|node| &node.name))?;
+        names.declare_unique("claim", given.claims.iter().map(|entry| &entry.claim.name))?;
+        for action in actions {
+            if let Action::Request(claim) = action {
+                names.declare("claim", &claim.name);
+            }
+        }
+        Ok(())
+    }
+
+    fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
+        Ok(model_given(given, Vec::new())?.initial_state())
+    }
+
+    fn setup(given: &Given) -> Vec<SetupAction<Action>> {
+        let requests = given.claims.iter().map(|entry| SetupAction {
+            location: entry.location,
+            name: "request",
+            action: Action::Request(entry.claim.clone()),
+            alias: entry.alias.clone(),
+        });
+        requests.collect()
+    }
+
+    fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
+        let claim_id = |name| resolve_claim(context, name);
+        let node_id = |name| resolve_node(context, name);
+        Ok(match action {
+            Action::Request(claim) => Command::CreateClaim(claim_spec(claim, context)?),
+            Action::Attach { claim, node } => Command::Attach {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+            },
+            Action::Mount { claim, node, pod } => Command::Mount {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+                pod: pod.get(),
+            },
+            Action::Unmount { claim, node, pod } => Command::Unmount {
+                claim: claim_id(claim)?,
+                node: node_id(node)?,
+                pod: pod.get(),
+            },
+            Action::UnmountAll { claim } => Command::UnmountAll {
+                claim: claim_id(claim)?,
+            },
+            Action::Detach { claim, node } => Command::Detach {
+                claim: claim_id(claim)?,
+                node: node.as_ref().map(node_id).transpose()?,
+            },
+            Action::ForceDetach { claim, node } => Command::ForceDetach {
+                claim: claim_id(claim)?,
+                node: node.as_ref().map(node_id).transpose()?,
+            },
+            Action::DeleteClaim { claim } => Command::DeleteClaim {
+                claim: claim_id(claim)?,
+            },
+            Action::ClearClaimRef { volume } => Command::ClearClaimRef {
+                volume: resolve_volume(context, volume)?,
+            },
+        })
+    }
+
+    fn created(events: &[Event]) -> Option<ClaimId> {
+        events.iter().find_map(|event| match event {
+            Event::ClaimCreated { claim, .. } => Some(*claim),
+            _ => None,
+        })
+    }
+
+    fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
+        facts::observe(world, aliases)
+    }
+
+    fn actor(command: &Command) -> &'static str {
+        match command.actor() {
+            Actor::User => "person",
+            Actor::AttachDetachController => "attach-detach",
+            Actor::Kubelet => "kubelet",
+        }
+    }
+}
+
+/// Converts `given` to the simulator's initial state, followed by the `setup` commands.
+pub(crate) fn model_given(
+    given: &Spanned<Given>,
+    setup: Vec<Command>,
+) -> Result<model::InitialState> {
+    let classes = given.classes.iter().map(|class| StorageClass {
+        name: class.name.get(),
+        binding_mode: Keyword::or(class.volume_binding_mode, VolumeBindingMode::Immediate),
+        reclaim_policy: Keyword::or(class.reclaim_policy, ReclaimPolicy::Delete),
+    });
+    let nodes = given.nodes.iter().map(|node| Node {
+        name: node.name.get(),
+        zone: node.zone.as_ref().map(Zone::get),
+    });
+    model::InitialState::new(classes.collect(), nodes.collect(), setup).map_err(|duplicate| {
+        given
+            .location
+            .error(format!("duplicate name `{}`", duplicate.0))
+    })
+}
+
+fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
+    context.check_declared("class", &claim.storage_class_name)?;
+    let [Keyword(mode)] = claim.access_modes;
+    let too_large = |_| {
+        context
+            .location
+            .error(format!("`storage` must be at most {}Gi", u32::MAX))
+    };
+    Ok(ClaimSpec {
+        name: claim.name.get(),
+        class: claim.storage_class_name.get(),
+        size_gib: u32::try_from(claim.storage.0).map_err(too_large)?,
+        mode,
+        zone: claim.zone.as_ref().map(Zone::get),
+    })
+}
+
+fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<String> {
+    let claim = match command {
+        Command::CreateClaim(spec) => world.claim_named(&spec.name).ok(),
+        Command::Attach { claim, .. }
+        | Command::Mount { claim, .. }
+        | Command::Unmount { claim, .. }
+        | Command::UnmountAll { claim }
+        | Command::Detach { claim, .. }
+        | Command::ForceDetach { claim, .. }
+        | Command::DeleteClaim { claim } => Some(*claim),
+        Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
+    };
+    let existing = claim.filter(|claim| world.claim(*claim).is_some());
+    existing
+        .map(|claim| messages::verdict(world, claim, lang).full_text(lang))
+        .into_iter()
+        .collect()
+}
+
+fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
+    let world = context.world;
+    let found = context
+        .alias(name)
+        .or_else(|| world.claim_named(&name.get()).ok());
+    let claims = world
+        .claim_ids()
+        .filter_map(|id| Some((id, world.claim(id)?.spec.name.as_str())));
+    context.resolve_latest("claim", name, found, claims, || {
+        larger_world(context)?.claim_ids().last()
+    })
+}
+
+fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
+    let world = context.world;
+    let nodes = world
+        .node_ids()
+        .filter_map(|id| Some((id, world.node(id)?.name.as_str())));
+    context.resolve_latest("node", name, None, nodes, || {
+        Some(NodeId::from_index(u32::MAX))
+    })
+}
+
+fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<VolumeId> {
+    let world = context.world;
+    let name = Spanned {
+        location: name.location,
+        value: name.0.clone(),
+    };
+    let volumes = world
+        .volume_ids()
+        .filter_map(|id| Some((id, world.volume(id)?.name.as_str())));
+    context.resolve_latest("volume", &name, None, volumes, || {
+        larger_world(context)?.volume_ids().last()
+    })
+}
+
+/// Builds a world with more PVCs and PVs than the story can create, so that its last IDs are
+/// unknown to the story's world. This simulator has no other way to construct such IDs.
+fn larger_world(context: &Context<'_>) -> Option<World> {
+    let name = |index: usize| Name::new(&format!("n{index}")).ok();
+    let class = StorageClass {
+        name: name(0)?,
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+    };
+    let mut world = World::new(
+        [class],
+        [Node {
+            name: name(0)?,
+            zone: None,
+        }],
+    )
+    .ok()?;
+    for index in 0..=context.action_count {
+        let spec = ClaimSpec::new(name(index)?, name(0)?, 1, AccessMode::ReadWriteOnce);
+        world.apply(&Command::CreateClaim(spec)).ok()?;
+    }
+    Some(world)
+}

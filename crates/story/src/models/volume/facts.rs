@@ -1,0 +1,155 @@
+//! The facts of the `volume` model.
+
+use super::input::VolumeName;
+use crate::expect::{ClaimName, ClassName, Fact, Is, Map, NodeName, Number, facts};
+use crate::format::{Gibibytes, Keyword, Name, Set, Zone};
+use crate::runner::Aliases;
+use crate::unit::Unit;
+use crate::yaml::Spanned;
+use schemars::JsonSchema;
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use tsunagu_model::place::{self, NodeId};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+};
+
+facts! {
+    pub(crate) struct Facts {
+        /// PVCs by name or alias.
+        claims: Map<ClaimName, ClaimFacts>,
+        /// PVs, named `pv-1`, `pv-2` and so on in the order of provisioning.
+        volumes: Map<Is<VolumeName>, VolumeFacts>,
+    }
+
+    struct ClaimFacts {
+        phase: Is<PvcPhase>,
+        /// The PV that the PVC is bound to.
+        volume: Is<VolumeName>,
+    }
+
+    struct VolumeFacts {
+        phase: Is<PvPhase>,
+        /// The PVC in `claimRef`. For a Released PV, this is the deleted PVC.
+        claim: ClaimName,
+        storage_class_name: ClassName,
+        /// The capacity.
+        storage: Number<Gibibytes>,
+        access_modes: [Spanned<Is<Keyword<AccessMode>>>; 1],
+        reclaim_policy: Is<Keyword<ReclaimPolicy>>,
+        /// The zone in which the volume was provisioned.
+        zone: Is<Zone>,
+        /// The nodes that the volume is attached to.
+        attached: Set<NodeName>,
+        /// The pods that have the volume mounted, by node.
+        pods: Map<NodeName, Set<Name>>,
+        /// The pods that may still be running after a force detach, by node.
+        unconfirmed: Map<NodeName, Set<Name>>,
+        /// Whether two pods may be writing although the access mode forbids it.
+        two_may_write: bool,
+    }
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum PvcPhase {
+    Pending,
+    Bound,
+    Terminating,
+}
+
+#[derive(Deserialize, JsonSchema)]
+enum PvPhase {
+    Available,
+    Bound,
+    Released,
+}
+
+pub(super) fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
+    let named = world
+        .claim_ids()
+        .filter_map(|id| Some((world.claim(id)?.spec.name.as_str(), id)));
+    let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
+    let claims = named
+        .chain(aliased)
+        .map(|(name, id)| (name, observe_claim(world, id)));
+    let volumes = world
+        .volumes()
+        .map(|volume| (volume.name.as_str(), observe_volume(world, volume)));
+    Fact::record([
+        ("claims", Fact::by_name(claims)),
+        ("volumes", Fact::record(volumes)),
+    ])
+}
+
+/// Returns the PVC that a PV is bound to, or was last bound to.
+pub(super) fn last_claim(volume: &Volume) -> Option<ClaimId> {
+    match volume.phase {
+        VolumePhase::Available { from } | VolumePhase::Released { from } => Some(from),
+        VolumePhase::Bound { claim } => Some(claim),
+        VolumePhase::Deleted => None,
+    }
+}
+
+fn observe_claim(world: &World, id: ClaimId) -> Fact {
+    let phase = match world.claim(id).map(|claim| claim.phase) {
+        None | Some(ClaimPhase::Deleted { .. }) => return Fact::Absent,
+        Some(ClaimPhase::Pending) => "Pending",
+        Some(ClaimPhase::Bound { .. }) => "Bound",
+        Some(ClaimPhase::Terminating { .. }) => "Terminating",
+    };
+    let volume = world.volume_of(id).ok();
+    Fact::record([
+        ("phase", Fact::text(phase)),
+        ("volume", Fact::optional(volume.map(|volume| &volume.name))),
+    ])
+}
+
+fn observe_volume(world: &World, volume: &Volume) -> Fact {
+    let (phase, claim_ref) = match volume.phase {
+        VolumePhase::Available { .. } => ("Available", None),
+        VolumePhase::Bound { claim } => ("Bound", world.claim(claim)),
+        VolumePhase::Released { from } => ("Released", world.claim(from)),
+        VolumePhase::Deleted => return Fact::Absent,
+    };
+    let node_name = |id: NodeId| world.node(id).map_or("", |node| node.name.as_str());
+    let attached = volume
+        .attachments
+        .iter()
+        .map(|attachment| node_name(attachment.node));
+    let pods = volume
+        .attachments
+        .iter()
+        .map(|attachment| (node_name(attachment.node), Fact::texts(&attachment.pods)));
+    let mut unconfirmed: BTreeMap<NodeId, Vec<&place::Name>> = BTreeMap::new();
+    for mount in &volume.unconfirmed {
+        unconfirmed.entry(mount.node).or_default().push(&mount.pod);
+    }
+    let unconfirmed = unconfirmed
+        .into_iter()
+        .map(|(node, pods)| (node_name(node), Fact::texts(pods)));
+    Fact::record([
+        ("phase", Fact::text(phase)),
+        (
+            "claim",
+            Fact::optional(claim_ref.map(|claim| &claim.spec.name)),
+        ),
+        ("attached", Fact::texts(attached)),
+        ("pods", Fact::record(pods)),
+        ("unconfirmed", Fact::record(unconfirmed)),
+        ("zone", Fact::optional(volume.zone.as_ref())),
+        (
+            "storage",
+            Fact::Number(Unit::Gibibytes, u64::from(volume.size_gib)),
+        ),
+        ("accessModes", Fact::texts([volume.mode.as_str()])),
+        ("reclaimPolicy", Fact::text(volume.reclaim.as_str())),
+        (
+            "storageClassName",
+            Fact::optional(world.class(volume.class).map(|class| &class.name)),
+        ),
+        (
+            "twoMayWrite",
+            Fact::Bool(volume.may_have_concurrent_writers()),
+        ),
+    ])
+}

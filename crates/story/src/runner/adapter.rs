@@ -1,0 +1,191 @@
+//! The interface between the story runner and a simulator.
+
+use super::report::RuleInfo;
+use crate::error::{Location, Result, unknown};
+use crate::expect::{Fact, Pattern, is_expected_unknown};
+use crate::format::{NameRef, Names};
+use crate::yaml::Spanned;
+use schemars::JsonSchema;
+use serde::de::DeserializeOwned;
+use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_i18n::Lang;
+use tsunagu_model::Model;
+use tsunagu_model::time::Millis;
+
+/// The objects that steps have named with `as`.
+pub(crate) type Aliases<Id> = BTreeMap<String, Id>;
+
+/// Makes a simulator available to stories.
+///
+/// The doc comments on the `Given`, `Action` and `Facts` types become the descriptions in the JSON
+/// schema and in `docs/story-format.md`.
+pub(crate) trait ModelAdapter: Sized + 'static {
+    type World: Model;
+    /// The `given` block.
+    type Given: DeserializeOwned + JsonSchema + Send + Sync;
+    /// An enum with one variant for each action.
+    type Action: DeserializeOwned + JsonSchema + Send + Sync;
+    /// An `expect` block.
+    type Facts: DeserializeOwned + JsonSchema + Pattern;
+    /// The ID of an object that can be named with `as`.
+    type AliasId: Copy;
+
+    /// The value of `model`.
+    const NAME: &'static str;
+    /// The values that [`ModelAdapter::actor`] can return.
+    const ACTORS: &'static [&'static str];
+    const NARRATOR: Narrator<Self::World>;
+    /// The action that accepts `as`, if there is one.
+    const CREATES: Option<Creates> = None;
+    /// The keys of `given` that [`ModelAdapter::setup`] turns into actions.
+    const SETUP_KEYS: &'static [&'static str] = &[];
+    /// A story runs once per variant and must pass in all of them. The report narrates the first.
+    const VARIANTS: &'static [&'static str] = &["default"];
+
+    /// Declares the names of the objects that `given` and `actions` create.
+    fn declare_names(
+        _given: &Self::Given,
+        _actions: &[&Self::Action],
+        _names: &mut Names,
+    ) -> Result<()> {
+        Ok(())
+    }
+
+    /// Builds the initial state. `variant` is an index into [`ModelAdapter::VARIANTS`].
+    fn initial_world(given: &Spanned<Self::Given>, variant: usize) -> Result<Self::World>;
+
+    /// Returns the actions that create the remaining objects of `given` before the first step.
+    fn setup(_given: &Self::Given) -> Vec<SetupAction<Self::Action>> {
+        Vec::new()
+    }
+
+    /// Converts an action to a command, resolving names against the current state.
+    fn command(
+        action: &Self::Action,
+        context: &Context<'_, Self>,
+    ) -> Result<<Self::World as Model>::Command>;
+
+    /// Returns the object that the action in [`ModelAdapter::CREATES`] created.
+    fn created(_events: &[<Self::World as Model>::Event]) -> Option<Self::AliasId> {
+        None
+    }
+
+    /// Returns the facts that expectations are compared with.
+    fn observe(world: &Self::World, aliases: &Aliases<Self::AliasId>) -> Fact;
+
+    /// Returns who would issue `command` in a real cluster.
+    fn actor(command: &<Self::World as Model>::Command) -> &'static str;
+
+    /// Returns the simulated time, if the model has a clock.
+    fn time(_world: &Self::World) -> Option<Millis> {
+        None
+    }
+}
+
+/// The functions that describe a simulator's behavior in a given language.
+pub(crate) struct Narrator<W: Model> {
+    pub(crate) rules: fn(Lang) -> Vec<RuleInfo>,
+    pub(crate) actor: fn(&W::Command, Lang) -> &'static str,
+    pub(crate) event: fn(&W, &W::Event, Lang) -> String,
+    pub(crate) rejection: fn(&W, &W::Rejection, Lang) -> String,
+    /// Summarizes the state after a command.
+    pub(crate) state: fn(&W, &W::Command, Lang) -> Vec<String>,
+}
+
+/// An action whose result can be named with `as`.
+pub(crate) struct Creates {
+    pub(crate) action: &'static str,
+    /// The kind of object that it creates.
+    pub(crate) kind: &'static str,
+}
+
+/// An action that stands for an entry of `given`.
+pub(crate) struct SetupAction<Action> {
+    /// The location of the entry.
+    pub(crate) location: Location,
+    pub(crate) name: &'static str,
+    pub(crate) action: Action,
+    pub(crate) alias: Option<NameRef>,
+}
+
+/// The state in which an action is converted to a command.
+pub(crate) struct Context<'a, M: ModelAdapter> {
+    pub(crate) world: &'a M::World,
+    /// The location of the action's arguments.
+    pub(crate) location: Location,
+    /// The number of actions in the whole story.
+    pub(crate) action_count: usize,
+    pub(super) aliases: &'a Aliases<M::AliasId>,
+    pub(super) names: &'a Names,
+    pub(super) expected_outcome: Option<&'a str>,
+}
+
+impl<'a, M: ModelAdapter> Context<'a, M> {
+    /// Returns the object that an earlier step named `name` with `as`.
+    pub(crate) fn alias(&self, name: &NameRef) -> Option<M::AliasId> {
+        self.aliases.get(name.as_str()).copied()
+    }
+
+    /// Checks a name that is passed to the simulator unresolved.
+    pub(crate) fn check_declared(&self, kind: &str, name: &NameRef) -> Result<()> {
+        if is_expected_unknown(self.expected_outcome, kind) {
+            return Ok(());
+        }
+        self.names.check(kind, name.as_str(), name.location)
+    }
+
+    /// Returns `found`, or else an error that suggests one of the `candidates`.
+    ///
+    /// If the step expects the outcome `unknown-KIND`, a missing object is not an error. The result
+    /// is then the ID from `nonexistent`, which the simulator will reject.
+    pub(crate) fn resolve<Id>(
+        &self,
+        kind: &str,
+        name: &NameRef,
+        found: Option<Id>,
+        candidates: impl Iterator<Item = &'a str>,
+        nonexistent: impl FnOnce() -> Option<Id>,
+    ) -> Result<Id> {
+        let fallback = || {
+            is_expected_unknown(self.expected_outcome, kind)
+                .then(nonexistent)
+                .flatten()
+        };
+        found.or_else(fallback).ok_or_else(|| {
+            let mut candidates: BTreeSet<&str> = candidates.collect();
+            if M::CREATES.is_some_and(|creates| creates.kind == kind) {
+                candidates.extend(self.aliases.keys().map(String::as_str));
+            }
+            let declared_later = self.names.check(kind, name.as_str(), name.location).is_ok();
+            name.location.error(if declared_later {
+                format!("{kind} `{}` does not exist at this step", name.as_str())
+            } else {
+                unknown(kind, name.as_str(), candidates)
+            })
+        })
+    }
+
+    /// Like [`Context::resolve`], but falls back to the last of `objects` that had the name, so
+    /// that a step can refer to a deleted object.
+    pub(crate) fn resolve_latest<Id: Copy>(
+        &self,
+        kind: &str,
+        name: &NameRef,
+        found: Option<Id>,
+        objects: impl Iterator<Item = (Id, &'a str)>,
+        nonexistent: impl FnOnce() -> Option<Id>,
+    ) -> Result<Id> {
+        let objects: Vec<_> = objects.collect();
+        let latest = objects
+            .iter()
+            .rfind(|(_, other)| *other == name.as_str())
+            .map(|(id, _)| *id);
+        self.resolve(
+            kind,
+            name,
+            found.or(latest),
+            objects.iter().map(|(_, name)| *name),
+            nonexistent,
+        )
+    }
+}

@@ -1,0 +1,212 @@
+//! Running a validated story on its simulator.
+
+use super::adapter::{Aliases, Context, ModelAdapter};
+use super::report::{Rejection, Report, RuleInfo, StepReport};
+use super::scenario::{Scenario, Step};
+use crate::error::Result;
+use crate::expect::{Check, Matcher};
+use crate::limits::MAX_EVENTS;
+use std::any::Any;
+use tsunagu_i18n::Lang;
+use tsunagu_model::{Model, Timeline};
+
+/// A [`Scenario`] of any model.
+pub(crate) trait Runnable: Any + Send + Sync {
+    /// Runs every variant, and narrates the first in `lang`.
+    fn report(&self, file: &str, lang: Lang) -> Result<Report>;
+}
+
+/// The result of running one variant without narration.
+pub(crate) struct Trace<W: Model> {
+    pub(crate) timeline: Timeline<W>,
+    /// The number of commands at the start of the timeline that come from `given`.
+    pub(crate) setup_len: usize,
+    pub(crate) checks: Vec<Check>,
+}
+
+impl<M: ModelAdapter> Scenario<M> {
+    /// Runs the variant with this index in [`ModelAdapter::VARIANTS`].
+    pub(crate) fn trace(&self, variant: usize) -> Result<Trace<M::World>> {
+        let mut run = Run::new(self, variant)?;
+        for step in &self.setup {
+            run.set_up(step)?;
+        }
+        let mut checks = Vec::new();
+        for (number, step) in (1..).zip(&self.steps) {
+            checks.extend(run.step(number, step)?);
+        }
+        checks.extend(run.check_facts(self.expect.as_ref(), None));
+        Ok(Trace {
+            timeline: run.timeline,
+            setup_len: self.setup.len(),
+            checks,
+        })
+    }
+}
+
+impl<M: ModelAdapter> Runnable for Scenario<M> {
+    fn report(&self, file: &str, lang: Lang) -> Result<Report> {
+        let rules = (M::NARRATOR.rules)(lang);
+        let mut run = Run::new(self, 0)?;
+        let mut setup = Vec::new();
+        for (number, step) in (1..).zip(&self.setup) {
+            run.set_up(step)?;
+            setup.extend(run.narrate(number, step, Vec::new(), &rules, lang));
+        }
+        let mut steps = Vec::new();
+        for (number, step) in (1..).zip(&self.steps) {
+            let checks = run.step(number, step)?;
+            steps.extend(run.narrate(number, step, checks, &rules, lang));
+        }
+        let mut final_checks = run.check_facts(self.expect.as_ref(), None);
+
+        for (variant, name) in M::VARIANTS.iter().enumerate().skip(1) {
+            let checks = steps
+                .iter_mut()
+                .flat_map(|step| &mut step.checks)
+                .chain(&mut final_checks);
+            for (check, other) in checks.zip(self.trace(variant)?.checks) {
+                check.merge_variant(name, &other);
+            }
+        }
+        Ok(Report {
+            file: file.to_owned(),
+            title: self.title.clone(),
+            model: M::NAME,
+            because: self.because.clone(),
+            given: self.given_lines.clone(),
+            setup,
+            steps,
+            final_checks,
+        })
+    }
+}
+
+/// A run in progress.
+struct Run<'a, M: ModelAdapter> {
+    scenario: &'a Scenario<M>,
+    timeline: Timeline<M::World>,
+    aliases: Aliases<M::AliasId>,
+    event_count: usize,
+}
+
+impl<'a, M: ModelAdapter> Run<'a, M> {
+    fn new(scenario: &'a Scenario<M>, variant: usize) -> Result<Self> {
+        let timeline = Timeline::new(M::initial_world(&scenario.given, variant)?);
+        Ok(Run {
+            scenario,
+            timeline,
+            aliases: Aliases::new(),
+            event_count: 0,
+        })
+    }
+
+    /// Applies a setup action. Unlike a step, it must not be rejected.
+    fn set_up(&mut self, step: &Step<M::Action>) -> Result<()> {
+        self.apply(step)?;
+        if let Some(last) = self.timeline.last()
+            && let Some(refusal) = last.rejection()
+        {
+            let reason = (M::NARRATOR.rejection)(self.timeline.now(), refusal, Lang::En);
+            return Err(step.location.error(format!(
+                "this entry of `given` is rejected ({}): {reason}",
+                last.slug()
+            )));
+        }
+        Ok(())
+    }
+
+    /// Applies a step and checks its expectations.
+    fn step(&mut self, number: usize, step: &Step<M::Action>) -> Result<Vec<Check>> {
+        self.apply(step)?;
+        let mut checks = Vec::new();
+        if let Some(last) = self.timeline.last() {
+            let results = [
+                ("outcome", &step.outcome, last.slug()),
+                ("actor", &step.actor, M::actor(&last.command)),
+            ];
+            for (path, expected, actual) in results {
+                checks.extend(expected.as_ref().map(|expected| Check {
+                    step: Some(number),
+                    location: expected.location,
+                    path: path.to_owned(),
+                    expected: expected.value.clone(),
+                    actual: actual.to_owned(),
+                    passed: expected.value == actual,
+                }));
+            }
+        }
+        checks.sort_by_key(|check| check.location);
+        checks.extend(self.check_facts(step.facts.as_ref(), Some(number)));
+        Ok(checks)
+    }
+
+    fn apply(&mut self, step: &Step<M::Action>) -> Result<()> {
+        let context = Context::<M> {
+            world: self.timeline.now(),
+            location: step.arguments_location,
+            action_count: self.scenario.setup.len() + self.scenario.steps.len(),
+            aliases: &self.aliases,
+            names: &self.scenario.names,
+            expected_outcome: step.outcome.as_ref().map(|outcome| outcome.as_str()),
+        };
+        let command = M::command(&step.action, &context)?;
+        let events = self
+            .timeline
+            .apply(command)
+            .outcome
+            .as_deref()
+            .unwrap_or_default();
+        self.event_count += events.len();
+        if self.event_count > MAX_EVENTS {
+            let message = format!(
+                "the story produces more than {MAX_EVENTS} events; simulate less time or fewer pods"
+            );
+            return Err(step.location.error(message));
+        }
+        self.aliases
+            .extend(step.alias.clone().zip(M::created(events)));
+        Ok(())
+    }
+
+    fn check_facts(&self, expected: Option<&Matcher>, step: Option<usize>) -> Vec<Check> {
+        expected.map_or_else(Vec::new, |matcher| {
+            matcher.check(&M::observe(self.timeline.now(), &self.aliases), step)
+        })
+    }
+
+    /// Describes the step that was applied last.
+    fn narrate(
+        &self,
+        number: usize,
+        step: &Step<M::Action>,
+        checks: Vec<Check>,
+        rules: &[RuleInfo],
+        lang: Lang,
+    ) -> Option<StepReport> {
+        let narrator = M::NARRATOR;
+        let world = self.timeline.now();
+        let last = self.timeline.last()?;
+        let events = last.outcome.as_deref().unwrap_or_default();
+        let rule = rules.iter().find(|rule| rule.slug == last.slug());
+        Some(StepReport {
+            number,
+            location: step.location,
+            action: step.text.clone(),
+            actor: (narrator.actor)(&last.command, lang),
+            outcome: last.slug(),
+            events: events
+                .iter()
+                .map(|event| (narrator.event)(world, event, lang))
+                .collect(),
+            rejection: last.rejection().zip(rule).map(|(refusal, rule)| Rejection {
+                message: (narrator.rejection)(world, refusal, lang),
+                rule: rule.clone(),
+            }),
+            state: (narrator.state)(world, &last.command, lang),
+            time: M::time(world),
+            checks,
+            because: step.because.clone(),
+        })
+    }
+}

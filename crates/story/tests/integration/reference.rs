@@ -1,0 +1,158 @@
+//! Generates the reference part of `docs/story-format.md` from the JSON Schema.
+
+use crate::support::workspace_path;
+use expect_test::expect_file;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::fs;
+use tsunagu_story::MODELS;
+
+const MARKER: &str =
+    "<!-- The rest is generated. To update it: UPDATE_EXPECT=1 cargo test -p tsunagu-story -->\n";
+
+/// Enums with more values than this are listed once, under "Types".
+const MAX_INLINE_VALUES: usize = 6;
+
+#[test]
+fn reference_is_up_to_date() {
+    let path = workspace_path("docs/story-format.md");
+    let current = fs::read_to_string(&path).unwrap();
+    let (handwritten, _) = current.split_once(MARKER).expect("the marker is missing");
+    let schema = tsunagu_story::schema();
+    let mut text = format!("{handwritten}{MARKER}");
+    for model in MODELS {
+        let mut chapter = Chapter {
+            model: &schema["$defs"][model.name],
+            text: String::new(),
+        };
+        chapter.write(model.name);
+        text += &chapter.text;
+    }
+    expect_file![path].assert_eq(&text);
+}
+
+/// The reference of one model.
+struct Chapter<'a> {
+    model: &'a Value,
+    text: String,
+}
+
+impl Chapter<'_> {
+    fn write(&mut self, name: &str) {
+        let fields = &self.model["properties"];
+        let step = &fields["steps"]["items"]["properties"];
+
+        self.text += &format!("\n## Reference: `{name}`\n\n### `given`\n\n");
+        self.fields(&fields["given"], 0);
+
+        self.text += "\n### Actions\n\n";
+        for (action, arguments) in sorted(step) {
+            if !["as", "expect", "because"].contains(&action) {
+                self.field(action, arguments, false, 0);
+            }
+        }
+
+        self.text += "\n### `expect`\n\n";
+        let actors = one_of(
+            step["expect"]["properties"]["actor"]["enum"]
+                .as_array()
+                .unwrap(),
+        );
+        self.item(&format!("`actor` ({actors}): Only in a step."), 0);
+        self.fields(&fields["expect"], 0);
+
+        self.text += "\n### Types\n\n";
+        for (type_name, definition) in sorted(&self.model["$defs"]) {
+            match definition["enum"].as_array() {
+                Some(values) if values.len() > MAX_INLINE_VALUES => {
+                    self.item(&format!("**{type_name}**: {}", one_of(values)), 0);
+                }
+                None if definition["type"] == "object" && type_name != "Translations" => {
+                    self.item(&format!("**{type_name}**"), 0);
+                    self.fields(definition, 1);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn fields(&mut self, object: &Value, depth: usize) {
+        let required = object["required"].as_array().map_or(&[][..], Vec::as_slice);
+        for (name, schema) in sorted(&object["properties"]) {
+            self.field(name, schema, required.contains(&name.into()), depth);
+        }
+    }
+
+    fn field(&mut self, name: &str, schema: &Value, required: bool, depth: usize) {
+        let is_inline_object = schema["additionalProperties"] == false;
+        let mut line = format!("`{name}`");
+        if !is_inline_object {
+            line += &format!(
+                " ({}{})",
+                self.type_name(schema),
+                if required { ", required" } else { "" }
+            );
+        }
+        if let Some(description) = schema["description"].as_str() {
+            line += &format!(": {}", description.replace('\n', " "));
+        }
+        self.item(&line, depth);
+        self.fields(schema, depth + 1);
+    }
+
+    fn type_name(&self, schema: &Value) -> String {
+        if let Some(reference) = schema["$ref"].as_str() {
+            let name = reference.rsplit('/').next().unwrap();
+            return match self.model["$defs"][name]["enum"].as_array() {
+                Some(values) if values.len() <= MAX_INLINE_VALUES => one_of(values),
+                _ => name.to_owned(),
+            };
+        }
+        // The other alternatives, such as `absent` and ranges, are described in the introduction.
+        if let Some(first) = schema["anyOf"].get(0) {
+            return self.type_name(first);
+        }
+        match schema["type"].as_str().unwrap() {
+            "array" if schema["uniqueItems"] == true => {
+                format!("set of {}", self.type_name(&schema["items"]))
+            }
+            "array" => format!("list of {}", self.type_name(&schema["items"])),
+            "object" if schema["properties"].is_object() => {
+                let fields = sorted(&schema["properties"]).into_iter();
+                let fields =
+                    fields.map(|(name, field)| format!("`{name}`: {}", self.type_name(field)));
+                format!("{{{}}}", fields.collect::<Vec<_>>().join("; "))
+            }
+            "object" => format!("map of {}", self.type_name(&schema["additionalProperties"])),
+            scalar => scalar.to_owned(),
+        }
+    }
+
+    fn item(&mut self, text: &str, depth: usize) {
+        let first_line = format!("{}- ", "  ".repeat(depth));
+        let other_lines = "  ".repeat(depth + 1);
+        let options = textwrap::Options::new(100)
+            .initial_indent(&first_line)
+            .subsequent_indent(&other_lines)
+            .word_splitter(textwrap::WordSplitter::NoHyphenation);
+        self.text += &textwrap::fill(text, options);
+        self.text.push('\n');
+    }
+}
+
+fn sorted(object: &Value) -> BTreeMap<&str, &Value> {
+    object
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(key, value)| (key.as_str(), value))
+        .collect()
+}
+
+fn one_of(values: &[Value]) -> String {
+    let values: Vec<String> = values
+        .iter()
+        .map(|value| format!("`{}`", value.as_str().unwrap()))
+        .collect();
+    values.join(" | ")
+}

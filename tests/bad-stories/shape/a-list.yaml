@@ -1,2 +1,0 @@
-- title: A slip
-- model: volume

@@ -1,4 +1,0 @@
-title: A slip
-model: sandbox
-given: {nodes: [{name: node-a}], pool: {name: warm, replicas: 1}}
-steps: [{pass: {guard: busy}}]

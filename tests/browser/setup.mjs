@@ -1,0 +1,66 @@
+// Shared setup for the browser tests and benchmarks: paths, Chromium and the served files.
+import { execFileSync } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+import { chromium } from 'playwright-core';
+
+export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+/**
+ * Builds the CLI with the same settings as `cargo test`, to reuse its artifacts, and returns its
+ * path.
+ */
+export function buildCli() {
+  const built = execFileSync('cargo', 'test --quiet --workspace --no-run --test commands --message-format json'.split(' '), { cwd: repoPath(''), encoding: 'utf8', maxBuffer: Infinity });
+  return built.trim().split('\n').map(line => JSON.parse(line)).find(line => line.target?.name === 'tsunagu').executable;
+}
+
+const flags =
+  '--disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync';
+
+export const launch = (extraArgs = []) =>
+  chromium.launch({
+    executablePath: process.env.TSUNAGU_CHROMIUM ?? '/usr/bin/chromium',
+    args: [...flags.split(' '), ...extraArgs],
+  });
+
+/** Returns a minimal host page, as an embedder would write it. */
+const plain = (body, head = '') => `<!doctype html>
+<html lang="ja"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<title>host</title>
+<style>:root{color-scheme:light dark} body{max-width:688px;margin:0 auto} tsunagu-demo{display:block;min-height:200px}</style>${head}
+<script type="module" src="/tsunagu/tsunagu.js"></script></head><body>${body}</body></html>`;
+
+export const fallback = '<p class="fallback">fallback</p>';
+
+export const demo = (attributes = '') => `<tsunagu-demo lesson="volumes" ${attributes}>${fallback}</tsunagu-demo>`;
+
+/** Host pages by file name. A test can add a page before opening it. */
+export const pages = { 'one.html': plain(demo()), 'two.html': plain(`${demo('id="a"')}<p>between</p>${demo('id="b" lang="en"')}`) };
+export const host = (name, body, head) => ((pages[name] = plain(body, head)), `/${name}`);
+
+export const mounts = [
+  { at: '/favicon.ico', from: { 'index.html': '' } }, // browsers request it automatically
+  { at: '/tsunagu/', from: repoPath('dist/embed') },
+  { at: '/page/', from: repoPath('dist/page') },
+  { at: '/', from: pages },
+];
+
+/** Waits until Yew has replaced the identical-looking prerendered markup. */
+export const ready = scope =>
+  scope.locator('tsunagu-demo, #tsunagu').first().evaluate(container => new Promise(resolve => {
+    const root = container.localName === 'tsunagu-demo' ? () => container.shadowRoot?.querySelector('div:not([class]) > .shown') : () => container.querySelector(':scope > .page');
+    const poll = () => (root() ? resolve() : requestAnimationFrame(poll));
+    poll();
+  }));
+
+/** Records layout shifts that were not caused by user input, starting at page load. */
+export const recordLayoutShifts = ({ page }) =>
+  page.addInitScript(() => {
+    window.shifts = [];
+    new PerformanceObserver(list => {
+      const moved = list.getEntries().filter(entry => !entry.hadRecentInput).flatMap(entry => entry.sources.map(source => source.node));
+      // Ignore shifts in the host's own navigation.
+      const ours = moved.filter(node => node && !node.parentElement?.closest('aside, header, .VPSidebar, .VPLocalNav'));
+      window.shifts.push(...ours.map(node => node.outerHTML?.slice(0, 80) ?? node.textContent));
+    }).observe({ type: 'layout-shift', buffered: true });
+  });

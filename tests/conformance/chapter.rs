@@ -1,0 +1,256 @@
+//! Replays 120 traces recorded from the Go package that accompanies the book chapter "CSI and
+//! volumes" (see the README), and requires identical results.
+//!
+//! Set `TSUNAGU_VECTORS=/path/x.jsonl` to use another file in the same format.
+// An unreadable vector should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rejection, StorageClass, Volume,
+    VolumeBindingMode, VolumePhase, World,
+};
+
+const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/chapter.jsonl");
+
+#[test]
+fn every_trace_matches_the_chapter() {
+    let override_path = std::env::var("TSUNAGU_VECTORS").ok();
+    let path = override_path.as_deref().unwrap_or(BUILT_IN);
+    let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let (mut traces, mut steps, mut failures) = (0, 0, Vec::new());
+    for (line, text) in text
+        .lines()
+        .enumerate()
+        .filter(|(_, text)| !text.trim().is_empty())
+    {
+        let trace: Value = serde_json::from_str(text)
+            .unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
+        traces += 1;
+        match replay(&trace) {
+            Ok(count) => steps += count,
+            Err(failure) => failures.push(format!("{path}:{}: {failure}", line + 1)),
+        }
+    }
+    println!(
+        "{steps} steps of {traces} traces match; {} traces differ",
+        failures.len()
+    );
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    match override_path {
+        None => assert_eq!(
+            (traces, steps),
+            (120, 3690),
+            "the built-in file is incomplete"
+        ),
+        Some(_) => assert!(steps > 0, "{path} contains no steps"),
+    }
+}
+
+/// Replays a trace. Returns the number of steps, or a description of the first mismatch.
+fn replay(trace: &Value) -> Result<usize, String> {
+    let mut world = world(trace);
+    let steps = trace["steps"].as_array().unwrap();
+    for (number, step) in steps.iter().enumerate() {
+        let outcome = command(&world, step).and_then(|command| world.apply(&command));
+        let actual = outcome
+            .as_ref()
+            .map_or_else(|rejection| rejection.rule().as_str(), |_| "ok");
+        let mismatch = |label: &str,
+                        expected: &dyn std::fmt::Display,
+                        actual: &dyn std::fmt::Display| {
+            let (id, number, op) = (&trace["id"], number + 1, &step["op"]);
+            format!("trace {id}, step {number} ({op}): {label} expected {expected}, got {actual}")
+        };
+        if step["outcome"] != actual {
+            return Err(mismatch("outcome", &step["outcome"], &actual));
+        }
+        let (expected, state) = (expected(step), state(&world));
+        if expected != state {
+            return Err(mismatch("state", &json!(expected), &json!(state)));
+        }
+        if let Some(invariant) = world.violated_invariant() {
+            return Err(mismatch("invariants", &"none violated", &invariant));
+        }
+    }
+    Ok(steps.len())
+}
+
+fn world(trace: &Value) -> World {
+    let classes = trace["classes"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|class| StorageClass {
+            name: name(&class["name"]),
+            binding_mode: one_of(
+                &VolumeBindingMode::ALL,
+                VolumeBindingMode::as_str,
+                &class["binding"],
+            ),
+            reclaim_policy: one_of(
+                &ReclaimPolicy::ALL,
+                ReclaimPolicy::as_str,
+                &class["reclaim"],
+            ),
+        });
+    let nodes = trace["nodes"].as_array().unwrap().iter();
+    let nodes = nodes.map(|node| Node {
+        name: name(&node["name"]),
+        zone: zone(&node["zone"]),
+    });
+    World::new(classes, nodes).unwrap()
+}
+
+/// Resolves the names in a step to IDs. An unknown name is itself the outcome of the step.
+fn command(world: &World, step: &Value) -> Result<Command, Rejection> {
+    let claim = || world.claim_named(&name(&step["claim"]));
+    let node = || world.node_named(&name(&step["node"]));
+    let maybe_node = || {
+        if step["node"].is_null() {
+            Ok(None)
+        } else {
+            node().map(Some)
+        }
+    };
+    Ok(match step["op"].as_str().unwrap() {
+        "request" => Command::CreateClaim(ClaimSpec {
+            name: name(&step["claim"]),
+            class: name(&step["class"]),
+            size_gib: u32::try_from(step["size_gib"].as_u64().unwrap()).unwrap(),
+            mode: one_of(&AccessMode::ALL, AccessMode::as_str, &step["mode"]),
+            zone: zone(&step["zone"]),
+        }),
+        "attach" => {
+            let (claim, node) = (claim()?, node()?);
+            if let Some(recorded) = zone(&step["zone"]) {
+                assert_eq!(
+                    world.node(node).unwrap().zone,
+                    Some(recorded),
+                    "zone of the node at {step}"
+                );
+            }
+            Command::Attach { claim, node }
+        }
+        "mount" => Command::Mount {
+            claim: claim()?,
+            node: node()?,
+            pod: name(&step["pod"]),
+        },
+        "unmount" => {
+            let (claim, pod) = (claim()?, name(&step["pod"]));
+            Command::Unmount {
+                claim,
+                node: mount_node(world, claim, &pod),
+                pod,
+            }
+        }
+        "detach" => Command::Detach {
+            claim: claim()?,
+            node: maybe_node()?,
+        },
+        "force-detach" => Command::ForceDetach {
+            claim: claim()?,
+            node: maybe_node()?,
+        },
+        "delete-claim" => Command::DeleteClaim { claim: claim()? },
+        other => panic!("unknown op: {other}"),
+    })
+}
+
+/// Returns the node on which `pod` mounts the PVC's volume, which the traces omit, or any node if
+/// the pod has no mount.
+fn mount_node(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
+    let attachments = world
+        .volume_of(claim)
+        .map_or(&[][..], |volume| &volume.attachments);
+    let attachment = attachments
+        .iter()
+        .find(|attachment| attachment.pods.contains(pod))
+        .map(|attachment| attachment.node);
+    attachment.or_else(|| world.node_ids().next()).unwrap()
+}
+
+fn expected(step: &Value) -> BTreeMap<String, Value> {
+    let volumes = step["volumes"].as_array().unwrap().iter().cloned();
+    volumes
+        .map(|volume| {
+            (
+                volume["name"].as_str().unwrap().to_owned(),
+                sort_sets(volume),
+            )
+        })
+        .collect()
+}
+
+fn state(world: &World) -> BTreeMap<String, Value> {
+    world
+        .volumes()
+        .map(|volume| {
+            (
+                volume.name.to_string(),
+                sort_sets(volume_json(world, volume)),
+            )
+        })
+        .collect()
+}
+
+/// Converts a volume to the JSON format of the traces.
+fn volume_json(world: &World, volume: &Volume) -> Value {
+    let (claim, released) = match volume.phase {
+        VolumePhase::Bound { claim } => (claim, false),
+        VolumePhase::Released { from } => (from, true),
+        phase => panic!("the traces have no {phase:?} volumes"),
+    };
+    let attached = volume.attachments.iter();
+    let node = |node| world.node(node).unwrap().name.as_str();
+    let pods = volume
+        .attachments
+        .iter()
+        .flat_map(|attachment| &attachment.pods)
+        .map(Name::as_str);
+    let mut value = json!({
+        "name": volume.name.as_str(),
+        "claim": world.claim(claim).unwrap().spec.name.as_str(),
+        "size_gib": volume.size_gib,
+        "mode": volume.mode.as_str(),
+        "reclaim": volume.reclaim.as_str(),
+        "attached_to": attached.map(|attachment| node(attachment.node)).collect::<Vec<_>>(),
+        "mounted_by": pods.collect::<Vec<_>>(),
+        "released": released,
+    });
+    if let Some(zone) = &volume.zone {
+        value["zone"] = json!(zone.as_str());
+    }
+    value
+}
+
+fn sort_sets(mut volume: Value) -> Value {
+    for set in ["attached_to", "mounted_by"] {
+        volume[set]
+            .as_array_mut()
+            .unwrap()
+            .sort_by(|a, b| a.as_str().cmp(&b.as_str()));
+    }
+    volume
+}
+
+fn one_of<T: Copy>(all: &[T], text: fn(T) -> &'static str, value: &Value) -> T {
+    *all.iter()
+        .find(|&&item| *value == text(item))
+        .unwrap_or_else(|| panic!("unknown value {value}"))
+}
+
+fn name(value: &Value) -> Name {
+    Name::new(value.as_str().unwrap())
+        .unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
+}
+
+fn zone(value: &Value) -> Option<Zone> {
+    value.as_str().map(|text| {
+        Zone::new(text).unwrap_or_else(|error| panic!("invalid zone {value}: {error:?}"))
+    })
+}

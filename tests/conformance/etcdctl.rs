@@ -1,0 +1,353 @@
+//! Checks that every captured `etcdctl` output is parsed correctly or rejected with the right
+//! error.
+//!
+//! Set `TSUNAGU_ETCDCTL=/path` to use another directory with one subdirectory per version. For each
+//! scenario, the JSON output (parsed here with serde_json) is the reference for the other formats.
+// An unreadable output should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+use proptest::prelude::*;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::path::Path;
+use tsunagu_kubectl::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
+
+const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
+const FORMATS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
+
+/// The standard output and standard error of one command in one scenario, by output format.
+type Group = BTreeMap<String, (Option<String>, String)>;
+
+fn groups() -> BTreeMap<(String, String), Group> {
+    let override_dir = std::env::var("TSUNAGU_ETCDCTL").ok();
+    let root = override_dir.as_deref().unwrap_or(BUILT_IN);
+    let list = |path: &Path| {
+        let entries =
+            std::fs::read_dir(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+        paths.sort();
+        paths
+    };
+    let mut groups: BTreeMap<(String, String), Group> = BTreeMap::new();
+    for version in list(Path::new(root)).iter().filter(|path| path.is_dir()) {
+        for path in list(version) {
+            let name = path.file_stem().unwrap().to_str().unwrap();
+            let format = FORMATS
+                .iter()
+                .find(|format| name.ends_with(&format!("-{format}")));
+            let format = format.unwrap_or_else(|| panic!("{name}: unknown output format"));
+            let group = name.strip_suffix(&format!("-{format}")).unwrap().to_owned();
+            let version = version.file_name().unwrap().to_str().unwrap().to_owned();
+            let text = std::fs::read_to_string(&path).unwrap();
+            let entry = groups
+                .entry((version, group))
+                .or_default()
+                .entry((*format).to_owned())
+                .or_default();
+            match path.extension().and_then(|extension| extension.to_str()) {
+                Some("out") => entry.0 = Some(text),
+                Some("err") => entry.1 = text,
+                _ => panic!("{}", path.display()),
+            }
+        }
+    }
+    groups
+}
+
+/// Parses an output and clears its line numbers, which differ between formats.
+fn parse(text: &str) -> Result<Output, ParseError> {
+    let mut parsed = output::parse(text)?;
+    match &mut parsed {
+        Output::Members(rows) => rows.iter_mut().for_each(|row| row.line = 0),
+        Output::Status { rows, .. } => rows.iter_mut().for_each(|row| row.line = 0),
+        Output::Health(rows) => rows.iter_mut().for_each(|row| row.line = 0),
+    }
+    Ok(parsed)
+}
+
+fn texts(value: &Value) -> Vec<String> {
+    value
+        .as_array()
+        .into_iter()
+        .flatten()
+        .map(|text| text.as_str().unwrap().to_owned())
+        .collect()
+}
+
+fn members(json: &Value) -> Vec<MemberRow> {
+    let member = |entry: &Value| MemberRow {
+        id: entry["ID"].as_u64().unwrap(),
+        name: entry["name"].as_str().unwrap_or_default().to_owned(),
+        peer_urls: texts(&entry["peerURLs"]),
+        client_urls: texts(&entry["clientURLs"]),
+        is_learner: Some(entry["isLearner"] == true),
+        line: 0,
+    };
+    json["members"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(member)
+        .collect()
+}
+
+fn statuses(json: &Value) -> Vec<StatusRow> {
+    let status = |row: &Value| {
+        let fields = &row["Status"];
+        StatusRow {
+            endpoint: row["Endpoint"].as_str().unwrap().to_owned(),
+            id: fields["header"]["member_id"].as_u64().unwrap(),
+            version: fields["version"].as_str().unwrap().to_owned(),
+            is_leader: fields["leader"] == fields["header"]["member_id"],
+            is_learner: fields["isLearner"] == true,
+            term: fields["raftTerm"].as_u64().unwrap(),
+            errors: texts(&fields["errors"]).join(", "),
+            line: 0,
+        }
+    };
+    json.as_array().unwrap().iter().map(status).collect()
+}
+
+/// Returns the endpoints that standard error reports as unreachable.
+fn unreachable_endpoints(err: &str) -> Vec<String> {
+    let failures = err
+        .lines()
+        .filter(|line| line.starts_with("Failed to get the status"));
+    failures
+        .map(|line| line.split_whitespace().nth(7).unwrap().to_owned())
+        .collect()
+}
+
+#[test]
+fn every_output_parses_or_is_rejected_with_the_right_error() {
+    let (mut read, mut rejected) = (0, 0);
+    for ((version, name), group) in groups() {
+        let json = group.get("json").and_then(|(out, _)| out.as_ref());
+        let json: Option<Value> = json.map(|text| serde_json::from_str(text).unwrap());
+        for (format, (out, err)) in &group {
+            let case = format!("{version}/{name}-{format}");
+            if !err.is_empty() {
+                let error = err.lines().find_map(|line| line.strip_prefix("Error: "));
+                let other = error.filter(|error| !error.contains("deadline exceeded"));
+                let expected_error = other.map_or(ParseError::TimedOut, |error| {
+                    ParseError::CommandFailed(error.into())
+                });
+                assert_eq!(
+                    parse(err),
+                    Err(expected_error),
+                    "{case}: standard error alone"
+                );
+                rejected += 1;
+            }
+            let Some(out) = out else { continue };
+            let json = json
+                .as_ref()
+                .unwrap_or_else(|| panic!("{case}: no JSON to compare with"));
+            // Also try it with standard error before and after it, and with CRLF line endings.
+            for text in [
+                out.clone(),
+                format!("{err}{out}"),
+                format!("{out}{err}"),
+                out.replace('\n', "\r\n"),
+            ] {
+                let parsed = parse(&text)
+                    .unwrap_or_else(|expected_error| panic!("{case}: {expected_error:?}"));
+                match parsed {
+                    Output::Members(parsed) => {
+                        let mut expected = members(json);
+                        if format == "json-hex" && out.contains("clientURLS") {
+                            for member in &mut expected {
+                                member.is_learner = None;
+                            }
+                        }
+                        assert_eq!(parsed, expected, "{case}");
+                    }
+                    Output::Status { rows, unreachable } => {
+                        assert_eq!(rows, statuses(json), "{case}");
+                        let includes_stderr = text.len() > out.len() && text.contains(err.as_str());
+                        let endpoints =
+                            Vec::from_iter(unreachable.into_iter().map(|row| row.endpoint));
+                        assert_eq!(
+                            endpoints,
+                            if includes_stderr {
+                                unreachable_endpoints(err)
+                            } else {
+                                Vec::new()
+                            },
+                            "{case}"
+                        );
+                    }
+                    other => panic!("{case}: {other:?}"),
+                }
+            }
+            read += 1;
+        }
+    }
+    println!("{read} outputs parsed, {rejected} rejected");
+    match std::env::var("TSUNAGU_ETCDCTL") {
+        Err(_) => assert_eq!(
+            (read, rejected),
+            (113, 23),
+            "the built-in directory is incomplete"
+        ),
+        Ok(path) => assert!(read > 0, "{path} contains no outputs"),
+    }
+}
+
+#[test]
+fn truncated_output_never_yields_extra_rows() {
+    for ((version, name), group) in groups() {
+        for (format, (out, _)) in group {
+            let Some(out) = out else { continue };
+            let Ok(full) = parse(&out) else {
+                panic!("{version}/{name}-{format}")
+            };
+            for end_index in (0..out.len()).filter(|&end_index| out.is_char_boundary(end_index)) {
+                let count = |parsed: &Output| match parsed {
+                    Output::Members(members) => members.len(),
+                    Output::Status { rows, .. } => rows.len(),
+                    other => panic!("{other:?}"),
+                };
+                if let Ok(part) = parse(&out[..end_index]) {
+                    assert!(
+                        count(&part) <= count(&full),
+                        "{version}/{name}-{format}, truncated at {end_index}"
+                    );
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn invalid_input_is_rejected_with_the_right_error() {
+    let cases = [
+        ("", ParseError::Empty),
+        ("  \n\n", ParseError::Empty),
+        ("hello", ParseError::UnknownFormat),
+        ("$ kubectl get pods", ParseError::Empty),
+        (
+            "{\"kind\":\"Deployment\",\"metadata\":{}}",
+            ParseError::UnknownFormat,
+        ),
+        ("Error: context deadline exceeded", ParseError::TimedOut),
+        (
+            "Error: etcdserver: permission denied",
+            ParseError::CommandFailed("etcdserver: permission denied".into()),
+        ),
+        (
+            "{\"header\":{},\n\"members\":[{]}",
+            ParseError::Malformed { line: 2 },
+        ),
+        ("{\"header\":{},\"members\":[]}", ParseError::NoRows),
+        ("NAME   READY   IP   NODE\n", ParseError::UnknownFormat),
+        (
+            "ab12, started, m1, http://a:2380, http://a:2379, false\nab13, started, m2",
+            ParseError::Malformed { line: 2 },
+        ),
+        (
+            "zz, started, m1, http://a:2380, http://a:2379, false",
+            ParseError::Malformed { line: 1 },
+        ),
+        (
+            "11112222333344445, started, m1, http://a, http://a, false",
+            ParseError::Malformed { line: 1 },
+        ),
+        (
+            "ab, started, , http://a, , false",
+            ParseError::Malformed { line: 1 },
+        ),
+    ];
+    for (text, expected_error) in cases {
+        assert_eq!(parse(text), Err(expected_error), "{text:?}");
+    }
+    assert_eq!(
+        parse(&"x".repeat(output::MAX_BYTES + 1)),
+        Err(ParseError::TooLong)
+    );
+    let deep = "[".repeat(1000);
+    assert_eq!(
+        parse(&deep),
+        Err(ParseError::Malformed { line: 1 }),
+        "deep nesting must not overflow the stack"
+    );
+}
+
+#[test]
+fn rows_keep_their_input_lines() {
+    let text = "\
+$ etcdctl member list
+{\"level\":\"warn\",\"msg\":\"retrying m1\"}
+ab12, started, m10, http://a:2380, http://a:2379, false
+ab13, started, m1, http://b:2380, http://b:2379, false
+";
+    let Ok(Output::Members(members)) = output::parse(text) else {
+        panic!("not a member list")
+    };
+    assert_eq!(
+        Vec::from_iter(members.iter().map(|member| member.line)),
+        [3, 4]
+    );
+}
+
+proptest! {
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn arbitrary_text_does_not_panic(text in any::<String>()) {
+        let _ = parse(&text);
+    }
+
+    /// Concatenates fragments of real outputs in any order.
+    #[test]
+    fn mixed_fragments_do_not_panic(
+        pieces in prop::collection::vec(
+            "\\{\"(header|members|items|ID)\":|[\\[\\]{},|+:]|\"[a-zA-Z]{0,9}\"|[0-9a-f]{1,20}|, (started|unstarted), |true|false|NAME   |ZONE|items:|- |  name: |\n| {1,4}|http://\\[::1\\]:2380",
+            0..40,
+        ),
+    ) {
+        let _ = parse(&pieces.concat());
+    }
+}
+
+/// etcd 3.6 prints more columns, taken here from its documentation. People also tend to paste the
+/// command line.
+#[test]
+fn parses_3_6_columns_and_skips_the_command_line() {
+    let status = |id, is_leader| StatusRow {
+        endpoint: format!("https://10.0.0.{id}:2379"),
+        id,
+        version: "3.6.5".into(),
+        is_leader,
+        is_learner: false,
+        term: 2,
+        errors: String::new(),
+        line: 0,
+    };
+    let table = "\
+[root@cp-1 ~]# etcdctl endpoint status -w table
++-----------------------+----+---------+-----------------+---------+--------+-----------------------+-------+-----------+------------+-----------+------------+--------------------+--------+--------------------------+-------------------+
+|       ENDPOINT        | ID | VERSION | STORAGE VERSION | DB SIZE | IN USE | PERCENTAGE NOT IN USE | QUOTA | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS | DOWNGRADE TARGET VERSION | DOWNGRADE ENABLED |
++-----------------------+----+---------+-----------------+---------+--------+-----------------------+-------+-----------+------------+-----------+------------+--------------------+--------+--------------------------+-------------------+
+| https://10.0.0.1:2379 |  1 |   3.6.5 |           3.6.0 |   20 kB |  16 kB |                   20% |   0 B |      true |      false |         2 |         10 |                 10 |        |                          |             false |
+| https://10.0.0.2:2379 |  2 |   3.6.5 |           3.6.0 |   20 kB |  16 kB |                   20% |   0 B |     false |      false |         2 |         10 |                 10 |        |                          |             false |
++-----------------------+----+---------+-----------------+---------+--------+-----------------------+-------+-----------+------------+-----------+------------+--------------------+--------+--------------------------+-------------------+
+";
+    let simple = "\
+https://10.0.0.1:2379, 1, 3.6.5, 3.6.0, 20 kB, 16 kB, 20%, 0 B, true, false, 2, 10, 10, , , false
+https://10.0.0.2:2379, 2, 3.6.5, 3.6.0, 20 kB, 16 kB, 20%, 0 B, false, false, 2, 10, 10, , , false
+";
+    for text in [table, simple] {
+        let rows = vec![status(1, true), status(2, false)];
+        assert_eq!(
+            parse(text),
+            Ok(Output::Status {
+                rows,
+                unreachable: Vec::new()
+            }),
+            "{text}"
+        );
+    }
+}

@@ -1,0 +1,189 @@
+//! Compares the model with results recorded from the real Kubernetes code (v1.36.2), one vector per
+//! line.
+//!
+//! Set `TSUNAGU_KUBERNETES_VECTORS=/path` to use another directory with files in the same format.
+// An unreadable vector should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+mod attach;
+mod matching;
+mod quantity;
+mod scheduler;
+mod zones;
+
+use serde_json::Value;
+use tsunagu_model::cluster::AccessModes;
+use tsunagu_model::volume::AccessMode;
+
+/// The number of lines in each built-in vector file.
+const BUILT_IN: [(&str, usize); 13] = [
+    ("multi_attach", 134),
+    ("mode_superset", 174),
+    ("quantity_parse", 1000),
+    ("quantity_cmp", 334),
+    ("static_match", 1000),
+    ("attach_traces", 227),
+    ("attach_faults", 107),
+    ("attach_races", 27),
+    ("zone_state", 2481),
+    ("zone_steps", 267),
+    ("sched_rwop", 200),
+    ("sched_zone", 334),
+    ("sched_limits", 334),
+];
+
+/// Runs `check` on each line of a file. A failure reports the expected and the actual value.
+fn check_vectors(file: &str, check: impl Fn(&Value) -> Result<(), String>) {
+    let override_dir = std::env::var("TSUNAGU_KUBERNETES_VECTORS").ok();
+    let built_in = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/kubernetes");
+    let path = format!(
+        "{}/{file}.jsonl",
+        override_dir.as_deref().unwrap_or(built_in)
+    );
+    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let (mut count, mut failures) = (0, Vec::new());
+    for (line, text) in text
+        .lines()
+        .enumerate()
+        .filter(|(_, text)| !text.trim().is_empty())
+    {
+        let row: Value = serde_json::from_str(text)
+            .unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
+        count += 1;
+        if let Err(failure) = check(&row) {
+            failures.push(format!("{path}:{}: id {}: {failure}", line + 1, row["id"]));
+        }
+    }
+    println!("{file}: {} of {count} lines match", count - failures.len());
+    assert!(
+        failures.is_empty(),
+        "{} of {count}\n{}",
+        failures.len(),
+        failures[..failures.len().min(5)].join("\n")
+    );
+    match BUILT_IN.iter().find(|(name, _)| *name == file) {
+        Some(&(_, expected_count)) if override_dir.is_none() => {
+            assert_eq!(count, expected_count, "{path} is incomplete")
+        }
+        _ => assert!(count > 0, "{path} is empty"),
+    }
+}
+
+fn check_eq<T: PartialEq + std::fmt::Debug>(
+    label: &str,
+    expected: T,
+    actual: T,
+) -> Result<(), String> {
+    if expected == actual {
+        Ok(())
+    } else {
+        Err(format!(
+            "{label}\n expected {expected:?}\n   actual {actual:?}"
+        ))
+    }
+}
+
+fn modes(list: &Value) -> AccessModes {
+    let mode = |short: &Value| match short.as_str().unwrap() {
+        "RWO" => AccessMode::ReadWriteOnce,
+        "ROX" => AccessMode::ReadOnlyMany,
+        "RWX" => AccessMode::ReadWriteMany,
+        "RWOP" => AccessMode::ReadWriteOncePod,
+        other => panic!("unknown access mode {other}"),
+    };
+    AccessModes::from_slice(&array(list).iter().map(mode).collect::<Vec<_>>())
+}
+
+/// Returns the items of a JSON array, or none if the value is missing.
+fn array(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+#[test]
+fn multi_attach() {
+    check_vectors("multi_attach", |row| {
+        let expected = row["multi_attach_allowed"].as_bool().unwrap();
+        check_eq(
+            "multi_attach_allowed",
+            expected,
+            modes(&row["pv_modes"]).is_multi_attach_allowed(),
+        )
+    });
+}
+
+#[test]
+fn mode_superset() {
+    check_vectors("mode_superset", |row| {
+        let expected = row["satisfies"].as_bool().unwrap();
+        check_eq(
+            "satisfies",
+            expected,
+            modes(&row["pv_modes"]).satisfies(modes(&row["claim_modes"])),
+        )
+    });
+}
+
+#[test]
+fn quantity_parse() {
+    check_vectors("quantity_parse", quantity::parse);
+}
+
+#[test]
+fn quantity_cmp() {
+    check_vectors("quantity_cmp", quantity::compare);
+}
+
+#[test]
+fn static_match() {
+    check_vectors("static_match", matching::matching);
+}
+
+#[test]
+fn attach_traces() {
+    check_vectors("attach_traces", |row| {
+        attach::trace(row, std::slice::from_ref(&row["passes"]))
+    });
+}
+
+#[test]
+fn attach_faults() {
+    check_vectors("attach_faults", |row| {
+        attach::trace(row, std::slice::from_ref(&row["passes"]))
+    });
+}
+
+#[test]
+fn attach_races() {
+    check_vectors("attach_races", |row| {
+        attach::trace(row, array(&row["allowed"]))
+    });
+}
+
+#[test]
+fn zone_state() {
+    check_vectors("zone_state", zones::state);
+}
+
+#[test]
+fn zone_steps() {
+    check_vectors("zone_steps", zones::steps);
+}
+
+#[test]
+fn sched_rwop() {
+    check_vectors("sched_rwop", scheduler::read_write_once_pod);
+}
+
+#[test]
+fn sched_zone() {
+    check_vectors("sched_zone", scheduler::zone);
+}
+
+#[test]
+fn sched_limits() {
+    check_vectors("sched_limits", scheduler::limits);
+}

@@ -1,0 +1,213 @@
+//! Static matching: which PV a PVC binds to, through the binder, through the scheduler, and by
+//! name. Where the upstream result depends on map order, any result listed in the row is accepted.
+
+use super::{array, check_eq, modes, text};
+use serde_json::Value;
+use tsunagu_model::cluster::{
+    ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, Label, NodeSelectorTerm, Operator, Quantity,
+    Requirement, Rule, Volume, VolumeId, VolumePhase, VolumeSpec,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::ReclaimPolicy;
+
+fn parse_name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+/// Parses an optional name; null and "" mean none.
+fn optional_name(value: &Value) -> Option<Name> {
+    value
+        .as_str()
+        .filter(|text| !text.is_empty())
+        .map(parse_name)
+}
+
+fn labels(value: &Value) -> Vec<Label> {
+    value
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(key, value)| Label::new(key, text(value)))
+        .collect()
+}
+
+fn requirement(row: &Value) -> Requirement {
+    let operator = Operator::ALL
+        .into_iter()
+        .find(|operator| operator.as_str() == text(&row["op"]));
+    Requirement {
+        key: text(&row["key"]).into(),
+        operator: operator.unwrap(),
+        values: array(&row["values"])
+            .iter()
+            .map(|value| text(value).into())
+            .collect(),
+    }
+}
+
+fn requirements(rows: &Value) -> Vec<Requirement> {
+    array(rows).iter().map(requirement).collect()
+}
+
+fn claim(row: &Value) -> ClaimSpec {
+    let selector = &row["selector"];
+    let mut selector_requirements: Vec<_> = labels(&selector["match_labels"])
+        .into_iter()
+        .map(Requirement::from_label)
+        .collect();
+    selector_requirements.extend(requirements(&selector["match_expressions"]));
+    ClaimSpec {
+        namespace: parse_name(text(&row["namespace"])),
+        name: parse_name(text(&row["name"])),
+        class: optional_name(&row["class"]),
+        size: Quantity::parse(text(&row["size"])).unwrap(),
+        access_modes: modes(&row["modes"]),
+        block: row["volume_mode"] == "Block",
+        explicitly_no_class: row["class"] == "",
+        attributes_class: optional_name(&row["attributes_class"]),
+        selector: selector_requirements,
+        data_source: None,
+        volume_name: None,
+    }
+}
+
+const THIS_CLAIM: ClaimId = ClaimId::from_index(0);
+const OTHER_CLAIM: ClaimId = ClaimId::from_index(1);
+
+fn volume(row: &Value, claim: &Value) -> Volume {
+    let term = |row: &Value| NodeSelectorTerm {
+        expressions: requirements(&row["expressions"]),
+        has_match_fields: !array(&row["fields"]).is_empty(),
+    };
+    let claim_ref = Some(&row["claim_ref"]).filter(|claim_ref| claim_ref.is_object());
+    let name = claim_ref.map(|claim_ref| ClaimRef {
+        namespace: parse_name(text(&claim_ref["namespace"])),
+        name: parse_name(text(&claim_ref["name"])),
+    });
+    // A different name means a different PVC, whatever its UID.
+    let uid = claim_ref
+        .filter(|claim_ref| !text(&claim_ref["uid"]).is_empty())
+        .map(|claim_ref| {
+            let is_same = ["namespace", "name", "uid"]
+                .iter()
+                .all(|key| claim_ref[*key] == claim[*key]);
+            if is_same { THIS_CLAIM } else { OTHER_CLAIM }
+        });
+    let spec = VolumeSpec {
+        name: parse_name(text(&row["name"])),
+        driver: parse_name("drv-a"),
+        handle: text(&row["name"]).into(),
+        class: optional_name(&row["class"]),
+        size: Quantity::parse(text(&row["size"])).unwrap(),
+        access_modes: modes(&row["modes"]),
+        block: row["volume_mode"] == "Block",
+        attributes_class: optional_name(&row["attributes_class"]),
+        claim_ref: name,
+        node_affinity: row["node_affinity"]
+            .as_array()
+            .map(|terms| terms.iter().map(term).collect()),
+        labels: labels(&row["labels"]),
+        read_only: false,
+        reclaim_policy: ReclaimPolicy::Retain,
+    };
+    let phase = match text(&row["phase"]) {
+        "Available" => VolumePhase::Available,
+        "Bound" => VolumePhase::Bound,
+        // The model has no Pending phase, because it syncs a new PV immediately. A Pending PV is
+        // not available either.
+        "Released" | "Pending" => VolumePhase::Released,
+        "Failed" => VolumePhase::Failed,
+        other => panic!("unknown phase {other}"),
+    };
+    let deleted = (row["deleting"] == true).then_some(Millis::ZERO);
+    Volume {
+        claim: uid,
+        phase,
+        deletion_timestamp: deleted,
+        ..Volume::new(spec)
+    }
+}
+
+fn result_name(result: Result<(), Rule>) -> &'static str {
+    match result {
+        Ok(()) => "ok",
+        Err(Rule::VolumeDeleting) => "deleting",
+        Err(Rule::VolumeTooSmall) => "too_small",
+        Err(Rule::StorageClassMismatch) => "class",
+        Err(Rule::AttributesMismatch) => "attributes_class",
+        Err(Rule::VolumeModeMismatch) => "volume_mode",
+        Err(Rule::AccessModesMismatch) => "access_mode",
+        Err(other) => other.as_str(),
+    }
+}
+
+pub(crate) fn matching(row: &Value) -> Result<(), String> {
+    let spec = claim(&row["claim"]);
+    let matcher = ClaimMatcher {
+        id: THIS_CLAIM,
+        spec: &spec,
+    };
+    let volumes: Vec<Volume> = array(&row["pvs"])
+        .iter()
+        .map(|pv| volume(pv, &row["claim"]))
+        .collect();
+    let all = || (0..).map(VolumeId::from_index).zip(&volumes);
+    let node = labels(&row["node"]["labels"]);
+    let of_class = all().filter(|(_, volume)| volume.spec.class == spec.class);
+    for (path, result) in [
+        ("immediate", matcher.find_best_match(all(), false)),
+        ("immediate_delayed", matcher.find_best_match(all(), true)),
+        ("scheduler", matcher.find_match_on_node(of_class, &node)),
+        (
+            "scheduler_all_classes",
+            matcher.find_match_on_node(all(), &node),
+        ),
+    ] {
+        let name = result.map(|id| volumes[id.index()].spec.name.to_string());
+        let actual = name.map_or(Value::Null, Value::from);
+        if !array(&row[path]).contains(&actual) {
+            return Err(format!("{path}: expected {}, got {actual}", row[path]));
+        }
+    }
+    // The per-volume checks must agree with the search results.
+    let passes = |id: VolumeId, node| matcher.check_match(&volumes[id.index()], node).is_ok();
+    let found = matcher.find_best_match(all(), false);
+    let any = all().any(|(id, _)| passes(id, None));
+    check_eq(
+        "the immediate search",
+        found.map(|id| passes(id, None)),
+        any.then_some(true),
+    )?;
+    let found = matcher.find_match_on_node(
+        all().filter(|(_, volume)| volume.spec.class == spec.class),
+        &node,
+    );
+    // A pre-bound PV that the node cannot reach is not skipped in favor of another.
+    let waits = all().any(|(_, volume)| {
+        volume.is_reserved_for(matcher)
+            && matcher.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
+    });
+    let any = all().any(|(id, _)| passes(id, Some(&node)));
+    if found.is_some() || !waits {
+        check_eq(
+            "the scheduler's search",
+            found.map(|id| passes(id, Some(&node))),
+            any.then_some(true),
+        )?;
+    }
+    for volume in &volumes {
+        let name = volume.spec.name.as_str();
+        check_eq(
+            "node affinity",
+            row["node_affinity_ok"][name].as_bool(),
+            Some(volume.spec.is_accessible_from(&node)),
+        )?;
+        check_eq(
+            name,
+            text(&row["named"][name]),
+            result_name(matcher.check_prebound(volume)),
+        )?;
+    }
+    Ok(())
+}

@@ -1,0 +1,79 @@
+//! Zone disruption states and the rate at which their nodes are tainted.
+
+use super::{check_eq, text};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use tsunagu_model::cluster::{EvictionInterval, ZoneState, Zones};
+use tsunagu_model::place::Zone;
+use tsunagu_model::time::Millis;
+
+type ZoneCounts = Vec<(Option<Zone>, u32, u32)>;
+
+pub(crate) fn state(row: &Value) -> Result<(), String> {
+    let count = |key: &str| row[key].as_u64().unwrap() as u32;
+    let (ready, not_ready) = (count("ready"), count("not_ready"));
+    check_eq(
+        "state",
+        text(&row["state"]),
+        ZoneState::from_counts(ready, not_ready).as_str(),
+    )?;
+    let zone_a = || (Zone::new("zone-a").ok(), ready, not_ready);
+    for (key, observed) in [
+        (
+            "rate_other_zone_up",
+            ZoneCounts::from([zone_a(), (Zone::new("zone-b").ok(), 1, 0)]),
+        ),
+        ("rate_only_zone", ZoneCounts::from([zone_a()])),
+    ] {
+        if let Some(rate) = row[key].as_f64() {
+            let mut zones = Zones::default();
+            zones.observe(&observed);
+            check_eq(key, rate, hertz(zones.all()[0].eviction_interval))?;
+        }
+    }
+    Ok(())
+}
+
+pub(crate) fn steps(row: &Value) -> Result<(), String> {
+    let mut zones = Zones::default();
+    for (index, step) in super::array(&row["steps"]).iter().enumerate() {
+        let parse_counts = |(zone, counts): (&String, &Value)| {
+            let count = |index: usize| counts[index].as_u64().unwrap() as u32;
+            (Zone::new(zone).ok(), count(0), count(1))
+        };
+        let observed: ZoneCounts = step["in"]
+            .as_object()
+            .unwrap()
+            .iter()
+            .map(parse_counts)
+            .collect();
+        zones.observe(&observed);
+        let expected: BTreeMap<&str, (&str, f64)> = step["out"]
+            .as_object()
+            .unwrap()
+            .iter()
+            .map(|(zone, out)| {
+                (
+                    zone.as_str(),
+                    (text(&out["state"]), out["rate"].as_f64().unwrap()),
+                )
+            })
+            .collect();
+        let actual = zones.all().iter().map(|status| {
+            let zone = status.zone.as_ref().map_or("", Zone::as_str);
+            (
+                zone,
+                (
+                    status.state.map_or("", ZoneState::as_str),
+                    hertz(status.eviction_interval),
+                ),
+            )
+        });
+        check_eq(&format!("step {index}"), expected, actual.collect())?;
+    }
+    Ok(())
+}
+
+fn hertz(rate: EvictionInterval) -> f64 {
+    rate.map_or(0.0, |Millis(interval)| 1000.0 / interval as f64)
+}

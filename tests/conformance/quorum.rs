@@ -1,0 +1,158 @@
+//! Checks the placements T1 to T15 against all their expected results.
+//!
+//! Set `TSUNAGU_QUORUM_CASES=/path/x.json` to use another file in the same format.
+// An unreadable case should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+use tsunagu_model::quorum::{Command, Domains, Settings, World, quorum};
+use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::placements::{
+    domains_named, member, member_numbers, numbers, placement_from_case,
+};
+
+const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
+
+fn cases() -> (Vec<Value>, bool) {
+    let override_path = std::env::var("TSUNAGU_QUORUM_CASES").ok();
+    let path = override_path.as_deref().unwrap_or(BUILT_IN);
+    let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let cases = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
+    (cases, override_path.is_none())
+}
+
+#[test]
+fn every_case_matches() {
+    let (cases, built_in) = cases();
+    for row in &cases {
+        let (id, expect) = (&row["id"], &row["expect"]);
+        let placement = placement_from_case(row);
+        let failed = domains_named(&placement, &row["fail"]);
+        let reach = placement.reachability(failed);
+        let possible = reach.possible_leaders();
+        assert_eq!(
+            placement.voters().len() as u64,
+            row["voters"].as_u64().unwrap(),
+            "{id}"
+        );
+        assert_eq!(
+            quorum(placement.voters().len()) as u64,
+            row["quorum"].as_u64().unwrap(),
+            "{id}"
+        );
+        let up = reach.up.intersection(placement.voters()).len() as u64;
+        assert_eq!(up, expect["voters_up"].as_u64().unwrap(), "{id}: voters up");
+        assert_eq!(
+            member_numbers(possible),
+            numbers(&expect["possible_leaders"]),
+            "{id}: leaders"
+        );
+        assert_eq!(
+            !possible.is_empty(),
+            expect["writes_commit"].as_bool().unwrap(),
+            "{id}: writes"
+        );
+        let served = expect["endpoints_served_by_leader"].as_object().unwrap();
+        assert_eq!(served.len(), possible.len(), "{id}");
+        for (leader, endpoints) in served {
+            let leader = member(leader.parse().unwrap());
+            assert_eq!(
+                member_numbers(
+                    reach
+                        .reachable_from(leader)
+                        .intersection(placement.voters())
+                ),
+                numbers(endpoints),
+                "{id}: served"
+            );
+        }
+        let cuts = |cuts: &Value| {
+            let sets = cuts.as_array().unwrap().iter();
+            sets.map(|cut| domains_named(&placement, cut))
+                .collect::<BTreeSet<Domains>>()
+        };
+        let actual = placement.minimal_cuts(Domains::EMPTY, 2);
+        assert!(
+            actual.is_sorted_by_key(|cut| cut.len()),
+            "{id}: single points of failure come first"
+        );
+        assert_eq!(
+            actual.into_iter().collect::<BTreeSet<_>>(),
+            cuts(&expect["min_cut_sets"]),
+            "{id}: cuts"
+        );
+    }
+    match built_in {
+        true => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
+        false => assert!(!cases.is_empty()),
+    }
+}
+
+/// The simulation agrees with the static analysis of the placement, whichever member leads when the
+/// domains fail.
+#[test]
+fn simulation_matches_each_case_and_recovers_after_repair() {
+    for row in cases().0 {
+        let (id, expect) = (&row["id"], &row["expect"]);
+        let placement = placement_from_case(&row);
+        let failed = domains_named(&placement, &row["fail"]);
+        let possible = numbers(&expect["possible_leaders"]);
+        for start in placement.possible_leaders(Domains::EMPTY).iter() {
+            let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
+            let mut timeline = Timeline::new(world);
+            timeline.apply(Command::Fail(failed));
+            let now = timeline.now();
+            assert_eq!(now.violated_invariant(), None, "{id}");
+            let leader = now.leader().map(|leader| leader.index() as u64 + 1);
+            let expected = if possible.contains(&(start.index() as u64 + 1)) {
+                Some(start.index() as u64 + 1)
+            } else {
+                possible.first().copied()
+            };
+            assert_eq!(
+                leader, expected,
+                "{id}: the leader stays if it can, otherwise the first eligible member leads"
+            );
+            for member_id in placement.current_members().iter() {
+                let endpoint = now.endpoint(member_id);
+                let number = member_id.index() as u64 + 1;
+                let served = leader.is_some_and(|leader| {
+                    numbers(&expect["endpoints_served_by_leader"][leader.to_string()])
+                        .contains(&number)
+                });
+                assert_eq!(
+                    (endpoint.writes, endpoint.linearizable),
+                    (served, served),
+                    "{id}: endpoint {number}"
+                );
+                assert_eq!(
+                    endpoint.serializable,
+                    now.reachability().up.contains(member_id),
+                    "{id}: endpoint {number}"
+                );
+                assert_eq!(
+                    now.decide(&Command::Write {
+                        via: member_id,
+                        replicate_to: None
+                    })
+                    .is_ok(),
+                    served,
+                    "{id}"
+                );
+            }
+            timeline.apply(Command::Repair(failed));
+            assert!(
+                timeline.now().leader().is_some(),
+                "{id}: has a leader after the repair"
+            );
+            assert!(
+                placement
+                    .voters()
+                    .iter()
+                    .all(|member_id| timeline.now().endpoint(member_id).writes),
+                "{id}"
+            );
+        }
+    }
+}

@@ -1,0 +1,478 @@
+//! Compares the model with etcd's raft library in 420 scenarios and with real etcd in 180 faults.
+//!
+//! Set `TSUNAGU_RAFT_VECTORS=/path/x.jsonl` to use another file of scenarios.
+// An unreadable vector should fail the test, so helpers may unwrap.
+#![allow(clippy::unwrap_used)]
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+use tsunagu_model::quorum::{
+    Command, Domains, Event, MemberId, Members, Placement, Settings, Timers, World, WritePause,
+};
+use tsunagu_model::time::{Millis, Timing};
+use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::placements;
+use tsunagu_tests::placements::{
+    domains_named, failed_domains, member, member_numbers, mesh, numbers, placement_from_case,
+};
+
+const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcd/");
+
+fn rows(path: &str) -> Vec<Value> {
+    let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    let lines = text.lines().filter(|line| !line.trim().is_empty());
+    lines
+        .map(|line| serde_json::from_str(line).unwrap_or_else(|error| panic!("{path}: {error}")))
+        .collect()
+}
+
+fn built_in_rows(file: &str) -> Vec<Value> {
+    rows(&format!("{VECTORS}{file}"))
+}
+
+fn scenarios() -> Vec<Value> {
+    let override_path = std::env::var("TSUNAGU_RAFT_VECTORS").ok();
+    let rows = override_path
+        .as_deref()
+        .map_or_else(|| built_in_rows("raft.jsonl"), rows);
+    match override_path {
+        None => assert_eq!(rows.len(), 420, "the built-in file is incomplete"),
+        Some(path) => assert!(!rows.is_empty(), "{path} contains no scenarios"),
+    }
+    rows
+}
+
+fn parse_scenario(row: &Value) -> (Placement, Domains) {
+    let voters = row["voters"].as_u64().unwrap() as usize;
+    let placement = mesh(voters, &numbers(&row["learners"]), 0);
+    let failed = failed_domains(&placement, row);
+    (placement, failed)
+}
+
+#[track_caller]
+fn assert_range_within(value: &Value, range: Timing, label: &str) {
+    let bound = |key: &str| Millis((value[key].as_f64().unwrap()) as u64);
+    assert!(
+        range.earliest <= bound("min") && bound("max") <= range.latest,
+        "{label}: {value} outside {range:?}"
+    );
+}
+
+fn seconds(value: &Value) -> Millis {
+    Millis((value.as_f64().unwrap() * 1000.0) as u64)
+}
+
+#[track_caller]
+fn assert_within(value: Millis, range: Timing, label: &str) {
+    assert!(
+        range.earliest <= value && value <= range.latest,
+        "{label}: {value:?} outside {range:?}"
+    );
+}
+
+#[test]
+fn placement_analysis_matches_etcd_raft() {
+    let timers = Timers::default();
+    for row in scenarios() {
+        let (id, expect) = (&row["id"], &row["expect"]);
+        let (placement, failed) = parse_scenario(&row);
+        let reach = placement.reachability(failed);
+        let possible = reach.possible_leaders();
+        assert_eq!(
+            !possible.is_empty(),
+            expect["commits"].as_bool().unwrap(),
+            "{id}"
+        );
+        assert_eq!(
+            member_numbers(possible),
+            numbers(&expect["leaders_seen"]),
+            "{id}"
+        );
+        assert_eq!(
+            member_numbers(possible),
+            numbers(&expect["rule_leaders"]),
+            "{id}"
+        );
+        for (leader, endpoints) in expect["endpoints_served_by_leader"].as_object().unwrap() {
+            let served = reach
+                .reachable_from(member(leader.parse().unwrap()))
+                .intersection(placement.voters());
+            assert_eq!(
+                member_numbers(served),
+                numbers(endpoints),
+                "{id}: served by {leader}"
+            );
+        }
+        if !expect["stepdown_ms"].is_null() {
+            assert_range_within(
+                &expect["stepdown_ms"],
+                timers.step_down(),
+                &format!("{id}: step-down"),
+            );
+        }
+        for (start, outcome) in expect["by_start_leader"].as_object().unwrap() {
+            let start = member(start.parse().unwrap());
+            let pause = placement.write_pause(start, failed);
+            let class = pause.map_or("never", |pause| match pause {
+                WritePause::LeaseBlocked => "lease_blocked",
+                pause => pause.as_str(),
+            });
+            assert_eq!(
+                class,
+                outcome["class"].as_str().unwrap(),
+                "{id}: from {start:?}"
+            );
+            let final_leaders = numbers(&outcome["end_leaders"]);
+            assert!(final_leaders.is_subset(&member_numbers(possible)), "{id}");
+            if let Some(pause) = pause {
+                assert_range_within(
+                    &outcome["outage_ms"],
+                    pause.duration(timers),
+                    &format!("{id}: from {start:?}"),
+                );
+            }
+        }
+    }
+}
+
+/// The simulation, which tracks logs, agrees with the static analysis of the placement.
+#[test]
+fn simulation_matches_etcd_with_and_without_traffic() {
+    for row in scenarios() {
+        let id = &row["id"];
+        let (placement, failed) = parse_scenario(&row);
+        let (mut stuck, mut led) = (false, false);
+        let mut electable = BTreeSet::new();
+        for start in placement.voters().iter() {
+            for traffic in [false, true] {
+                let settings = Settings {
+                    continuous_writes: traffic,
+                    ..Settings::default()
+                };
+                let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+                if !failed.is_empty() {
+                    world.apply(&Command::Fail(failed)).unwrap();
+                }
+                assert_eq!(world.violated_invariant(), None, "{id}");
+                if traffic {
+                    let reach = world.reachability();
+                    let newest = world.electable(&reach);
+                    electable.extend(member_numbers(if world.leader() == Some(start) {
+                        Members::singleton(start)
+                    } else {
+                        newest
+                    }));
+                    (stuck, led) = (
+                        stuck || world.leader().is_none(),
+                        led || world.leader().is_some(),
+                    );
+                } else {
+                    let commits = row["expect"]["commits"].as_bool().unwrap();
+                    assert_eq!(world.leader().is_some(), commits, "{id}");
+                    assert_eq!(
+                        Some(world.pause()).filter(|_| commits),
+                        placement.write_pause(start, failed),
+                        "{id}"
+                    );
+                }
+            }
+        }
+        let traffic = &row["with_client_traffic"];
+        let (runs, commits) = (
+            traffic["runs"].as_u64().unwrap(),
+            traffic["commits_runs"].as_u64().unwrap(),
+        );
+        assert!(commits == 0 || led, "{id}: etcd committed under traffic");
+        // Scenario R564: an entry was in flight at the partition, and only some members
+        // have it.
+        let unequal = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
+        let in_flight = || {
+            unequal
+                && placement
+                    .voters()
+                    .iter()
+                    .any(|start| in_flight_entry_blocks_election(&placement, start, failed))
+        };
+        assert!(
+            commits == runs || stuck || in_flight(),
+            "{id}: etcd was stuck under traffic"
+        );
+        let final_leaders = numbers(&traffic["end_leaders"]);
+        assert!(
+            final_leaders.is_subset(&electable),
+            "{id}: {final_leaders:?} led under traffic, not in {electable:?}"
+        );
+    }
+}
+
+/// Returns whether an entry that the leader replicated to some members, but not to a quorum, can
+/// leave no member electable.
+fn in_flight_entry_blocks_election(
+    placement: &Placement,
+    start: MemberId,
+    failed: Domains,
+) -> bool {
+    let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
+    (0..1_u64 << placement.voters().len()).any(|holders| {
+        let mut world = world.clone();
+        let subset = placement
+            .voters()
+            .iter()
+            .filter(|id| holders >> id.index() & 1 == 1)
+            .collect();
+        world
+            .apply(&Command::Write {
+                via: start,
+                replicate_to: Some(subset),
+            })
+            .unwrap();
+        world.apply(&Command::Fail(failed)).unwrap();
+        world.leader().is_none()
+    })
+}
+
+/// The two scenarios, both with client traffic, in which the library disagrees with the rule that
+/// assumes equal logs.
+#[test]
+fn unequal_logs_explain_both_disagreements() {
+    let rows = built_in_rows("disagreements.jsonl");
+    assert_eq!(rows.len(), 2);
+    for row in rows {
+        let (placement, failed) = parse_scenario(&row["situation"]);
+        let start = member(row["bad_runs"][0]["start"].as_u64().unwrap() as usize);
+        let settings = Settings {
+            continuous_writes: true,
+            ..Settings::default()
+        };
+        let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+        assert_eq!(
+            member_numbers(placement.possible_leaders(failed)),
+            numbers(&row["rule_leaders"])
+        );
+        match row["id"].as_str().unwrap() {
+            // The old leader survives and keeps replicating to the members that it can reach.
+            "R315" => {
+                world.apply(&Command::Fail(failed)).unwrap();
+                assert_eq!(world.leader(), None);
+            }
+            // The leader failed with an entry in flight that only some members have.
+            "R564" => {
+                assert!(in_flight_entry_blocks_election(&placement, start, failed));
+                world.apply(&Command::Fail(failed)).unwrap();
+                assert!(
+                    world.leader().is_some(),
+                    "without such an entry, a leader is elected"
+                );
+            }
+            other => panic!("a new disagreement: {other}"),
+        }
+    }
+}
+
+/// The leader of four members replicates an entry to one follower and fails, one link is cut, and
+/// the hub lacks the entry. This cannot happen with three voting members.
+#[test]
+fn log_recency_blocks_elections_only_with_four_or_more_voters() {
+    let placement = mesh(4, &BTreeSet::new(), 0);
+    let mut timeline =
+        Timeline::new(World::new(placement.clone(), Settings::default(), Some(member(4))).unwrap());
+    timeline.apply(Command::Write {
+        via: member(4),
+        replicate_to: Some(Members::singleton(member(1))),
+    });
+    let named = |names: &[&str]| {
+        names
+            .iter()
+            .map(|name| placement.domain_named(name).unwrap())
+            .collect()
+    };
+    let gone: Domains = named(&["m4", "1-3"]);
+    let step = timeline.apply(Command::Fail(gone));
+    let events = step.outcome.as_ref().unwrap();
+    assert!(
+        matches!(events.last(), Some(Event::ElectionBlockedByLogs { candidates: possible }) if member_numbers(*possible) == [2].into())
+    );
+    timeline.apply(Command::Repair(named(&["1-3"])));
+    assert_eq!(
+        timeline.now().leader(),
+        Some(member(1)),
+        "only a member with the entry can lead"
+    );
+
+    let three = mesh(3, &BTreeSet::new(), 0);
+    for start in three.voters().iter() {
+        for holders in 0..8_u64 {
+            for failed in 0..64_u64 {
+                let subset = |bits: u64| move |index: &u8| bits >> index & 1 == 1;
+                let holders = (0..3)
+                    .filter(subset(holders))
+                    .map(|index| member(index as usize + 1))
+                    .collect();
+                let failed: Domains = (0..6)
+                    .filter(subset(failed))
+                    .map(|index| placements::domain(index as usize))
+                    .collect();
+                let mut world =
+                    World::new(three.clone(), Settings::default(), Some(start)).unwrap();
+                world
+                    .apply(&Command::Write {
+                        via: start,
+                        replicate_to: Some(holders),
+                    })
+                    .unwrap();
+                if !failed.is_empty() {
+                    world.apply(&Command::Fail(failed)).unwrap();
+                    assert_eq!(
+                        world.leader().is_some(),
+                        !three.possible_leaders(failed).is_empty()
+                    );
+                }
+            }
+        }
+    }
+}
+
+/// Case X1 of `real.jsonl`: three sites, with the route between b and c passing through a.
+fn x1() -> Value {
+    let needs = serde_json::json!({"1": [["a"]], "2": [["b"]], "3": [["c"]]});
+    let link = |a: u8, b: u8, via: &[&str]| serde_json::json!({"a": a, "b": b, "via": via});
+    let links = [
+        link(1, 2, &["l_ab"]),
+        link(1, 3, &["l_ac"]),
+        link(2, 3, &["l_ab", "a", "l_ac"]),
+    ];
+    serde_json::json!({"id": "X1", "needs": needs, "links": links, "learners": [], "fail": ["a"]})
+}
+
+fn cases() -> Vec<Value> {
+    let text = std::fs::read_to_string(format!("{VECTORS}../quorum.json")).unwrap();
+    let mut cases: Vec<Value> = serde_json::from_str(&text).unwrap();
+    cases.push(x1());
+    cases
+}
+
+#[test]
+fn real_etcd_agrees_in_every_fault() {
+    let (rows, cases, timers) = (built_in_rows("real.jsonl"), cases(), Timers::default());
+    assert_eq!(rows.len(), 180);
+    for (index, row) in rows.iter().enumerate() {
+        let label = format!("row {} ({})", index + 1, row["case"]);
+        let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
+        let placement = placement_from_case(definition);
+        let failed = domains_named(&placement, &definition["fail"]);
+        let start = member(row["start_leader"].as_u64().unwrap() as usize);
+        let pre_vote = row["pre_vote"].as_bool().unwrap();
+        let settings = Settings {
+            pre_vote,
+            ..Settings::default()
+        };
+        let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+        let possible = member_numbers(placement.possible_leaders(failed));
+        world.apply(&Command::Fail(failed)).unwrap();
+        let kept = world.leader() == Some(start);
+        // The election winner is random, so move the leader to the member that actually won.
+        if let Some(new) = row["new_leader"].as_u64() {
+            assert!(!kept && possible.contains(&new), "{label}");
+            assert_within(
+                seconds(&row["new_leader_s"]),
+                world.pause().duration(timers),
+                &label,
+            );
+            world
+                .apply(&Command::MoveLeader(member(new as usize)))
+                .unwrap();
+        } else {
+            assert!(kept || world.leader().is_none(), "{label}");
+        }
+        if !row["stepdown_s"].is_null() {
+            assert!(!kept, "{label}");
+            assert_within(seconds(&row["stepdown_s"]), timers.step_down(), &label);
+        }
+        let members_where = |outcome: fn(tsunagu_model::quorum::EndpointStatus) -> bool| {
+            let voters = placement
+                .voters()
+                .iter()
+                .filter(|&id| outcome(world.endpoint(id)));
+            member_numbers(voters.collect())
+        };
+        assert_eq!(
+            members_where(|endpoint| endpoint.writes),
+            numbers(&row["put_ok"]),
+            "{label}: writes"
+        );
+        assert_eq!(
+            members_where(|endpoint| endpoint.linearizable),
+            numbers(&row["linearizable_get_ok"]),
+            "{label}: linearizable reads"
+        );
+        assert_eq!(
+            members_where(|endpoint| endpoint.serializable),
+            numbers(&row["serializable_get_ok"]),
+            "{label}: serializable reads"
+        );
+        assert_eq!(
+            members_where(|endpoint| endpoint.stale && endpoint.up),
+            numbers(&row["serializable_stale"]),
+            "{label}: stale"
+        );
+        let led = world.leader();
+        let events = world.apply(&Command::Repair(failed)).unwrap();
+        let changed = events
+            .iter()
+            .any(|event| matches!(event, Event::Elected { .. }))
+            && led.is_some()
+            || led.is_none();
+        // A member that was down did not campaign, so its return causes no disruption.
+        assert_eq!(
+            changed,
+            row["leader_change_within_8s_of_heal"].as_bool().unwrap(),
+            "{label}: after healing"
+        );
+        if changed {
+            let value = seconds(&row["first_new_leader_after_heal_s"]);
+            assert_within(
+                value,
+                world.pause().duration(timers),
+                &format!("{label}: after healing"),
+            );
+        }
+    }
+}
+
+#[test]
+fn real_etcd_recovers_as_the_model_predicts() {
+    let (rows, cases, timers) = (built_in_rows("heal.jsonl"), cases(), Timers::default());
+    assert_eq!(rows.len(), 15);
+    for row in rows {
+        let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
+        let placement = placement_from_case(definition);
+        let failed = domains_named(&placement, &definition["fail"]);
+        let settings = Settings {
+            pre_vote: row["pre_vote"].as_bool().unwrap(),
+            ..Settings::default()
+        };
+        let start = member(row["start_leader"].as_u64().unwrap() as usize);
+        let mut world = World::new(placement, settings, Some(start)).unwrap();
+        world.apply(&Command::Fail(failed)).unwrap();
+        let events = world.apply(&Command::Repair(failed)).unwrap();
+        let disrupted = events
+            .iter()
+            .any(|event| matches!(event, Event::LeaderDisrupted { .. }));
+        assert_eq!(
+            disrupted,
+            !row["new_leader_after_heal_s"].is_null(),
+            "{row}"
+        );
+        if disrupted {
+            assert_within(
+                seconds(&row["new_leader_after_heal_s"]),
+                world.pause().duration(timers),
+                &row.to_string(),
+            );
+        }
+        assert!(
+            world.endpoint(member(3)).writes,
+            "the partitioned endpoint serves again"
+        );
+    }
+}

@@ -1,0 +1,19 @@
+//! Fixtures that the tests of several crates share.
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+pub mod fix_search;
+pub mod placements;
+pub mod volume_fixture;
+
+/// Returns `true` if long-running tests should run in their full form.
+///
+/// `cargo xtask test --full` enables this by setting `TSUNAGU_FULL=1`.
+#[must_use]
+pub fn is_full_run() -> bool {
+    std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
+}
+
+/// Runs the Rust example in the README as a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../../README.md")]
+pub struct Readme;

@@ -1,0 +1,150 @@
+//! Builds placements from test vectors and converts members to and from 1-based numbers.
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+use tsunagu_model::quorum::{
+    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
+    Numbered, Placement,
+};
+use tsunagu_model::time::Millis;
+
+/// Builds the placement of a case in `quorum.json` from its `needs`, `links` and `learners`.
+pub fn placement_from_case(row: &Value) -> Placement {
+    let mut domains = Vec::new();
+    let mut id = |name: &Value| {
+        let name = name.as_str().unwrap();
+        let index = domains
+            .iter()
+            .position(|domain: &Domain| &*domain.name == name)
+            .unwrap_or_else(|| {
+                domains.push(Domain {
+                    name: name.into(),
+                    kind: DomainKind::Site,
+                });
+                domains.len() - 1
+            });
+        domain(index)
+    };
+    let dependencies = row["needs"].as_object().unwrap();
+    let learners: BTreeSet<u64> = numbers(&row["learners"]);
+    let mut members: Vec<(u64, Dependencies)> = Vec::new();
+    for (number, groups) in dependencies {
+        let mut group = |group: &Value| {
+            group
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(&mut id)
+                .collect::<Domains>()
+        };
+        let dependencies =
+            Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
+        members.push((number.parse().unwrap(), dependencies));
+    }
+    members.sort_by_key(|(number, _)| *number);
+    let links = row["links"].as_array().unwrap().iter().map(|link| Link {
+        ends: LinkEnds::Members(
+            member(link["a"].as_u64().unwrap() as usize),
+            member(link["b"].as_u64().unwrap() as usize),
+        ),
+        dependencies: Dependencies::all(link["via"].as_array().unwrap().iter().map(&mut id)),
+        round_trip: Millis::ZERO,
+    });
+    let links = links.collect();
+    let members = members.into_iter().map(|(number, dependencies)| {
+        let name = format!("m{number}");
+        if learners.contains(&number) {
+            Member::learner(&name, dependencies)
+        } else {
+            Member::voter(&name, dependencies)
+        }
+    });
+    let members = members.collect();
+    Placement::new(domains, members, links).unwrap()
+}
+
+/// Builds a full mesh of voting members and learners. Each member (`m1`) and each link (`1-2`) has
+/// its own failure domain.
+pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
+    let count = voters + learners.len();
+    let mut domains: Vec<Domain> = (1..=count)
+        .map(|n| Domain {
+            name: format!("m{n}").into(),
+            kind: DomainKind::Host,
+        })
+        .collect();
+    let members = (0..count).map(|index| {
+        let (name, dependencies) = (
+            format!("m{}", index + 1),
+            Dependencies::all([domain(index)]),
+        );
+        if index < voters {
+            Member::voter(&name, dependencies)
+        } else {
+            Member::learner(&name, dependencies)
+        }
+    });
+    let members = members.collect();
+    let mut links = Vec::new();
+    for a in 1..=count {
+        for b in a + 1..=count {
+            let dependencies = Dependencies::all([domain(domains.len())]);
+            domains.push(Domain {
+                name: format!("{a}-{b}").into(),
+                kind: DomainKind::Link,
+            });
+            let ends = LinkEnds::Members(member(a), member(b));
+            links.push(Link {
+                ends,
+                dependencies,
+                round_trip: Millis(round_trip),
+            });
+        }
+    }
+    Placement::new(domains, members, links).unwrap()
+}
+
+/// Returns the failed domains of a mesh, given the row's `down` members and `cut` links.
+pub fn failed_domains(placement: &Placement, row: &Value) -> Domains {
+    let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
+    let cut = row["cut"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|pair| format!("{}-{}", pair[0], pair[1]));
+    down.chain(cut)
+        .map(|name| placement.domain_named(&name).unwrap())
+        .collect()
+}
+
+/// Returns the failure domains in a JSON array of names.
+pub fn domains_named(placement: &Placement, names: &Value) -> Domains {
+    let names = names.as_array().unwrap().iter();
+    names
+        .map(|name| placement.domain_named(name.as_str().unwrap()).unwrap())
+        .collect()
+}
+
+/// Returns the failure domain with this zero-based index.
+pub fn domain(index: usize) -> DomainId {
+    DomainId::numbered(index as u8)
+}
+
+/// Returns the member with a 1-based number.
+pub fn member(number: usize) -> MemberId {
+    MemberId::numbered(number as u8 - 1)
+}
+
+/// Reads a JSON array of numbers. Any other value gives an empty set.
+pub fn numbers(list: &Value) -> BTreeSet<u64> {
+    list.as_array()
+        .into_iter()
+        .flatten()
+        .map(|number| number.as_u64().unwrap())
+        .collect()
+}
+
+/// Converts members to 1-based numbers.
+pub fn member_numbers(members: Members) -> BTreeSet<u64> {
+    members.iter().map(|id| id.index() as u64 + 1).collect()
+}

@@ -1,0 +1,191 @@
+//! A test fixture for the `volume` model, with commands written as one line each.
+//!
+//! StorageClasses: `now` and `now-kept` (Immediate), `late` and `late-kept` (WaitForFirstConsumer).
+//! The `-kept` ones have the reclaim policy Retain. Nodes: `node-a` and `node-b`.
+
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rejection, StorageClass,
+    Volume, VolumeBindingMode, World,
+};
+
+/// A volume model that tests drive with one-line commands.
+pub struct Fixture {
+    /// The current state.
+    pub world: World,
+}
+
+impl Fixture {
+    /// Creates two nodes and four StorageClasses. With `zones`, each node is in its own zone.
+    pub fn new(zones: bool) -> Fixture {
+        let class = |text, binding, reclaim| StorageClass {
+            name: name(text),
+            binding_mode: binding,
+            reclaim_policy: reclaim,
+        };
+        let zone = |text| zones.then(|| Zone::new(text).unwrap());
+        let node = |text, zone| Node {
+            name: name(text),
+            zone,
+        };
+        let classes = [
+            class("now", VolumeBindingMode::Immediate, ReclaimPolicy::Delete),
+            class(
+                "now-kept",
+                VolumeBindingMode::Immediate,
+                ReclaimPolicy::Retain,
+            ),
+            class(
+                "late",
+                VolumeBindingMode::WaitForFirstConsumer,
+                ReclaimPolicy::Delete,
+            ),
+            class(
+                "late-kept",
+                VolumeBindingMode::WaitForFirstConsumer,
+                ReclaimPolicy::Retain,
+            ),
+        ];
+        let nodes = [
+            node("node-a", zone("zone-a")),
+            node("node-b", zone("zone-b")),
+        ];
+        Fixture {
+            world: World::new(classes, nodes).unwrap(),
+        }
+    }
+
+    /// Creates a fixture and applies these commands, all of which must be accepted.
+    pub fn after(zones: bool, lines: &[&str]) -> Fixture {
+        let mut fixture = Fixture::new(zones);
+        for line in lines {
+            fixture.ok(line);
+        }
+        fixture
+    }
+
+    /// Applies a command that must be accepted.
+    #[track_caller]
+    pub fn ok(&mut self, line: &str) -> Vec<Event> {
+        self.apply(line)
+            .unwrap_or_else(|rejection| panic!("{line}: {}", rejection.rule().as_str()))
+    }
+
+    /// Applies a command that must be rejected, and returns the slug of the rule.
+    #[track_caller]
+    pub fn rejected_by(&mut self, line: &str) -> &'static str {
+        let rejection = self.apply(line).expect_err(line);
+        rejection.rule().as_str()
+    }
+
+    /// Parses and applies a command.
+    pub fn apply(&mut self, line: &str) -> Result<Vec<Event>, Rejection> {
+        let command = self.command(line)?;
+        self.world.apply(&command)
+    }
+
+    /// Parses a command: its name and the PVC, followed by either node and pod, or StorageClass,
+    /// access mode, size and zone.
+    pub fn command(&self, line: &str) -> Result<Command, Rejection> {
+        let words: Vec<&str> = line.split(' ').collect();
+        let word = |index: usize| words.get(index).copied();
+        if words[0] == "request" {
+            let mode = word(3).unwrap_or("ReadWriteOnce");
+            return Ok(Command::CreateClaim(ClaimSpec {
+                name: name(words[1]),
+                class: name(words[2]),
+                size_gib: word(4).map_or(20, |size| size.parse().unwrap()),
+                mode: *AccessMode::ALL
+                    .iter()
+                    .find(|candidate| candidate.as_str() == mode)
+                    .unwrap(),
+                zone: word(5).map(|zone| Zone::new(zone).unwrap()),
+            }));
+        }
+        if words[0] == "clear-claim-ref" {
+            let mut ids = self.world.volume_ids();
+            let volume = ids
+                .find(|&id| self.world.volume(id).unwrap().name.as_str() == words[1])
+                .unwrap();
+            return Ok(Command::ClearClaimRef { volume });
+        }
+        let claim = self.world.claim_named(&name(words[1]))?;
+        let maybe_node = word(2)
+            .map(|node| self.world.node_named(&name(node)))
+            .transpose()?;
+        let node = || maybe_node.unwrap();
+        let pod = || name(words[3]);
+        Ok(match words[0] {
+            "attach" => Command::Attach {
+                claim,
+                node: node(),
+            },
+            "mount" => Command::Mount {
+                claim,
+                node: node(),
+                pod: pod(),
+            },
+            "unmount" => Command::Unmount {
+                claim,
+                node: node(),
+                pod: pod(),
+            },
+            "unmount-all" => Command::UnmountAll { claim },
+            "detach" => Command::Detach {
+                claim,
+                node: maybe_node,
+            },
+            "force-detach" => Command::ForceDetach {
+                claim,
+                node: maybe_node,
+            },
+            "delete-claim" => Command::DeleteClaim { claim },
+            other => panic!("unknown command: {other}"),
+        })
+    }
+
+    /// Returns the PVC with this name.
+    pub fn claim(&self, text: &str) -> ClaimId {
+        self.world.claim_named(&name(text)).unwrap()
+    }
+
+    /// Returns the node with this name.
+    pub fn node(&self, text: &str) -> NodeId {
+        self.world.node_named(&name(text)).unwrap()
+    }
+
+    /// Returns the volume of an existing PVC.
+    pub fn volume_of(&self, claim: &str) -> &Volume {
+        self.world.volume_of(self.claim(claim)).unwrap()
+    }
+
+    /// Returns the names of the nodes that the PVC's volume is attached to.
+    pub fn nodes_of(&self, claim: &str) -> Vec<&str> {
+        let attached = self.volume_of(claim).attachments.iter();
+        attached
+            .map(|attachment| self.world.node(attachment.node).unwrap().name.as_str())
+            .collect()
+    }
+
+    /// Returns the pods on `node` that mount the PVC's volume.
+    pub fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
+        let attachment = self.volume_of(claim).attachment_on(self.node(node));
+        attachment.map_or(Vec::new(), |attachment| {
+            attachment.pods.iter().map(Name::as_str).collect()
+        })
+    }
+
+    /// Returns the names of the existing volumes, in model order.
+    pub fn volumes(&self) -> Vec<&str> {
+        self.world
+            .volumes()
+            .map(|volume| volume.name.as_str())
+            .collect()
+    }
+}
+
+/// Parses an object name, which must be valid.
+pub fn name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}

@@ -1,0 +1,18 @@
+# Chapter: 動かす, the initial state. pv-1 is neither attached nor mounted.
+title:
+  ja: 'デモの初期状態: PV はあるが、どこにもアタッチされていない'
+  en: 'The demo''s initial state: a volume that is not attached'
+model: volume
+given:
+  classes:
+    - {name: disk, volumeBindingMode: Immediate, reclaimPolicy: Delete}
+  nodes:
+    - name: node-a
+    - name: node-b
+steps:
+  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+    expect: {outcome: ok}
+expect:
+  claims: {data: {phase: Bound, volume: pv-1}}
+  volumes: {pv-1: {phase: Bound, storage: 20Gi, accessModes: [ReadWriteOnce], zone: absent, attached: [], pods: {}}}
+because: kubernetes, StorageClass volumeBindingMode, Immediate

@@ -1,0 +1,23 @@
+# Chapter: ③ 配置が先か、確保が先か, code for Request. The chapter's code provisions a second volume
+# for the same claim. The model follows Kubernetes, where a name identifies one PVC (see DESIGN.md).
+title:
+  ja: 同じ名前の PVC を 2 回作成しても、PV は 1 つだけ
+  en: Creating a PVC twice does not provision a second volume
+model: volume
+given:
+  classes:
+    - {name: disk, volumeBindingMode: Immediate, reclaimPolicy: Delete}
+  nodes:
+    - name: node-a
+  claims:
+    - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+steps:
+  - request: {name: data, storageClassName: disk, storage: 40Gi, accessModes: [ReadWriteOnce]}
+    expect:
+      outcome: claim-exists
+      claims: {data: {volume: pv-1}}
+      volumes: {pv-2: absent}
+expect:
+  claims: {data: {phase: Bound, volume: pv-1}}
+  volumes: {pv-1: {storage: 20Gi}, pv-2: absent}
+because: claim-exists

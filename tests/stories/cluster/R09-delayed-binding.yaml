@@ -1,0 +1,21 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: WaitForFirstConsumer なら、ボリュームが Pod に合わせて作られる
+  en: With WaitForFirstConsumer, the volume follows the pod
+model: cluster
+because: the fix that the report names
+given:
+  drivers: [{name: block}]
+  classes:
+    - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
+  nodes: [{name: node-a, zone: zone-1, room: 1}, {name: node-b, zone: zone-2}]
+  claims:
+    - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  pods:
+    - {name: full, nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
+    - {name: web, claims: [data]}
+steps:
+  - advance: {by: 5m}
+expect:
+  pods: {web: {status: Running, node: node-b}}
+  volumes: {pv-1: {places: [zone-2]}}

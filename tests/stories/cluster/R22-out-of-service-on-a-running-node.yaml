@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: 稼働中のノードに out-of-service taint を付けると、2 つの Pod が書き込む
+  en: The out-of-service taint on a running node causes two writers
+model: cluster
+because: the person who taints says that the node is off
+given:
+  drivers: [{name: block}]
+  classes:
+    - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
+  nodes: [{name: node-a}, {name: node-b}]
+  statefulSets:
+    - name: web
+      volumeClaimTemplates:
+        - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+steps:
+  - advance: {by: 5m}
+  - disconnect: {node: node-a}
+  - advance: {by: 2m}
+  - taint-out-of-service: {node: node-a}
+  - advance: {by: 2m}
+expect:
+  pods: {web-0: {status: Running, node: node-b}}
+  nodes: {node-a: {processes: [web-0]}, node-b: {processes: [web-0]}}
+  volumes: {pv-1: {writers: 2, damage: two-writers}}

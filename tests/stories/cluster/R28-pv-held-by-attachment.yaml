@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: VolumeAttachment が残ると PV も削除されない
+  en: A stuck VolumeAttachment blocks deletion of the PV
+model: cluster
+because: machine-gone
+given:
+  drivers: [{name: block, failsWhenMachineIsGone: true}]
+  classes:
+    - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
+  nodes: [{name: node-a}, {name: node-b}]
+  claims:
+    - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  pods:
+    - {name: web-1, claims: [data]}
+steps:
+  - advance: {by: 5m}
+  - power-off: {node: node-a}
+  - delete-node: {node: node-a}
+  - force-delete-pod: {pod: web-1}
+  - delete-claim: {claim: data}
+  - advance: {by: 24h}
+expect:
+  volumes: {pv-1: {phase: Released, keptBy: still-attached, uncertain: [node-a]}}

@@ -1,0 +1,22 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: 拡張中の状態
+  en: An expansion in progress
+model: cluster
+because: growing
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
+  nodes: [{name: node-a}]
+  claims: [{name: claim-1, storageClassName: disk, storage: 5Gi, accessModes: [ReadWriteOnce]}]
+  pods: [{name: pod-1, claims: [claim-1]}]
+steps:
+  - settle: {within: 5m}
+  - resize-claim: {claim: claim-1, storage: 7Gi}
+  - advance: {by: 500ms}
+    expect: {claims: {claim-1: {condition: Resizing, waitsFor: growing, waitEnds: {from: 500ms, to: 9s500ms}}}}
+  - advance: {by: 10s}
+    expect: {volumes: {pv-1: {capacity: 7Gi}}}
+  - advance: {by: 2m}
+expect:
+  claims: {claim-1: {capacity: 7Gi, waitsFor: absent}}

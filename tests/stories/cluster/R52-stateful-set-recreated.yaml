@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+# Report R52.
+title:
+  ja: Pod を残して StatefulSet を再作成する
+  en: A StatefulSet is recreated while its pods keep running
+model: cluster
+because: a template changes only with its set
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
+  nodes: [{name: node-a}]
+  statefulSets:
+    - {name: web, replicas: 2, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 8Gi, accessModes: [ReadWriteOnce]}]}
+steps:
+  - settle: {within: 10m}
+  - write: {pod: web-0, claim: data-web-0, word: old, sync: true}
+  - resize-template: {workload: web, storage: 16Gi}
+    expect: {outcome: template-frozen}
+  - resize-claim: {claim: data-web-0, storage: 16Gi}
+  - resize-claim: {claim: data-web-1, storage: 16Gi}
+  - advance: {by: 5m}
+  - delete-workload: {workload: web, orphan: true}
+  - advance: {by: 5m}
+    expect: {pods: {web-0: {status: Running}, web-1: {status: Running}}}
+  - create-stateful-set: {name: web, replicas: 3, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 16Gi, accessModes: [ReadWriteOnce]}]}
+  - advance: {by: 5m}
+expect:
+  workloads: {web: {pods: 3, ready: 3}}
+  pods: {web-0: {sees: {data-web-0: [old]}}}
+  claims: {data-web-0: {capacity: 16Gi}, data-web-1: {capacity: 16Gi}, data-web-2: {capacity: 16Gi}}

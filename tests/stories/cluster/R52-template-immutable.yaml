@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+# Report R52, without recreating the StatefulSet.
+title:
+  ja: volumeClaimTemplates は変更できないため、PVC を個別に拡張する
+  en: volumeClaimTemplates is immutable, so each PVC is expanded separately
+model: cluster
+because: template-frozen
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
+  nodes: [{name: node-a}]
+  statefulSets:
+    - {name: web, replicas: 2, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 8Gi, accessModes: [ReadWriteOnce]}]}
+steps:
+  - settle: {within: 10m}
+  - resize-template: {workload: nothing, storage: 16Gi}
+    expect: {outcome: unknown-workload}
+  - resize-template: {workload: web, storage: 16Gi}
+    expect: {outcome: template-frozen}
+    because: template-frozen
+  - resize-template: {workload: web, storage: 8Gi}
+    expect: {outcome: ok}
+  - resize-claim: {claim: data-web-0, storage: 16Gi}
+  - resize-claim: {claim: data-web-1, storage: 16Gi}
+  - advance: {by: 5m}
+    expect: {claims: {data-web-0: {capacity: 16Gi}, data-web-1: {capacity: 16Gi}}}
+  - scale: {workload: web, replicas: 3}
+  - advance: {by: 5m}
+expect:
+  workloads: {web: {ready: 3}}
+  claims: {data-web-2: {capacity: 8Gi}}

@@ -1,0 +1,22 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+# With client-go leader election, the leader has 10 s to renew its lease, so it survives an etcd
+# election.
+title:
+  ja: 10 秒以内の書き込み停止なら、コントローラーのタイマーは続く
+  en: Controller timers survive a write outage of up to ten seconds
+model: cluster
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block}]
+  nodes: [{name: node-a}, {name: node-b}]
+  deployments: [{name: web}]
+steps:
+  - advance: {by: 5m}
+  - power-off: {node: node-a}
+  - advance: {by: 5m}
+    expect: {pods: {web-1: {status: Running, ready: false, waitsFor: tolerated}}}
+  - lose-writes: {}
+  - advance: {by: 8s}
+  - regain-writes: {}
+  - advance: {by: 55s}
+    expect: {pods: {web-1: {status: Terminating}, web-2: {node: node-b}}}

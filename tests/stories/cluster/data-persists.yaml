@@ -1,0 +1,58 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: データは移動後も残り、スナップショットとクローンにも含まれる
+  en: Data survives a move and appears in snapshots and clones
+model: cluster
+because: bytes outlive pods
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block}, {name: kept, provisioner: block, reclaimPolicy: Retain}]
+  snapshotClasses: [{name: snap, driver: block, default: true}]
+  nodes: [{name: node-a}, {name: node-b}]
+  claims: [{name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}]
+  pods: [{name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}]
+steps:
+  - write: {pod: web, claim: data, word: early}
+    expect: {outcome: not-running, actor: nature}
+    because: not-running
+  - settle: {within: 5m}
+    expect: {pods: {web: {sees: {data: []}}}}
+  - write: {pod: web, claim: nothing, word: one}
+    expect: {outcome: unknown-claim}
+  - write: {pod: web, claim: data, word: one}
+    expect: {pods: {web: {sees: {data: [one]}}}, volumes: {pv-1: {contents: []}}}
+  # A snapshot of a volume in use contains only what has reached the disk.
+  - create-snapshot: {name: at-once, claim: data}
+  - write: {pod: web, claim: data, word: two, sync: true}
+  - advance: {by: 900ms}
+    expect: {volumes: {pv-1: {contents: [two]}}}
+  - advance: {by: 10m}
+    expect:
+      volumes: {pv-1: {contents: [two, one]}}
+      snapshots: {at-once: {readyToUse: true, contents: [two]}}
+  - write: {pod: web, claim: data, word: three}
+  - delete-pod: {pod: web}
+  - advance: {by: 5m}
+    expect: {volumes: {pv-1: {contents: [two, one, three]}}}
+  - create-pod: {name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
+  - create-claim: {name: restored, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {snapshot: at-once}}
+  - create-claim: {name: cloned, storageClassName: kept, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {claim: data}}
+  - create-pod: {name: reader, claims: [restored, cloned], readOnly: [cloned]}
+  - advance: {by: 10m}
+    expect:
+      pods:
+        web: {node: node-b, sees: {data: [two, one, three]}}
+        reader: {sees: {restored: [two], cloned: [two, one, three]}}
+  - write: {pod: reader, claim: cloned, word: four}
+    expect: {outcome: read-only}
+    because: read-only
+  - write: {pod: web, claim: data, word: five, sync: true}
+    expect: {pods: {web: {sees: {data: [two, one, three, five]}}, reader: {sees: {cloned: [two, one, three]}}}}
+  # A copy outlives its source, and a retained PV outlives its PVC.
+  - delete-pod: {pod: web}
+  - delete-pod: {pod: reader}
+  - delete-claim: {claim: data}
+  - delete-claim: {claim: cloned}
+  - advance: {by: 10m}
+expect:
+  volumes: {pv-1: absent, pv-2: {contents: [two]}, pv-3: {phase: Released, contents: [two, one, three]}}

@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: コントローラーを再起動するとタイマーはリセットされる
+  en: Restarting the controllers resets their timers
+model: cluster
+because: timers are memory
+given:
+  drivers: [{name: block}]
+  classes:
+    - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
+  nodes: [{name: node-a}, {name: node-b}]
+  statefulSets:
+    - name: web
+      volumeClaimTemplates:
+        - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+steps:
+  - advance: {by: 5m}
+  - power-off: {node: node-a}
+  - advance: {by: 5m}
+    expect: {pods: {web-0: {status: Running, ready: false, waitsFor: tolerated, waitEnds: {from: 40s, to: 1m1s}}}}
+  - restart-controllers: {}
+  - advance: {by: 4m59s}
+    expect: {pods: {web-0: {status: Running, ready: false}}}
+  - advance: {by: 10s}
+    expect: {pods: {web-0: {status: Terminating}}}
+  - force-delete-pod: {pod: web-0}
+  - advance: {by: 5m}
+  - restart-controllers: {}
+  - advance: {by: 5m59s}
+    expect: {pods: {web-0: {status: ContainerCreating, waitsFor: still-in-use}}}
+  - advance: {by: 1m}
+expect:
+  pods: {web-0: {status: Running, node: node-b}}

@@ -1,0 +1,43 @@
+# yaml-language-server: $schema=../../../docs/story.schema.json
+title:
+  ja: ディスクに届いていない書き込みは失われる
+  en: Writes that have not reached the disk are lost
+model: cluster
+because: disk-taken
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block}]
+  nodes: [{name: node-a}, {name: node-b}]
+  claims:
+    - {name: power, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}
+    - {name: force, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  pods:
+    - {name: pod-a, claims: [power], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
+    - {name: pod-b, claims: [force], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
+steps:
+  - settle: {within: 5m}
+  # The machine loses power. Its memory is lost, but its disk is not.
+  - write: {pod: pod-a, claim: power, word: safe, sync: true}
+  - write: {pod: pod-a, claim: power, word: lost}
+  - advance: {by: 500ms}
+  - power-off: {node: node-a}
+    expect: {volumes: {pv-1: {contents: [safe]}}}
+  - power-on: {node: node-a}
+  - advance: {by: 10m}
+    expect: {pods: {pod-a: {status: Running, sees: {power: [safe]}}}}
+  # The disk is detached while the process keeps running.
+  - disconnect: {node: node-b}
+  - advance: {by: 10s}
+  - taint-out-of-service: {node: node-b}
+  - write: {pod: pod-b, claim: force, word: before}
+  - advance: {by: 60s}
+    expect: {volumes: {pv-2: {contents: [before]}}}
+  - remove-attachment: {volume: pv-2, node: node-b}
+  - write: {pod: pod-b, claim: force, word: after}
+    expect: {outcome: ok}
+  - write: {pod: pod-b, claim: force, word: synced, sync: true}
+    expect: {outcome: disk-taken}
+    because: disk-taken
+  - advance: {by: 60s}
+expect:
+  volumes: {pv-2: {contents: [before], damage: cut}}

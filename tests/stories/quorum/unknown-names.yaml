@@ -1,0 +1,23 @@
+# The errors for unknown names.
+title:
+  ja: 存在しないメンバーとドメイン
+  en: Members and domains that do not exist
+model: quorum
+given:
+  domains:
+    - {name: host-1, kind: host}
+    - {name: host-2, kind: host}
+    - {name: host-3, kind: host}
+  members:
+    - {name: m1, needs: [[host-1]]}
+    - {name: m2, needs: [[host-2]]}
+    - {name: m3, needs: [[host-3]]}
+steps:
+  - fail: {domains: [hall-9]}
+    expect: {outcome: unknown-domain}
+  - remove-member: {member: m9}
+    expect: {outcome: unknown-member}
+  - add-member: {name: m1, needs: [[host-1]]}
+    expect: {outcome: member-exists}
+  - move-leader: {member: m1}
+    expect: {outcome: ok, leader: m1}

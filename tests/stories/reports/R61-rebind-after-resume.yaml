@@ -1,0 +1,43 @@
+# Report R61: the pod spec does not change, so the claim still gets a warm start. After a suspend,
+# the volume has to be bound again on the pod's new node. Not modelled: one volume shared by all
+# users with a directory each, and the daemon's PVC in its own namespace.
+title:
+  ja: 遅延バインドしたボリュームは、別のノードで再開したときに再バインドする
+  en: A late-bound volume is bound again when the sandbox resumes on another node
+model: sandbox
+given:
+  nodes: [{name: node-a}, {name: node-b}]
+  pool: {name: warm, replicas: 1}
+  storage: {mount: bind}
+steps:
+  - claim: {name: claim-1}
+  - provision: {name: users-u1}
+  - select: {claim: claim-1, volume: users-u1}
+  - settle: {}
+    expect: {sandboxes: {warm-1: {claim: claim-1, launchType: warm}}}
+  - protect: {pod: warm-1}
+  - bind: {pod: warm-1, volume: users-u1}
+  - signal: {pod: warm-1}
+  - settle: {}
+  - write: {pod: warm-1}
+    expect: {pods: {warm-1: {node: node-a, worksIn: users-u1}}}
+  - suspend: {sandbox: warm-1}
+    expect: {outcome: unmount-first}
+  - stop-agent: {pod: warm-1}
+  - unbind: {pod: warm-1}
+  - suspend: {sandbox: warm-1}
+  - release-pod: {pod: warm-1}
+  - settle: {}
+  - drain: {node: node-a}
+  - resume: {sandbox: warm-1}
+  - settle: {}
+    expect: {pods: {warm-1: {made: 2, node: node-b, mounts: [], agent: waiting}}}
+  - protect: {pod: warm-1}
+  - bind: {pod: warm-1, volume: users-u1}
+  - signal: {pod: warm-1}
+  - settle: {}
+expect:
+  pods: {warm-1: {worksIn: users-u1}}
+  volumes: {users-u1: {writtenBy: [warm-1], wiped: nothing}}
+  harms: []
+because: kubernetes-sigs/agent-sandbox PR 1023 and 1652

@@ -1,0 +1,44 @@
+title:
+  ja: ノード障害の後、フェンシングしてアンマウントせずに片付け、別のノードで再開する
+  en: After a node failure, the node is fenced and the session resumes elsewhere without an unmount
+model: sandbox
+given:
+  nodes: [{name: node-a}, {name: node-b}]
+  pool: {name: warm, replicas: 2}
+steps:
+  - claim: {name: session-1}
+  - provision: {name: data}
+  - select: {claim: session-1, volume: data}
+  - settle: {}
+  - protect: {pod: warm-1}
+  - bind: {pod: warm-1, volume: data}
+  - signal: {pod: warm-1}
+  - settle: {}
+  - write: {pod: warm-1}
+
+  - kill: {node: node-a}
+  - delete-claim: {claim: session-1}
+  - unbind: {pod: warm-1}
+    expect: {outcome: node-silent}
+  - release: {claim: session-1}
+    expect: {outcome: node-not-fenced}
+    because: node-not-fenced
+  - claim: {name: session-2}
+  - select: {claim: session-2, volume: data}
+  - settle: {}
+  - protect: {pod: warm-2}
+  - bind: {pod: warm-2, volume: data}
+    expect: {outcome: volume-has-live-writer}
+  - fence: {node: node-a}
+    expect: {pods: {warm-1: {terminating: true, finalizer: true, containers: stopped, mounts: []}}}
+  - release: {claim: session-1}
+  - bind: {pod: warm-2, volume: data}
+  - signal: {pod: warm-2}
+  - settle: {}
+  - write: {pod: warm-2}
+expect:
+  claims: {session-1: absent}
+  pods: {warm-1: absent, warm-2: {worksIn: data}}
+  volumes: {data: {writtenBy: [warm-1, warm-2], writers: [warm-2]}}
+  harms: []
+because: kubernetes, Node Shutdowns

@@ -1,0 +1,32 @@
+title:
+  ja: ファイルサーバーの停止中は書き込みがハングしてアンマウントもできず、復旧後に書き込みが完了する
+  en: While the file server is down, writes hang and the unmount fails; the write completes later
+model: sandbox
+given:
+  nodes: [{name: node-a}, {name: node-b}]
+  pool: {name: warm, replicas: 2}
+steps:
+  - claim: {name: session-1}
+  - provision: {name: data}
+  - select: {claim: session-1, volume: data}
+  - settle: {}
+  - protect: {pod: warm-1}
+  - bind: {pod: warm-1, volume: data}
+  - signal: {pod: warm-1}
+  - settle: {}
+  - write: {pod: warm-1}
+
+  - storage-down: {}
+  - write: {pod: warm-1}
+    expect: {outcome: ok, actor: agent}
+  - write: {pod: warm-1}
+    expect: {outcome: agent-not-running}
+  - unbind: {pod: warm-1}
+    expect: {outcome: storage-unreachable}
+  - storage-up: {}
+  - write: {pod: warm-1}
+    expect: {outcome: ok}
+expect:
+  pods: {warm-1: {worksIn: data}}
+  harms: []
+because: mounts.jsonl NFSv4.1-DOWN

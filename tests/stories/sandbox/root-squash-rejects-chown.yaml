@@ -1,0 +1,21 @@
+title:
+  ja: root_squash では、デーモンはファイルの所有者を変更できない
+  en: With root_squash, the daemon cannot change the owner of the files
+model: sandbox
+given:
+  nodes: [{name: node-a}, {name: node-b}]
+  pool: {name: warm, replicas: 2}
+  storage: {rootSquash: true}
+steps:
+  - claim: {name: session-1}
+  - provision: {name: data}
+  - select: {claim: session-1, volume: data}
+  - settle: {}
+  - protect: {pod: warm-1}
+  - bind: {pod: warm-1, volume: data}
+    expect: {outcome: ok, pods: {warm-1: {mounts: [data]}}, volumes: {data: {filesOf: root}}}
+  - signal: {pod: warm-1}
+    expect: {outcome: signal-before-mount}
+expect:
+  pods: {warm-1: {mounts: [data], ready: false, agent: waiting}}
+because: mounts.jsonl NFSv3-ROOT_SQUASH

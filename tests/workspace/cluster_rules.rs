@@ -1,0 +1,268 @@
+//! Checks that every cluster rule is covered, either by a story that expects it or by a blocker
+//! observed here, and that each renders in both languages with all the names it needs.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+use std::sync::Arc;
+use tsunagu_i18n::{Lang, cluster as messages};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::examples::{self, Failure, Fix, Outage, Workload};
+use tsunagu_model::cluster::{
+    Actor, Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
+    ResourceQuota, Rule, Scheduling, SpreadConstraint, World,
+};
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_story::Story;
+
+/// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
+/// are not expectations and are skipped.
+fn rules_expected_by_stories() -> BTreeSet<&'static str> {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
+    let mut found = BTreeSet::new();
+    for entry in fs::read_dir(dir).unwrap() {
+        let text = fs::read_to_string(entry.unwrap().path()).unwrap();
+        let lines = text
+            .lines()
+            .map(str::trim_start)
+            .filter(|line| !line.starts_with('#') && !line.starts_with("because"));
+        let words =
+            lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
+        let words: BTreeSet<&str> = words.collect();
+        found.extend(
+            Rule::ALL
+                .iter()
+                .map(|rule| rule.as_str())
+                .filter(|slug| words.contains(slug)),
+        );
+    }
+    found
+}
+
+/// Advances the clock by `length`, calling `observe` every 100 ms.
+fn advance_and_observe(
+    world: &mut World,
+    length: Millis,
+    observe: &mut impl FnMut(&World, &[Event]),
+) {
+    for _ in 0..length.0 / 100 {
+        let events = world.apply(&Command::Advance(Millis(100))).unwrap();
+        observe(world, &events);
+    }
+}
+
+/// Returns clusters whose replicas are blocked by constraints that stories cannot express.
+fn constrained_worlds() -> Vec<World> {
+    let (pods, topology_key) = (PodSelector::default(), Arc::<str>::from("rack"));
+    let affinity = PodAffinityTerm {
+        pods: pods.clone(),
+        topology_key: topology_key.clone(),
+    };
+    let spread = SpreadConstraint {
+        pods,
+        topology_key,
+        max_skew: 1,
+        min_domains: 1,
+        honor_node_affinity: true,
+        honor_taints: false,
+    };
+    let port = HostPort {
+        port: 80,
+        protocol: "TCP".into(),
+        ip: None,
+    };
+    let constraints = [
+        Scheduling {
+            pod_affinity: vec![affinity],
+            ..Scheduling::default()
+        },
+        Scheduling {
+            spread: vec![spread],
+            ..Scheduling::default()
+        },
+        Scheduling {
+            host_ports: vec![port],
+            ..Scheduling::default()
+        },
+    ];
+    let build = |scheduling: Scheduling| {
+        let mut state =
+            examples::unsettled_world(Workload::Deployment, Pace::Typical, false).to_snapshot();
+        let spec = &mut state.workloads[0].spec;
+        spec.replicas = 9;
+        spec.template.scheduling = scheduling.into();
+        Arc::make_mut(&mut spec.template.quota_usage)
+            .amounts
+            .set("pods", 1);
+        state.quotas.push(ResourceQuota {
+            namespace: spec.template.namespace.clone(),
+            name: spec.template.name.clone(),
+            scopes: Vec::new(),
+            hard: [("pods", 8)].into_iter().collect(),
+            background: Default::default(),
+        });
+        World::from_snapshot(state).unwrap()
+    };
+    constraints.map(build).into()
+}
+
+/// Visits every workload, failure and fix from the start, as well as failing calls and scheduling
+/// constraints.
+fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
+    for mut world in constrained_worlds() {
+        advance_and_observe(&mut world, Millis::secs(20), &mut observe);
+    }
+    for workload in Workload::ALL {
+        let mut world = examples::unsettled_world(workload, Pace::Typical, false);
+        advance_and_observe(&mut world, Millis::secs(20), &mut observe);
+        for failure in Failure::ALL {
+            for fix in Fix::ALL {
+                let mut world = examples::world(workload, Pace::Typical);
+                for command in Outage::new(workload, failure, fix).commands(&world) {
+                    let events = world.apply(&command).unwrap();
+                    observe(&world, &events);
+                }
+                advance_and_observe(&mut world, Millis::minutes(8), &mut observe);
+            }
+        }
+    }
+    let mut world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let mut stalled = world.clone();
+    let mount = Operation::Mount(PodId::from_index(0));
+    for command in [
+        Command::Stall(mount),
+        Command::Advance(Millis::minutes(1)),
+        Command::Repair(mount),
+    ] {
+        let events = stalled.apply(&command).unwrap();
+        observe(&stalled, &events);
+    }
+    for _ in 0..20 {
+        advance_and_observe(&mut world, Millis::secs(1), &mut observe);
+        if let Some(in_flight) = world.in_flight_calls().first() {
+            let (volume, node) = (in_flight.call.volume, in_flight.call.node);
+            let events = world.apply(&Command::FailCall(volume, node)).unwrap();
+            observe(&world, &events);
+        }
+    }
+}
+
+#[test]
+fn every_rule_is_triggered() {
+    let mut covered = rules_expected_by_stories();
+    let stories = covered.len();
+    visit_scenarios(|world, _| {
+        covered.extend(
+            world
+                .workloads()
+                .flat_map(|(id, _)| world.workload_blockers(id))
+                .map(|blocker| blocker.rule.as_str()),
+        );
+        for (id, _) in world.pods() {
+            covered.extend(
+                world
+                    .pod_blockers(id)
+                    .iter()
+                    .map(|blocker| blocker.rule.as_str()),
+            );
+        }
+    });
+    println!(
+        "{stories} of {} rules are expected by stories",
+        Rule::ALL.len()
+    );
+    let missing: Vec<_> = Rule::ALL
+        .iter()
+        .map(|rule| rule.as_str())
+        .filter(|slug| !covered.contains(slug))
+        .collect();
+    assert!(missing.is_empty(), "rules not covered: {missing:?}");
+}
+
+#[test]
+fn rules_have_unique_slugs_and_sources() {
+    let slugs: BTreeSet<_> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
+    assert_eq!(slugs.len(), Rule::ALL.len());
+    for rule in Rule::ALL {
+        let source = rule.source();
+        assert!(
+            !source.document.is_empty() && !source.location.is_empty(),
+            "{rule:?} has no source"
+        );
+    }
+    assert!(
+        Rule::ALL.is_sorted(),
+        "the list must be in order of precedence"
+    );
+}
+
+fn assert_well_formed(text: &str, lang: Lang) {
+    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
+    assert_eq!(
+        text.chars().any(japanese),
+        lang == Lang::Ja,
+        "wrong language: {text}"
+    );
+}
+
+#[test]
+fn events_and_blockers_render_with_names() {
+    let mut kinds: BTreeSet<EventKind> = BTreeSet::new();
+    visit_scenarios(|world, events| {
+        kinds.extend(events.iter().map(|event| event.kind));
+        for lang in Lang::ALL {
+            events
+                .iter()
+                .for_each(|event| assert_well_formed(&messages::event(world, event, lang), lang));
+            for (id, _) in world.pods() {
+                world.pod_blockers(id).iter().for_each(|blocker| {
+                    assert_well_formed(&messages::blocker(world, blocker, lang), lang)
+                });
+            }
+        }
+    });
+    println!(
+        "{} of {} event kinds rendered",
+        kinds.len(),
+        EventKind::ALL.len()
+    );
+    assert!(kinds.len() > 35);
+    for lang in Lang::ALL {
+        Rule::ALL
+            .iter()
+            .for_each(|&rule| assert_well_formed(messages::rule(rule, lang), lang));
+        Actor::ALL
+            .iter()
+            .for_each(|&actor| assert!(!messages::actor(actor, lang).is_empty()));
+    }
+}
+
+/// Events that only stories trigger also render with names: expansion, snapshots, disk contents and
+/// rejections.
+#[test]
+fn stories_render_with_names() {
+    let files =
+        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster"))
+            .unwrap();
+    for (file, lang) in files
+        .iter()
+        .flat_map(|file| Lang::ALL.map(|lang| (file, lang)))
+    {
+        let text = fs::read_to_string(file).unwrap();
+        let report = Story::read("story.yaml", text.as_bytes())
+            .unwrap()
+            .run(lang)
+            .unwrap();
+        for step in report.setup.iter().chain(&report.steps) {
+            step.events
+                .iter()
+                .chain(&step.state)
+                .for_each(|text| assert_well_formed(text, lang));
+            step.rejection
+                .iter()
+                .for_each(|rejection| assert_well_formed(&rejection.message, lang));
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! Checks that the fixes the model finds are the ones that worked on a real control plane
+//! (Kubernetes 1.34), where each of them was tried.
+
+use tsunagu_model::cluster::{Command, Eta, Forecast, World};
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_story::{Story, cluster};
+use tsunagu_tests::fix_search;
+
+const DISK: &str = "
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]";
+const DATA: &str = "
+  claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
+
+/// Runs a story and returns the forecast from its final state.
+fn forecast_after(given: &str, steps: &str) -> Forecast {
+    let text = format!("title: forecast\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
+    let story =
+        Story::read("forecast", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
+    assert!(
+        timeline
+            .past()
+            .iter()
+            .all(|step| step.rejection().is_none()),
+        "{text}"
+    );
+    Forecast::from(timeline.now())
+}
+
+/// Formats the fixes for a pod, each with the time range in which it takes effect.
+fn fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
+    let world = forecast.world();
+    let (id, _) = world
+        .pods()
+        .filter(|(_, candidate)| !candidate.removed && candidate.name.as_str() == pod)
+        .last()
+        .unwrap();
+    let describe = |fix: &fix_search::CandidateFix| {
+        let commands: Vec<String> = fix
+            .commands
+            .iter()
+            .map(|command| format_command(world, command))
+            .collect();
+        let seconds = |time: Millis| time.0.div_ceil(1000);
+        let ready = match fix.ready {
+            Eta::Within(from, to) => format!("{}..{} s", seconds(from), seconds(to)),
+            Eta::Uncertain(..) => "uncertain".to_owned(),
+            Eta::Never => "never".to_owned(),
+        };
+        let damage = fix
+            .damage
+            .map_or(String::new(), |damage| format!(", {}", damage.as_str()));
+        let stopped = fix
+            .stopped_pods
+            .iter()
+            .map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
+        format!(
+            "{}: {ready}{damage}{}",
+            commands.join(" + "),
+            stopped.collect::<String>()
+        )
+    };
+    fix_search::search_fixes(forecast, id)
+        .iter()
+        .map(describe)
+        .collect()
+}
+
+fn format_command(world: &World, command: &Command) -> String {
+    let pod = |id| &world.pod(id).unwrap().name;
+    let node = |id| &world.node(id).unwrap().spec.name;
+    let volume = |id| &world.volume(id).unwrap().spec.name;
+    let workload = |id| world.workload(id).unwrap().name();
+    match *command {
+        Command::DeletePod(id) => format!("delete pod {}", pod(id)),
+        Command::ForceDeletePod(id) => format!("delete pod {} --force", pod(id)),
+        Command::Scale(id, replicas) => format!("scale {} --replicas={replicas}", workload(id)),
+        Command::RolloutUndo(id) => format!("rollout undo {}", workload(id)),
+        Command::SetStrategy(id, kind) => format!("{} {kind:?}", workload(id)),
+        Command::Uncordon(id) => format!("uncordon {}", node(id)),
+        Command::TaintOutOfService(id, _) => format!("taint {}", node(id)),
+        Command::DeleteNode(id) => format!("delete node {}", node(id)),
+        Command::PowerOn(id) => format!("power on {}", node(id)),
+        Command::Connect(id) => format!("connect {}", node(id)),
+        Command::RemoveAttachment(id, node_id) => {
+            format!("remove attachment {} {}", volume(id), node(node_id))
+        }
+        Command::ClearClaimRef(id, _) => format!("clear claimRef {}", volume(id)),
+        _ => format!("{command:?}"),
+    }
+}
+
+#[track_caller]
+fn check(given: &str, steps: &str, pod: &str, expected: &[&str]) {
+    let actual = fixes(&forecast_after(given, steps), pod);
+    assert_eq!(actual, expected, "\n{}", actual.join("\n"));
+}
+
+/// Measured: `rollout undo` worked after 3 s and Recreate after 5 s. Deleting the old pod worked in
+/// 6 of 9 attempts, because its ReplicaSet recreates it and the replacement may get the volume
+/// again.
+#[test]
+fn rollout_deadlock() {
+    let app = format!(
+        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, claims: [data]}}]"
+    );
+    check(
+        &app,
+        "\n  - advance: {by: 5m}\n  - rollout: {workload: web}\n  - advance: {by: 1m}",
+        "web-2",
+        &[
+            "web Recreate: 5..100 s",
+            "rollout undo web: 0..0 s",
+            "delete pod web-2: uncertain",
+            "delete pod web-1: uncertain",
+        ],
+    );
+}
+
+/// Measured: scaling down the other Deployment worked after 13 s.
+#[test]
+fn volume_held_by_another_deployment() {
+    let app = format!(
+        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: db, claims: [data]}}]"
+    );
+    let steps = "\n  - advance: {by: 5m}\n  - create-deployment: {name: report, claims: [data]}\n  - advance: {by: 1m}";
+    check(
+        &app,
+        steps,
+        "report-1",
+        &[
+            "scale db --replicas=0: 5..100 s, stops db-1",
+            "delete pod report-1: uncertain",
+            "delete pod db-1: uncertain",
+        ],
+    );
+}
+
+/// Measured: scaling down by one replica worked after 2 s.
+#[test]
+fn two_replicas_share_one_volume() {
+    let app = format!(
+        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, replicas: 2, apart: true, claims: [data]}}]"
+    );
+    check(
+        &app,
+        "\n  - advance: {by: 5m}",
+        "web-2",
+        &["scale web --replicas=1: 0..0 s"],
+    );
+}
+
+/// Measured: uncordoning the only node in the volume's zone worked after 2 s.
+#[test]
+fn the_only_node_of_the_zone_is_cordoned() {
+    let app = format!(
+        "{DATA}\n  nodes: [{{name: node-a, zone: zone-a}}, {{name: node-b, zone: zone-b}}]\n  pods: [{{name: first, claims: [data], nodeSelector: [{{key: topology.kubernetes.io/zone, value: zone-a}}]}}]"
+    );
+    let steps = "\n  - advance: {by: 5m}\n  - cordon: {node: node-a}\n  - delete-pod: {pod: first}\n  - advance: {by: 1m}\n  - create-pod: {name: db, claims: [data]}\n  - advance: {by: 1m}";
+    check(&app, steps, "db", &["uncordon node-a: 2..25 s"]);
+}
+
+/// Measured: the out-of-service taint worked after 15 s, and `--force` after 363 s.
+#[test]
+fn stateful_set_on_a_shut_down_node() {
+    let app = "\n  nodes: [{name: node-a}, {name: node-b}]\n  statefulSets: [{name: db, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]}]";
+    check(
+        app,
+        "\n  - advance: {by: 5m}\n  - power-off: {node: node-a}\n  - advance: {by: 10m}",
+        "db-0",
+        &[
+            "taint node-a: 3..60 s",
+            "power on node-a + connect node-a: 11..170 s",
+            "delete pod db-0 --force: 364..401 s",
+            "delete node node-a: 404..481 s",
+        ],
+    );
+}
+
+/// Measured: deleting the first pod worked after 3 s.
+#[test]
+fn read_write_once_pod() {
+    let app = "\n  claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod]}]\n  nodes: [{name: node-a}, {name: node-b}]\n  pods: [{name: first, claims: [data]}]";
+    check(
+        app,
+        "\n  - advance: {by: 5m}\n  - create-pod: {name: second, claims: [data]}\n  - advance: {by: 1m}",
+        "second",
+        &["delete pod first: 2..100 s, stops first"],
+    );
+}
+
+/// Measured on a node with a limit of three volumes, each used by a pod: deleting one of the pods
+/// worked after 20 s.
+#[test]
+fn too_many_volumes() {
+    let app = "\n  claims:\n    - {name: one, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n    - {name: two, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n  nodes: [{name: node-a, volumeLimits: [{driver: block, count: 1}]}]\n  pods: [{name: db-1, claims: [one]}]";
+    check(
+        app,
+        "\n  - advance: {by: 5m}\n  - create-pod: {name: db-2, claims: [two]}\n  - advance: {by: 1m}",
+        "db-2",
+        &["delete pod db-1: 6..110 s, stops db-1"],
+    );
+}

@@ -1,0 +1,159 @@
+//! Runs the fuzz targets on any toolchain, with every seed and a few thousand deterministic
+//! mutations. See `fuzz/README.md` for longer runs with libFuzzer.
+
+#[path = "../../fuzz/src/lib.rs"]
+#[allow(
+    unreachable_pub,
+    reason = "it is also built as a separate crate for libFuzzer"
+)]
+mod targets;
+
+use std::fs;
+use std::panic::{RefUnwindSafe, catch_unwind};
+use std::path::Path;
+
+/// The number of mutated inputs per target.
+const ROUNDS: usize = 5_000;
+
+/// Reads all files under these workspace directories, in sorted order.
+fn seeds(dirs: &[&str]) -> Vec<Vec<u8>> {
+    fn walk(dir: &Path, found: &mut Vec<Vec<u8>>) {
+        let mut paths: Vec<_> = fs::read_dir(dir)
+            .unwrap()
+            .map(|entry| entry.unwrap().path())
+            .collect();
+        paths.sort();
+        for path in paths {
+            if path.is_dir() {
+                walk(&path, found);
+            } else {
+                found.push(fs::read(path).unwrap());
+            }
+        }
+    }
+    let mut found = Vec::new();
+    for dir in dirs {
+        let before = found.len();
+        walk(
+            &Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(dir),
+            &mut found,
+        );
+        assert!(found.len() > before, "{dir} contains no seeds");
+    }
+    found
+}
+
+/// An xorshift generator, which gives the same sequence on every machine and in every run.
+struct Rng(u64);
+
+impl Rng {
+    fn below(&mut self, end: usize) -> usize {
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        usize::try_from(self.0 >> 11).unwrap() % end.max(1)
+    }
+
+    fn slice<'a>(&mut self, bytes: &'a [u8]) -> &'a [u8] {
+        let start = self.below(bytes.len() + 1);
+        let longest = (bytes.len() - start).min(64);
+        &bytes[start..start + self.below(longest + 1)]
+    }
+
+    fn mutate(&mut self, input: &mut Vec<u8>, seeds: &[Vec<u8>]) {
+        const DICTIONARY: [&[u8]; 16] = [
+            b"\t",
+            b"\r",
+            b"\n",
+            b"\0",
+            b"\"",
+            b"'",
+            b":",
+            b"-",
+            b"{",
+            b"[",
+            b"&a ",
+            b"*a ",
+            b"99999999999999999999",
+            b"---\n",
+            b"\xff",
+            b"\xef\xbb\xbf",
+        ];
+        let position = self.below(input.len() + 1);
+        let end = (position + self.below(16)).min(input.len());
+        let new = match self.below(5) {
+            0 if position < input.len() => vec![input[position] ^ (1 << self.below(8))],
+            1 => Vec::new(),
+            2 => DICTIONARY[self.below(DICTIONARY.len())].to_vec(),
+            3 => self.slice(input).to_vec(),
+            _ => {
+                let other = self.below(seeds.len());
+                self.slice(&seeds[other]).to_vec()
+            }
+        };
+        let end = if self.below(2) == 0 { position } else { end };
+        input.splice(position..end, new);
+    }
+}
+
+/// Runs `target` on every seed and then on mutated seeds.
+fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>], rounds: usize) {
+    let try_one = |input: &[u8]| {
+        let passed = catch_unwind(|| target(input)).is_ok();
+        assert!(
+            passed,
+            "the target panicked on \"{}\"",
+            input.escape_ascii()
+        );
+    };
+    seeds.iter().for_each(|seed| try_one(seed));
+    let mut rng = Rng(0x7473_756e_6167_7521);
+    for _ in 0..rounds {
+        let mut input = seeds[rng.below(seeds.len())].clone();
+        for _ in 0..=rng.below(4) {
+            rng.mutate(&mut input, seeds);
+        }
+        try_one(&input);
+    }
+}
+
+#[test]
+fn permalink_parser_does_not_panic() {
+    fuzz(
+        targets::permalink,
+        &seeds(&["fuzz/corpus/permalink"]),
+        ROUNDS,
+    );
+}
+
+#[test]
+fn story_parser_does_not_panic() {
+    let rounds = if tsunagu_tests::is_full_run() {
+        ROUNDS
+    } else {
+        ROUNDS / 10
+    };
+    fuzz(
+        targets::story,
+        &seeds(&[
+            "fuzz/corpus/story",
+            "tests/stories",
+            "crates/story/tests/fixtures",
+        ]),
+        rounds,
+    );
+}
+
+#[test]
+fn finds_a_planted_bug() {
+    let seeds = [
+        b"ReadWriteOnce.a0m0xq".to_vec(),
+        b"ReadWriteMany.xx".to_vec(),
+    ];
+    let faulty = |input: &[u8]| assert!(!input.ends_with(b"xqx"), "planted");
+    let found = catch_unwind(|| fuzz(faulty, &seeds, ROUNDS));
+    assert!(
+        found.is_err(),
+        "none of {ROUNDS} mutated inputs triggered the planted bug"
+    );
+}

@@ -1,0 +1,11 @@
+//! Tests that span several crates, or that check the repository itself.
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+mod cluster_rules;
+mod docs;
+mod forecast;
+mod fuzz;
+mod kubectl_round_trip;
+mod pages;
+mod sidecar_backoff;
+mod snapshot_round_trip;

@@ -1,0 +1,42 @@
+//! Helpers that render components to the HTML a browser would receive.
+
+use std::pin::pin;
+use std::task::{Context, Poll, Waker};
+use tsunagu_i18n::Lang;
+use tsunagu_web::lessons::{LessonView, LessonViewProps};
+use yew::{BaseComponent, Callback, LocalServerRenderer};
+
+/// Renders a component. Server-side rendering has no I/O to wait for here, so polling in a loop is
+/// enough.
+pub(crate) fn html<C: BaseComponent>(props: C::Properties) -> String
+where
+    C::Properties: Clone,
+{
+    let mut future = pin!(
+        LocalServerRenderer::<C>::with_props(props)
+            .hydratable(false)
+            .render()
+    );
+    let mut context = Context::from_waker(Waker::noop());
+    for _ in 0..1000 {
+        if let Poll::Ready(html) = future.as_mut().poll(&mut context) {
+            return html;
+        }
+    }
+    panic!("the page was not rendered within 1000 polls");
+}
+
+pub(crate) fn lesson(lesson: &str, state: &str, lang: Lang, full: bool) -> String {
+    let (lesson, state) = (lesson.to_owned().into(), state.to_owned().into());
+    html::<LessonView>(LessonViewProps {
+        lesson,
+        state,
+        lang,
+        full,
+        on_event: Callback::noop(),
+    })
+}
+
+pub(crate) fn count(html: &str, attribute: &str, value: &str) -> usize {
+    html.matches(&format!(" {attribute}=\"{value}\"")).count()
+}

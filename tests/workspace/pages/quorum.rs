@@ -1,0 +1,187 @@
+//! Renders the `quorum` lesson to HTML on the host, without a browser.
+
+use super::html::{count, lesson};
+use tsunagu_i18n::Lang;
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_model::quorum::{
+    Command, Dependencies, Domain, DomainId, DomainKind, Domains, Member, MemberId, Numbered,
+    Placement, ProcessState, Settings,
+};
+
+/// Renders the lesson in English after these domains of a placement have failed.
+fn render_without(preset: Preset, names: &[&str]) -> String {
+    let placement = preset.placement();
+    let lost = names.iter().map(|name| {
+        Command::Fail(Domains::singleton(
+            placement.domain_named(name).expect("known"),
+        ))
+    });
+    lesson(
+        "quorum",
+        &Plan::from_preset(preset).permalink(&lost.collect::<Vec<_>>()),
+        Lang::En,
+        true,
+    )
+}
+
+/// Counts the members that accept writes, serve only stale reads, and are down.
+fn member_counts(html: &str) -> [usize; 3] {
+    ["writes", "stale", "down"].map(|state| count(html, "data-state", state))
+}
+
+#[test]
+fn initial_view_asks_the_question_and_highlights_one_site() {
+    let html = lesson("quorum", "", Lang::En, true);
+    assert!(html.contains("If one site loses power, do writes continue?"));
+    assert_eq!(html.matches("of-2 next").count(), 1, "site-a");
+    assert_eq!(member_counts(&html), [3, 0, 0]);
+    for role in ["verdict", "log"] {
+        assert_eq!(count(&html, "data-role", role), 1, "{role}");
+    }
+    for domain in [
+        "site-a", "site-b", "vpn", "host-1", "host-2", "host-3", "switch-a", "ups-a",
+    ] {
+        assert_eq!(count(&html, "data-domain", domain), 1, "{domain}");
+    }
+}
+
+/// Checks each row of the article's table.
+#[test]
+fn renders_each_row_of_the_article_table() {
+    let rows = [
+        (
+            Preset::TwoSites,
+            "site-b",
+            [2, 0, 1],
+            "Writes continue: 2 of 3 left, 2 needed.",
+        ),
+        (
+            Preset::TwoSites,
+            "site-a",
+            [0, 1, 2],
+            "Writes stop: 1 of 3 left, 2 needed.",
+        ),
+        (
+            Preset::SharedHypervisor,
+            "host-1",
+            [0, 1, 2],
+            "Writes stop: 1 of 3 left, 2 needed.",
+        ),
+        (
+            Preset::TwoSites,
+            "vpn",
+            [2, 1, 0],
+            "Only m1 and m2 can write.",
+        ),
+    ];
+    for (preset, lost, expected, verdict) in rows {
+        let html = render_without(preset, &[lost]);
+        assert_eq!(member_counts(&html), expected, "{lost}");
+        assert!(html.contains(verdict), "{lost}: {html}");
+    }
+}
+
+#[test]
+fn four_members_are_no_better_than_three() {
+    assert_eq!(
+        member_counts(&render_without(Preset::ThreeSites, &["site-a"])),
+        [2, 0, 1]
+    );
+    let four = render_without(Preset::FourVoters, &["site-a"]);
+    assert_eq!(member_counts(&four), [0, 2, 2]);
+    assert!(four.contains("2 of 4 left, 3 needed") && four.contains("stops without site-a"));
+}
+
+#[test]
+fn partitioned_members_do_not_form_a_quorum() {
+    let html = render_without(Preset::ThreeSites, &["site-a", "line-bc"]);
+    assert_eq!(member_counts(&html), [0, 2, 1]);
+    assert!(html.contains("2 running, but too few reach each other"));
+}
+
+/// A link can hold states that the lesson has no buttons for, such as a custom placement.
+#[test]
+fn links_open_with_any_placement_and_command() {
+    let domain = DomainId::numbered;
+    let fail = |number| Command::Fail(Domains::singleton(domain(number)));
+    let write = Command::Write {
+        via: MemberId::numbered(2),
+        replicate_to: None,
+    };
+    let add = Command::AddMember {
+        name: "m4".into(),
+        dependencies: Dependencies::all([domain(1)]),
+        learner: false,
+        links: vec![],
+    };
+
+    let domains = vec![
+        Domain {
+            name: "h1".into(),
+            kind: DomainKind::Host,
+        },
+        Domain {
+            name: "site-1".into(),
+            kind: DomainKind::Site,
+        },
+    ];
+    let custom_members = vec![
+        Member::voter("m1", Dependencies::all([domain(0), domain(1)])),
+        Member::voter("m2", Dependencies::all([domain(1)])),
+        Member {
+            process: ProcessState::Unstarted,
+            ..Member::learner("m3", Dependencies::default())
+        },
+    ];
+    let placement = Placement::new(domains, custom_members, vec![]).expect("a valid placement");
+    let custom = Plan::new(placement, Settings::default(), None).expect("a valid plan");
+
+    let cases = [
+        (
+            Plan::from_preset(Preset::TwoSites),
+            vec![fail(2)],
+            [2, 1, 0],
+        ),
+        (
+            Plan::from_preset(Preset::TwoSites),
+            vec![fail(2), write],
+            [2, 1, 0],
+        ),
+        (
+            Plan::from_preset(Preset::HubAndSpoke),
+            vec![fail(0)],
+            [0, 2, 1],
+        ),
+        (
+            Plan::from_preset(Preset::OneHypervisor),
+            vec![fail(1), Command::Repair(Domains::singleton(domain(1)))],
+            [3, 0, 0],
+        ),
+        (
+            Plan::from_preset(Preset::ThreeSites),
+            vec![fail(0), fail(5)],
+            [0, 2, 1],
+        ),
+        (
+            Plan::from_preset(Preset::TwoSites),
+            vec![add, Command::StartMember(MemberId::numbered(3))],
+            [4, 0, 0],
+        ),
+        (
+            Plan::from_preset(Preset::TwoSites),
+            vec![fail(0)],
+            [0, 1, 2],
+        ),
+        (custom, vec![], [2, 0, 1]),
+    ];
+    for (plan, commands, expected) in cases {
+        for lang in Lang::ALL {
+            let html = lesson("quorum", &plan.permalink(&commands), lang, true);
+            assert_eq!(
+                (count(&html, "role", "alert"), member_counts(&html)),
+                (0, expected),
+                "{commands:?}"
+            );
+        }
+    }
+}

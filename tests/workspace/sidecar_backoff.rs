@@ -1,0 +1,60 @@
+//! Once the cause of a failure is removed, a CSI sidecar succeeds only at its next retry.
+
+use tsunagu_model::Model;
+use tsunagu_model::cluster::EventKind;
+use tsunagu_model::time::Pace;
+use tsunagu_story::{Story, cluster};
+
+/// Returns the seconds from the last `cause` to the last `effect` in a story, with early and with
+/// late timing.
+fn delay(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
+    let story = Story::read("story", story.as_bytes()).expect("valid story");
+    [Pace::Earliest, Pace::Latest].map(|timing| {
+        let timeline = cluster::timeline(&story, timing)
+            .expect("the story runs")
+            .expect("a cluster story");
+        let mut world = timeline.start().clone();
+        let events: Vec<_> = timeline
+            .past()
+            .iter()
+            .flat_map(|step| world.apply(&step.command))
+            .flatten()
+            .collect();
+        let last = |kind| {
+            events
+                .iter()
+                .rfind(|event| event.kind == kind)
+                .expect("the event occurs")
+                .at
+        };
+        (last(effect) - last(cause)).as_secs_ceil()
+    })
+}
+
+#[test]
+fn a_failed_delete_is_retried_within_five_minutes() {
+    let story = include_str!("../stories/cluster/R28-pv-deletion-waits-for-detach.yaml");
+    assert_eq!(
+        delay(story, EventKind::Detached, EventKind::VolumeDeleted),
+        [0, 300]
+    );
+}
+
+#[test]
+fn a_failed_attach_is_retried_within_five_minutes() {
+    let story = include_str!("../stories/cluster/R26-attachment-left-behind.yaml");
+    // Two calls of 1 to 15 seconds surround the backoff.
+    assert_eq!(
+        delay(story, EventKind::Attaching, EventKind::Attached),
+        [2, 330]
+    );
+}
+
+#[test]
+fn rescheduling_resets_the_backoff_of_the_provisioner() {
+    let story = include_str!("../stories/rule-book/clone.yaml").replace("{by: 5s}", "{by: 1h}");
+    assert_eq!(
+        delay(&story, EventKind::PodCreated, EventKind::Provisioning),
+        [0, 0]
+    );
+}

@@ -1,0 +1,298 @@
+//! Checks that the observable state is sufficient: at every step of every story, a simulation
+//! resumed from a snapshot continues like the original.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::observed::{
+    self, Claim, ClusterSnapshot, InvalidSnapshot, Node, Pod, SnapshotProblem,
+};
+use tsunagu_model::cluster::{
+    Blocker, Command, CsiDriver, InFlightCall, PodSpec, Volume, VolumeAttachment, World,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_story::{Story, cluster};
+
+/// Returns the state after each step of each cluster story, with the story name and the step index.
+fn story_states(pace: Pace) -> Vec<(String, usize, World)> {
+    let mut all = Vec::new();
+    for file in
+        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap()
+    {
+        let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
+        let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
+        let Some(timeline) = cluster::timeline(&story, pace).unwrap() else {
+            continue;
+        };
+        let mut world = timeline.start().clone();
+        for (index, step) in timeline.past().iter().enumerate() {
+            let _ = world.apply(&step.command);
+            all.push((name.clone(), index, world.clone()));
+        }
+    }
+    assert!(all.len() > 400);
+    all
+}
+
+/// Summarizes what `kubectl` would show a day later.
+fn final_state(start: &World) -> BTreeMap<String, String> {
+    let mut world = start.clone();
+    let _ = world.apply(&Command::Settle(Millis::hours(24)));
+    let has_unbound_claims = start
+        .claims()
+        .any(|(_, claim)| !claim.removed && !claim.bound);
+    // Volumes provisioned from now on may get different names.
+    let display_name = |volume: &Volume| {
+        let name = &volume.spec.name;
+        start
+            .volume_named(name)
+            .map_or("new".to_owned(), |_| name.to_string())
+    };
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.removed)
+        .map(|(id, pod)| {
+            let node_name = pod
+                .node_id()
+                .and_then(|id| world.node(id))
+                .map(|node| node.spec.name.to_string());
+            let rules: Vec<_> = world
+                .pod_blockers(id)
+                .iter()
+                .map(|blocker| blocker.rule)
+                .collect();
+            // The phases of the controller loops and of the volume binder's sync period are not
+            // observable.
+            let since = pod
+                .running_since
+                .filter(|_| !has_unbound_claims)
+                .map(|since| since.0 / 1000);
+            let summary = format!(
+                "{:?} {:?} {node_name:?} since {since:?} {rules:?}",
+                pod.phase, pod.ready
+            );
+            (format!("pod {}/{}", pod.spec.namespace, pod.name), summary)
+        });
+    let claims = world
+        .claims()
+        .filter(|(_, claim)| !claim.removed)
+        .map(|(id, claim)| {
+            let rules: Vec<_> = world
+                .claim_blockers(id)
+                .iter()
+                .map(|blocker| blocker.rule)
+                .collect();
+            let describe_attachment = |attachment: &VolumeAttachment| {
+                (
+                    world.node(attachment.node).unwrap().spec.name.to_string(),
+                    attachment.attached,
+                )
+            };
+            let volume = claim.volume.and_then(|id| Some((id, world.volume(id)?)));
+            let volume = volume.map(|(id, volume)| {
+                let nodes: Vec<_> = world.attachments_of(id).map(describe_attachment).collect();
+                (display_name(volume), volume.phase, nodes)
+            });
+            (
+                format!("claim {}/{}", claim.spec.namespace, claim.spec.name),
+                format!("{volume:?} {rules:?}"),
+            )
+        });
+    let volumes = world.volumes().filter(|(_, volume)| volume.exists());
+    let volumes = volumes.map(|(_, volume)| {
+        (
+            format!("volume {}", display_name(volume)),
+            format!("{:?}", volume.phase),
+        )
+    });
+    pods.chain(claims).chain(volumes).collect()
+}
+
+/// Returns the current blockers of each pod.
+fn blockers(world: &World) -> BTreeMap<String, String> {
+    let blocker = |blocker: &Blocker| format!("{:?} {:?}", blocker.rule, blocker.resolution);
+    let pods = world.pods().filter(|(_, pod)| !pod.removed);
+    let entries = pods.map(|(id, pod)| {
+        (
+            format!("{}/{}", pod.spec.namespace, pod.name),
+            world
+                .pod_blockers(id)
+                .iter()
+                .map(blocker)
+                .collect::<Vec<_>>()
+                .join(", "),
+        )
+    });
+    entries.collect()
+}
+
+/// Shows both texts around their first difference.
+fn first_difference(a: &str, b: &str) -> String {
+    let offset = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
+    let around = |text: &str| {
+        text.chars()
+            .skip(offset.saturating_sub(60))
+            .take(160)
+            .collect::<String>()
+    };
+    format!("{}\n      {}", around(a), around(b))
+}
+
+fn differences(
+    label: &str,
+    a: &BTreeMap<String, String>,
+    b: &BTreeMap<String, String>,
+) -> Vec<String> {
+    let differs = a
+        .iter()
+        .filter(|(name, value)| b.get(*name) != Some(*value));
+    differs
+        .map(|(name, value)| format!("{label} {name}: {value}\n      {:?}", b.get(name)))
+        .collect()
+}
+
+#[test]
+fn resumed_state_behaves_like_the_original() {
+    for pace in Pace::ALL {
+        let (mut mismatches, mut all) = (Vec::new(), 0);
+        for (story, step, mut world) in story_states(pace) {
+            // First run everything that is due at this instant.
+            let _ = world.apply(&Command::Settle(Millis::ZERO));
+            // Skip what is not observable: a fault injected into an in-flight call, and a call
+            // whose VolumeAttachment is gone.
+            let hidden = |in_flight: &InFlightCall| {
+                let mut attachments = world.attachments_of(in_flight.call.volume);
+                in_flight.fault.is_some()
+                    || !attachments.any(|attachment| attachment.node == in_flight.call.node)
+            };
+            if world.in_flight_calls().iter().any(hidden) {
+                continue;
+            }
+            all += 1;
+            let resumed = match World::from_snapshot(world.to_snapshot()) {
+                Ok(resumed) => resumed,
+                Err(error) => {
+                    mismatches.push(format!("{story} {step}: {error:?}"));
+                    continue;
+                }
+            };
+            let mut differs =
+                differences("final state", &final_state(&world), &final_state(&resumed));
+            differs.extend(differences(
+                "blockers",
+                &blockers(&world),
+                &blockers(&resumed),
+            ));
+            let (a, b) = (
+                format!("{:?}", world.to_snapshot()),
+                format!("{:?}", resumed.to_snapshot()),
+            );
+            if a != b {
+                differs.push(first_difference(&a, &b));
+            }
+            if !differs.is_empty() {
+                mismatches.push(format!("{story} {step}: {}", differs.join("\n   ")));
+            }
+        }
+        assert!(
+            mismatches.is_empty(),
+            "{pace:?}: {} of {all} states\n{}",
+            mismatches.len(),
+            mismatches.join("\n")
+        );
+    }
+}
+
+/// An inconsistent snapshot is rejected with the offending object and the reason.
+#[test]
+fn invalid_snapshot_is_rejected_with_the_reason() {
+    let name = |text: &str| Name::new(text).unwrap();
+    let valid = || {
+        let mut snapshot = ClusterSnapshot::empty_at(Millis::hours(1));
+        snapshot.drivers = vec![CsiDriver::disk(name("disk"))];
+        snapshot.nodes = vec![Node::ready(name("node-a")), Node::ready(name("node-b"))];
+        snapshot.volumes = vec![observed::Volume::bound(
+            name("pv"),
+            name("disk"),
+            name("default"),
+            name("data"),
+        )];
+        snapshot.claims = vec![Claim::bound(name("default"), name("data"), name("pv"))];
+        let spec = PodSpec::new(name("web"), vec![name("data")]);
+        snapshot.pods = vec![Pod::running(spec, name("node-a"), Millis::ZERO)];
+        snapshot.attachments = vec![observed::Attachment::attached(name("pv"), name("node-a"))];
+        snapshot
+    };
+    assert!(World::from_snapshot(valid()).is_ok());
+    type Mutation = fn(&mut ClusterSnapshot);
+    let cases: [(Mutation, &str, &str, SnapshotProblem); 8] = [
+        (
+            |snapshot| snapshot.nodes.push(snapshot.nodes[0].clone()),
+            "node",
+            "node-a",
+            SnapshotProblem::Duplicate,
+        ),
+        (
+            |snapshot| snapshot.pods.push(snapshot.pods[0].clone()),
+            "pod",
+            "web",
+            SnapshotProblem::Duplicate,
+        ),
+        (
+            |snapshot| snapshot.drivers.clear(),
+            "pv",
+            "pv",
+            SnapshotProblem::MissingReference("csidriver", name("disk")),
+        ),
+        (
+            |snapshot| snapshot.volumes.clear(),
+            "pvc",
+            "data",
+            SnapshotProblem::MissingReference("pv", name("pv")),
+        ),
+        (
+            |snapshot| drop(snapshot.nodes.remove(0)),
+            "pod",
+            "web",
+            SnapshotProblem::MissingReference("node", name("node-a")),
+        ),
+        (
+            |snapshot| snapshot.pods[0].node = None,
+            "pod",
+            "web",
+            SnapshotProblem::MissingBinding,
+        ),
+        (
+            |snapshot| snapshot.claims[0].spec.volume_name = None,
+            "pvc",
+            "data",
+            SnapshotProblem::MissingBinding,
+        ),
+        (
+            |snapshot| {
+                let second = observed::Attachment {
+                    node: Name::new("node-b").unwrap(),
+                    ..snapshot.attachments[0].clone()
+                };
+                snapshot.attachments.push(second);
+            },
+            "volumeattachment",
+            "pv",
+            SnapshotProblem::MultiAttached(name("node-a")),
+        ),
+    ];
+    for (mutate, kind, object, problem) in cases {
+        let mut snapshot = valid();
+        mutate(&mut snapshot);
+        assert_eq!(
+            World::from_snapshot(snapshot),
+            Err(InvalidSnapshot {
+                kind,
+                name: name(object),
+                problem
+            })
+        );
+    }
+}

@@ -1,0 +1,18 @@
+// Runs before the first paint. Takes the language and theme from the URL (`?lang=en&theme=dark`),
+// then from the saved preference, then from the browser settings.
+{
+  const root = document.documentElement;
+  const params = new URLSearchParams(location.search);
+  const saved = name => {
+    try {
+      return localStorage.getItem(`tsunagu.${name}`);
+    } catch {
+      return null; // storage is blocked
+    }
+  };
+  const browserLang = navigator.languages.map(tag => tag.slice(0, 2)).find(tag => ['ja', 'en'].includes(tag));
+  root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
+  root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
+  // The HTML contains the prerendered front page, but this URL selects another route.
+  if (location.hash || params.has('lesson')) root.dataset.elsewhere = '';
+}

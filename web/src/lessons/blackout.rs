@@ -1,0 +1,136 @@
+//! The `blackout` lesson: when one failure domain goes down, do writes still work, which apps stay
+//! up, and when does everything recover?
+
+mod hint;
+mod impact;
+mod losses;
+mod plan;
+mod reducer;
+
+pub(crate) use reducer::world;
+
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use hint::next;
+use impact::Impact;
+use losses::Losses;
+use plan::Plan;
+use reducer::{Action, Demo};
+use tsunagu_i18n::blackout::{self as messages, Label};
+use tsunagu_i18n::{Listing, Tone};
+use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, UserAction};
+use tsunagu_lessons::blackout::{Example, Rule};
+use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
+use yew::prelude::*;
+
+/// The entry for this lesson in the lesson list.
+pub const LESSON: Lesson = Lesson {
+    slug: state::LESSON,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <Blackout ..props /> },
+    validate: |body| LessonState::parse_permalink(body).map(|_| ()),
+};
+
+/// The article shown below this lesson.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("blackout/thumbnail.svg"),
+    question: Listing::AskBlackout,
+    rules: rules!(Rule::ALL, messages::rule),
+    more: |lang| html! { <Losses {lang} /> },
+};
+
+/// The root component of the lesson.
+#[component]
+pub fn Blackout(props: &LessonProps) -> Html {
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
+    let demo = use_reducer(|| Demo::open(&state));
+    use_change(
+        (demo.clicks().len(), demo.outcome(), demo.permalink()),
+        move |&(step, outcome, _)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
+    let dispatch = |action: Action| {
+        let demo = demo.dispatcher();
+        Callback::from(move |()| demo.dispatch(action))
+    };
+    let click = {
+        let demo = demo.dispatcher();
+        Callback::from(move |click| demo.dispatch(Action::Click(click)))
+    };
+    let scenario = demo.scenario();
+    let next = next(&demo);
+    let suggested_domain = match next {
+        Some(UserAction::ToggleFailure(name)) => Some(name),
+        _ => None,
+    };
+    let examples = [Label::TwoSites, Label::ThreeSites]
+        .into_iter()
+        .zip(Example::ALL);
+    let examples = examples.map(|(label, option)| ChoiceOption {
+        value: option.as_str().into(),
+        label: label.text(lang).into(),
+    });
+    let durations = [Label::Minute, Label::Quarter, Label::Permanent]
+        .into_iter()
+        .zip(OutageDuration::ALL);
+    let durations = durations.map(|(label, option)| ChoiceOption {
+        value: option.as_str().into(),
+        label: label.text(lang).into(),
+    });
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = match demo.report() {
+        Some(report) => messages::verdict(demo.layout(), report, lang),
+        None => messages::healthy(suggested_domain.unwrap_or("site-a"), lang),
+    };
+    html! {
+        <section class="lesson blackout" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
+            <header class="top">
+                <h2>{ Label::Title.text(lang) }</h2>
+                <Tools
+                    {lang}
+                    {full}
+                    code={demo.permalink()}
+                    onundo={dispatch(Action::Undo)}
+                    onredo={dispatch(Action::Redo)}
+                    onreset={dispatch(Action::Reset)}
+                />
+            </header>
+            <div class="settings">
+                <Choice
+                    control="example"
+                    legend={Label::Examples.text(lang)}
+                    options={examples.collect::<Vec<_>>()}
+                    chosen={scenario.example as usize}
+                    next={match next { Some(UserAction::SelectExample(example)) => Some(example as usize), _ => None }}
+                    onchoose={click.reform(|index: usize| UserAction::SelectExample(Example::ALL[index]))}
+                />
+                <span class="until" aria-hidden="true">{ Label::Duration.text(lang) }</span>
+                <Choice
+                    control="lasts"
+                    legend={Label::Duration.text(lang)}
+                    options={durations.collect::<Vec<_>>()}
+                    chosen={scenario.duration as usize}
+                    next={match next { Some(UserAction::SetDuration(duration)) => Some(duration as usize), _ => None }}
+                    onchoose={click.reform(|index: usize| UserAction::SetDuration(OutageDuration::ALL[index]))}
+                />
+            </div>
+            <Plan {lang} demo={demo.clone()} next={suggested_domain} ontoggle={click.reform(UserAction::ToggleFailure)} />
+            <Impact {lang} demo={demo.clone()} />
+            <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
+        </section>
+    }
+}

@@ -1,0 +1,124 @@
+//! The late-binding lesson: a volume is mounted into a running pod, and must be unmounted before
+//! the pod terminates.
+
+mod frame;
+mod notes;
+mod reducer;
+mod volume;
+
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use frame::Frame;
+use notes::Notes;
+use reducer::{Action, Demo};
+use std::rc::Rc;
+use tsunagu_i18n::Listing;
+use tsunagu_i18n::sandbox::{self as messages, Label};
+use tsunagu_lessons::late_binding::{self, GuideStep, Outcome, Variation};
+use tsunagu_model::sandbox::Rule;
+use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
+use yew::prelude::*;
+
+/// The entry for this lesson in the lesson list.
+pub const LESSON: Lesson = Lesson {
+    slug: late_binding::LESSON,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <LateBinding ..props /> },
+    validate: |body| Variation::parse_permalink(body).map(|_| ()),
+};
+
+/// The article shown below this lesson.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("late_binding/thumbnail.svg"),
+    question: Listing::AskLateBinding,
+    rules: rules!(Rule::ALL, messages::rule),
+    more: |lang| html! { <Notes {lang} /> },
+};
+
+/// The root component of the lesson.
+#[component]
+pub fn LateBinding(props: &LessonProps) -> Html {
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
+    let demo = use_reducer(|| Demo::open(&state));
+    let outcome = demo.run().outcome();
+    use_change(
+        (demo.0.past().len(), outcome.as_str()),
+        move |&(step, outcome)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
+    let dispatch = |action: Action| {
+        let demo = demo.dispatcher();
+        Callback::from(move |()| demo.dispatch(action))
+    };
+    let run = Rc::new(demo.run().clone());
+    let next = demo.next();
+    let steps = GuideStep::ALL.map(|step| {
+        let variation = Variation::Skipped(step);
+        let enabled = run.variation != variation;
+        html! {
+            <Button
+                action={step.as_str()}
+                pressed={enabled}
+                next={next == Some(variation)}
+                onclick={dispatch(Action::Toggle(variation))}
+            >
+                <Icon shape={if enabled { Shape::Check } else { Shape::Cross }} />
+                { messages::step(step, lang) }
+            </Button>
+        }
+    });
+    let after = html! { <span class="after">{ Label::Next.text(lang) }</span> };
+    let tsunagu_i18n::volume::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::outcome(&run, next, lang);
+    html! {
+        <section
+            class="lesson late-binding"
+            aria-label={Label::Title.text(lang)}
+            data-lesson={LESSON.slug}
+            data-outcome={outcome.as_str()}
+        >
+            <header class="top">
+                <h2>{ Label::Title.text(lang) }</h2>
+                <Tools
+                    {lang}
+                    {full}
+                    code={run.variation.permalink()}
+                    onundo={dispatch(Action::Undo)}
+                    onredo={dispatch(Action::Redo)}
+                    onreset={dispatch(Action::Reset)}
+                />
+            </header>
+            // The events, as a diagram and as text. Screen readers announce only the verdict.
+            <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_i18n::Label::Log.text(lang)}>
+                <ol class="frames" aria-label={Label::Steps.text(lang)}>
+                    { for steps.into_iter().chain([after]).enumerate().map(|(index, step)| html! {
+                        <Frame key={index} {lang} run={run.clone()} {index}>{ step }</Frame>
+                    }) }
+                </ol>
+                <Button
+                    action="drain"
+                    pressed={run.variation == Variation::Drained}
+                    next={next == Some(Variation::Drained)}
+                    onclick={dispatch(Action::Toggle(Variation::Drained))}
+                >
+                    { Label::Drain.text(lang) }
+                </Button>
+            </div>
+            <Verdict rejected={outcome != Outcome::FilesKept} {tone} {sentence} {reason} />
+        </section>
+    }
+}

@@ -1,0 +1,151 @@
+//! The state of the lesson: the runs that the reader has viewed.
+
+use std::rc::Rc;
+use tsunagu_lessons::late_binding::{GuideRun, GuideStep, Variation};
+use tsunagu_model::Timeline;
+use yew::Reducible;
+
+/// An action that the reader can take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// Selects a run. Selecting the current one again returns to the run with every step.
+    Toggle(Variation),
+    /// Returns to the previous run.
+    Undo,
+    /// Redoes the last undone selection.
+    Redo,
+    /// Returns to the first run.
+    Reset,
+}
+
+/// The history of runs.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Demo(pub(super) Timeline<GuideRun>);
+
+impl Reducible for Demo {
+    type Action = Action;
+
+    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
+        let mut demo = Rc::unwrap_or_clone(self);
+        match action {
+            Action::Toggle(variation) => {
+                let already_selected = variation == demo.run().variation;
+                demo.0.apply(if already_selected {
+                    Variation::None
+                } else {
+                    variation
+                });
+            }
+            Action::Undo => drop(demo.0.undo()),
+            Action::Redo => drop(demo.0.redo()),
+            Action::Reset => demo = Demo::open(""),
+        }
+        Rc::new(demo)
+    }
+}
+
+/// The suggested runs, in order: the omission that a persistent volume is assumed to survive, the
+/// step that the guide lacks, the step that it relies on, and finally the drain, which loses data
+/// even with every step.
+const TOUR: [Variation; 4] = [
+    Variation::Skipped(GuideStep::Unmount),
+    Variation::Skipped(GuideStep::StopAgent),
+    Variation::Skipped(GuideStep::PodFinalizer),
+    Variation::Drained,
+];
+
+impl Demo {
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
+    #[must_use]
+    pub(super) fn open(body: &str) -> Demo {
+        let variation = Variation::parse_permalink(body).unwrap_or_default();
+        Demo(Timeline::replay(
+            GuideRun::default(),
+            Some(variation).filter(|&variation| variation != Variation::None),
+        ))
+    }
+
+    /// Returns the current run.
+    #[must_use]
+    pub(super) fn run(&self) -> &GuideRun {
+        self.0.now()
+    }
+
+    /// Returns whether a run is in the history.
+    #[must_use]
+    pub(super) fn has_visited(&self, variation: Variation) -> bool {
+        self.0.past().iter().any(|step| step.command == variation)
+    }
+
+    /// Returns the suggested next run.
+    #[must_use]
+    pub(super) fn next(&self) -> Option<Variation> {
+        TOUR.into_iter()
+            .find(|&variation| !self.has_visited(variation))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_lessons::late_binding::Outcome;
+    use tsunagu_lessons::permalink;
+
+    fn after(actions: impl IntoIterator<Item = Action>) -> Demo {
+        let demo = actions
+            .into_iter()
+            .fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
+        Rc::unwrap_or_clone(demo)
+    }
+
+    #[test]
+    fn suggested_clicks_reach_every_outcome() {
+        let mut demo = Rc::new(Demo::open(""));
+        let mut outcomes = vec![demo.run().outcome()];
+        while let Some(variation) = demo.next() {
+            demo = demo.reduce(Action::Toggle(variation));
+            outcomes.push(demo.run().outcome());
+        }
+        let expected = [
+            Outcome::FilesKept,
+            Outcome::FilesWiped,
+            Outcome::ConcurrentWriters,
+            Outcome::FilesKept,
+            Outcome::FilesWiped,
+        ];
+        assert_eq!(outcomes, expected);
+        assert_eq!(
+            demo.run().variation,
+            Variation::Drained,
+            "the tour should end with the drain"
+        );
+    }
+
+    #[test]
+    fn clicking_a_skipped_step_restores_it() {
+        let unmount = Action::Toggle(Variation::Skipped(GuideStep::Unmount));
+        assert_eq!(
+            after([unmount]).run().variation,
+            Variation::Skipped(GuideStep::Unmount)
+        );
+        assert_eq!(after([unmount, unmount]).run().variation, Variation::None);
+        assert_eq!(
+            after([unmount, unmount, Action::Undo]).run().outcome(),
+            Outcome::FilesWiped
+        );
+        assert_eq!(
+            after([unmount, Action::Undo, Action::Redo]).run().outcome(),
+            Outcome::FilesWiped
+        );
+        assert_eq!(after([unmount, Action::Reset]), Demo::open(""));
+    }
+
+    #[test]
+    fn permalink_opens_its_run() {
+        for variation in Variation::all() {
+            let link = variation.permalink();
+            let (_, body) = permalink::decode(&link).expect("a valid link");
+            assert_eq!(Demo::open(body).run().variation, variation);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_model::quorum::VoteCount;
+use tsunagu_ui::components::{Icon, Shape};
+use yew::prelude::*;
+
+/// Properties for [`VoteBar`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct VoteBarProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The current vote counts.
+    pub(super) votes: VoteCount,
+}
+
+/// A bar with one cell per voting member (connected, partitioned or down) and a marker at the
+/// quorum size.
+#[component]
+pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
+    let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
+    let cell = |index: usize| {
+        let (state, shape) = match index {
+            _ if index < connected => ("together", Some(Shape::Check)),
+            _ if index < connected + partitioned => ("apart", Some(Shape::Question)),
+            _ => ("gone", None),
+        };
+        let needed = (index + 1 == votes.needed).then(|| messages::needed(*votes, *lang));
+        html! {
+            <li key={index} class={state}>
+                if let Some(shape) = shape { <Icon {shape} /> }
+                if let Some(needed) = needed { <span class="needed">{ needed }</span> }
+            </li>
+        }
+    };
+    let short = (connected < votes.needed).then_some("short");
+    html! { <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>{ for (0..votes.total).map(cell) }</ol> }
+}

@@ -1,0 +1,120 @@
+//! The `rule-book` lesson: which PV does a PVC bind to, and why not the others?
+
+mod claim;
+mod hint;
+mod reducer;
+mod volumes;
+
+use crate::article::{Article, RuleRow, list};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use claim::ClaimCard;
+use reducer::{Action, Demo};
+use tsunagu_i18n::rule_book::{self as messages, Label, Later};
+use tsunagu_i18n::{Lang, Listing, cluster};
+use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
+use tsunagu_lessons::rule_book::{self, UserAction};
+use tsunagu_ui::components::{Tools, Verdict};
+use volumes::VolumeList;
+use yew::prelude::*;
+
+/// The entry for this lesson in the lesson list.
+pub const LESSON: Lesson = Lesson {
+    slug: rule_book::LESSON,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <RuleBook ..props /> },
+    validate: |body| rule_book::parse_permalink(body).map(|_| ()),
+};
+
+/// The article shown below this lesson.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("rule_book/thumbnail.svg"),
+    question: Listing::AskRuleBook,
+    rules,
+    more: |lang| {
+        list(
+            Label::Later.text(lang),
+            Later::ALL.iter().map(|note| note.text(lang)),
+        )
+    },
+};
+
+fn rules(lang: Lang) -> Vec<RuleRow> {
+    let rules = RULES.iter().map(|&rule| RuleRow {
+        slug: rule.as_str(),
+        meaning: cluster::rule(rule, lang),
+        source: rule.source(),
+    });
+    let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
+        slug: preference.as_str(),
+        meaning: messages::preference(preference, lang),
+        source: preference.source(),
+    });
+    rules.chain(preferences).collect()
+}
+
+/// The root component of the lesson.
+#[component]
+pub fn RuleBook(props: &LessonProps) -> Html {
+    let LessonProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
+    let demo = use_reducer(|| Demo::open(&state));
+    use_change(
+        (demo.clicks().len(), demo.outcome()),
+        move |&(step, outcome)| {
+            on_event.emit(LessonEvent::Step {
+                lesson: LESSON.slug,
+                step,
+                outcome,
+            })
+        },
+    );
+    let dispatch = |action: Action| {
+        let demo = demo.dispatcher();
+        Callback::from(move |()| demo.dispatch(action.clone()))
+    };
+    let onclick = {
+        let demo = demo.dispatcher();
+        Callback::from(move |click: UserAction| demo.dispatch(Action::Click(click)))
+    };
+    let (request, result, next) = (demo.request(), demo.result(), demo.next());
+    let has_clicked = !demo.clicks().is_empty();
+    let inspected = match demo.clicks().last() {
+        Some(&UserAction::Guess(index)) => Some(index),
+        _ => None,
+    };
+    let messages::Verdict {
+        tone,
+        sentence,
+        reason,
+    } = messages::verdict(&request, &result, demo.clicks().last(), lang);
+    html! {
+        <section
+            class="lesson rule-book"
+            aria-label={Label::Title.text(lang)}
+            data-lesson={LESSON.slug}
+            data-outcome={demo.outcome()}
+        >
+            <header class="top">
+                <h2>{ Label::Title.text(lang) }</h2>
+                <Tools
+                    {lang}
+                    {full}
+                    code={rule_book::permalink(demo.clicks())}
+                    onundo={dispatch(Action::Undo)}
+                    onredo={dispatch(Action::Redo)}
+                    onreset={dispatch(Action::Reset)}
+                />
+            </header>
+            <div class="matching">
+                <ClaimCard {lang} request={request.clone()} result={has_clicked.then_some(result)} next={next.clone()} onclick={onclick.clone()} />
+                <VolumeList {lang} {request} result={has_clicked.then_some(result)} {inspected} {next} {onclick} />
+            </div>
+            <Verdict rejected={demo.outcome() != "ok"} {tone} {sentence} {reason} />
+        </section>
+    }
+}

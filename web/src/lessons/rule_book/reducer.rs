@@ -1,0 +1,95 @@
+//! The state of the lesson: the reader's clicks, and the PVC that they produce.
+
+use super::hint;
+use crate::lessons::history::ClickHistory;
+use std::rc::Rc;
+use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Outcome, Request, VolumeMatch};
+use tsunagu_lessons::rule_book::{self, UserAction};
+use yew::Reducible;
+
+/// An action that the reader can take.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// Asks about a PV, or changes a field.
+    Click(UserAction),
+    /// Undoes the last click.
+    Undo,
+    /// Redoes the last undone click.
+    Redo,
+    /// Returns to the opening question.
+    Reset,
+}
+
+/// The click history.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Demo(ClickHistory<UserAction>);
+
+impl Reducible for Demo {
+    type Action = Action;
+
+    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
+        let mut demo = Rc::unwrap_or_clone(self);
+        match action {
+            Action::Click(click) => demo.0.click(click),
+            Action::Undo => demo.0.undo(),
+            Action::Redo => demo.0.redo(),
+            Action::Reset => demo = Demo::open(""),
+        }
+        Rc::new(demo)
+    }
+}
+
+impl Demo {
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
+    #[must_use]
+    pub(super) fn open(body: &str) -> Demo {
+        Demo(rule_book::parse_permalink(body).unwrap_or_default().into())
+    }
+
+    /// Returns the applied clicks.
+    #[must_use]
+    pub(super) fn clicks(&self) -> &[UserAction] {
+        self.0.applied()
+    }
+
+    /// Returns the current spec of the PVC and its pod.
+    #[must_use]
+    pub(super) fn request(&self) -> Request {
+        Request::from_actions(self.clicks())
+    }
+
+    /// Returns the binding result.
+    #[must_use]
+    pub(super) fn result(&self) -> MatchResult {
+        self.request().evaluate()
+    }
+
+    /// Returns the suggested next click.
+    #[must_use]
+    pub(super) fn next(&self) -> Option<UserAction> {
+        hint::next(self.clicks())
+    }
+
+    /// Returns `ok`, or the slug of the rule that rejects the PV that was asked about, the PVC or
+    /// its pod.
+    #[must_use]
+    pub(super) fn outcome(&self) -> &'static str {
+        let MatchResult {
+            outcome,
+            matches,
+            pod,
+        } = self.result();
+        match (self.clicks().last(), outcome) {
+            (None, _) => "ok",
+            (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
+            (Some(&UserAction::Guess(index)), _) if matches[index] != VolumeMatch::NotChecked => {
+                match matches[index] {
+                    VolumeMatch::Mismatch(rule) => rule.as_str(),
+                    _ => "ok",
+                }
+            }
+            (_, Outcome::Invalid(rule)) => rule.as_str(),
+            _ => pod.map_or_else(|rule| rule.as_str(), |()| "ok"),
+        }
+    }
+}

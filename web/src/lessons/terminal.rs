@@ -1,0 +1,460 @@
+//! Renders a lesson's state as terminal output, which [`Why`](crate::why::Why) then diagnoses.
+//!
+//! Only the full page uses this. It is kept out of [`Lesson`](crate::lesson::Lesson) so that the
+//! custom element does not include it.
+
+use std::fmt::Write;
+use tsunagu_i18n::why::Label;
+use tsunagu_kubectl::print::Kubectl;
+use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::rule_book::static_provisioning::Request;
+use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
+use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
+use tsunagu_model::cluster::examples::{Fix, Outage};
+use tsunagu_model::cluster::{Command, Event, World};
+use tsunagu_model::sandbox::{self, ContainerState};
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::{Model, Timeline};
+
+/// Returns the terminal output for the state in a permalink code.
+///
+/// Returns `None` while the lesson is still waiting for the reader's guess, or if no pod or PVC
+/// remains or was ever accepted.
+///
+/// # Errors
+/// Returns an error if the code is invalid.
+pub fn output(code: &str) -> Result<Option<String>, LinkError> {
+    let (lesson, body) = permalink::decode(code)?;
+    match lesson {
+        volumes::LESSON => volumes(body),
+        node_death::LESSON => node_death(body),
+        rule_book::LESSON => rule_book(body),
+        reclaim::LESSON => reclaim(body),
+        quorum::LESSON => quorum::Plan::parse_permalink(body)
+            .map(|(plan, commands)| Some(etcdctl(plan.replay(commands).now()))),
+        blackout::state::LESSON => blackout(body),
+        late_binding::LESSON => late_binding::Variation::parse_permalink(body).map(|variation| {
+            Some(sandboxes(
+                late_binding::GuideRun::new(variation).final_state(),
+            ))
+        }),
+        _ => Ok(None),
+    }
+}
+
+/// Returns the caveat to show with the output for a permalink code, if any.
+#[must_use]
+pub fn caveat(code: &str) -> Option<Label> {
+    matches!(permalink::decode(code), Ok((late_binding::LESSON, _)))
+        .then_some(Label::OutsideKubernetes)
+}
+
+/// Returns whether [`output`] has any text. This runs after every click, so lessons that always
+/// have output are not simulated.
+#[must_use]
+pub fn has_output(code: &str) -> bool {
+    matches!(
+        permalink::decode(code),
+        Ok((
+            quorum::LESSON | blackout::state::LESSON | late_binding::LESSON,
+            _
+        ))
+    ) || output(code).is_ok_and(|text| text.is_some())
+}
+
+/// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
+/// ones.
+fn kubectl(world: &World, history: &[Event]) -> Option<String> {
+    if world.pods().all(|(_, pod)| pod.removed) && world.claims().all(|(_, claim)| claim.removed) {
+        return None;
+    }
+    let kubectl = Kubectl::new(world, history);
+    let mut text = format!(
+        "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide\n{}",
+        kubectl.get()
+    );
+    let claims = world.claims().filter(|(_, claim)| {
+        !claim.removed && (!claim.bound || claim.deletion_timestamp.is_some())
+    });
+    let claims = claims.map(|(_, claim)| {
+        let spec = &claim.spec;
+        (
+            "pvc",
+            &spec.name,
+            kubectl.describe_claim(&spec.namespace, &spec.name),
+        )
+    });
+    // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
+    let existing = || world.pods().filter(|(_, pod)| !pod.removed);
+    let all_healthy = existing().all(|(_, pod)| pod.ready && pod.deletion_timestamp.is_none());
+    let pods = existing().filter(|_| !all_healthy);
+    let pods = pods.map(|(_, pod)| {
+        (
+            "pod",
+            &pod.name,
+            kubectl.describe_pod(&pod.spec.namespace, &pod.name),
+        )
+    });
+    for (kind, name, described) in pods.chain(claims) {
+        let _ = write!(
+            text,
+            "\n$ kubectl describe {kind} {name}\n{}",
+            described.unwrap_or_default()
+        );
+    }
+    // The trailing prompt shows that the output is not truncated.
+    Some(text + "\n$ ")
+}
+
+/// Applies the commands and returns their events. Rejected commands have no effect.
+fn apply_all(world: &mut World, commands: &[Command]) -> Vec<Event> {
+    commands
+        .iter()
+        .filter_map(|command| world.apply(command).ok())
+        .flatten()
+        .collect()
+}
+
+fn volumes(body: &str) -> Result<Option<String>, LinkError> {
+    let timeline = match LinkState::parse_permalink(body)? {
+        LinkState::Story(story) => {
+            let mut timeline = Timeline::from_start(story.initial_state);
+            for command in story.steps {
+                timeline.apply(command);
+            }
+            timeline
+        }
+        LinkState::Demo(settings, actions) => UserAction::replay(settings, actions),
+    };
+    let (world, history) = to_cluster::cluster(&timeline);
+    Ok(kubectl(&world, &history))
+}
+
+/// Renders the state at the time of the fix, before the fix is applied.
+fn node_death(body: &str) -> Result<Option<String>, LinkError> {
+    let saved = node_death::LessonState::parse_permalink(body)?;
+    let outage = Outage {
+        fix: Fix::Wait,
+        ..saved.outage
+    };
+    let mut world = outage.world(Pace::Typical);
+    let commands = outage.commands(&world);
+    let history = apply_all(&mut world, &commands);
+    Ok(saved.guess.and_then(|_| kubectl(&world, &history)))
+}
+
+fn rule_book(body: &str) -> Result<Option<String>, LinkError> {
+    let request = Request::from_actions(&rule_book::parse_permalink(body)?);
+    let mut world = request.cluster();
+    let Ok(size) = request.quantity() else {
+        return Ok(None);
+    };
+    let claim = request.claim(size);
+    let Ok(mut history) = world.apply(&Command::CreateClaim(claim)) else {
+        return Ok(None);
+    };
+    let minute = Command::Advance(Millis::minutes(1));
+    history.extend(apply_all(
+        &mut world,
+        &[minute.clone(), Command::CreatePod(request.pod()), minute],
+    ));
+    Ok(kubectl(&world, &history))
+}
+
+fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
+    let (policy, clicks) = reclaim::parse_permalink(body)?;
+    let mut world = reclaim::world(policy);
+    let history: Vec<Event> = clicks
+        .into_iter()
+        .flat_map(|click| click.apply(&mut world))
+        .collect();
+    Ok(kubectl(&world, &history))
+}
+
+/// Renders the state just before the outage ends. Without a leader, `kubectl` gets no response, so
+/// only etcd can be queried.
+fn blackout(body: &str) -> Result<Option<String>, LinkError> {
+    let saved = blackout::state::LessonState::parse_permalink(body)?;
+    let world = crate::lessons::blackout::world(saved.scenario(saved.actions.len()));
+    let Some(report) = world.report() else {
+        return Ok(kubectl(&world.healthy_checkpoint().cluster, &[]));
+    };
+    let during_outage = &report.during_outage;
+    if during_outage.quorum.leader().is_none() {
+        return Ok(Some(etcdctl(&during_outage.quorum)));
+    }
+    let history = report
+        .events
+        .iter()
+        .filter_map(|timed_event| match &timed_event.event {
+            blackout::ModelEvent::Cluster(event) if timed_event.at < during_outage.at => {
+                Some(event.clone())
+            }
+            _ => None,
+        });
+    Ok(kubectl(
+        &during_outage.cluster,
+        &history.collect::<Vec<_>>(),
+    ))
+}
+
+/// Renders the pods and nodes only. The volume is mounted outside Kubernetes, so files can be lost
+/// while `kubectl` shows nothing wrong.
+fn sandboxes(world: &sandbox::World) -> String {
+    let mut text = format!(
+        "$ kubectl get pods -o wide\n{:16}READY   {:20}NODE\n",
+        "NAME", "STATUS"
+    );
+    for (id, pod) in world
+        .pod_ids()
+        .zip(world.pods())
+        .filter(|(_, pod)| !pod.removed)
+    {
+        let name = world.pod_name(id).as_str();
+        let status = match pod.containers {
+            _ if pod.terminating => "Terminating",
+            ContainerState::Unscheduled => "Pending",
+            ContainerState::Starting => "ContainerCreating",
+            ContainerState::Running => "Running",
+            ContainerState::Stopped => "Completed",
+        };
+        let ready = u8::from(pod.containers == ContainerState::Running);
+        let node = pod
+            .node
+            .map_or("<none>", |node| world.nodes()[node.index()].name.as_str());
+        let _ = writeln!(text, "{name:16}{ready}/1     {status:20}{node}");
+    }
+    let _ = writeln!(
+        text,
+        "\n$ kubectl get nodes\n{:16}{:28}ROLES",
+        "NAME", "STATUS"
+    );
+    for node in world.nodes() {
+        let status = if node.cordoned {
+            "Ready,SchedulingDisabled"
+        } else {
+            "Ready"
+        };
+        let _ = writeln!(text, "{:16}{status:28}<none>", node.name.as_str());
+    }
+    text + "\n$ "
+}
+
+/// Queries each member by its own address, because listing the members requires quorum.
+fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
+    let (placement, reach) = (world.placement(), world.reachability());
+    let (up, learners) = (placement.up(world.failed()), placement.learners());
+    let (mut addresses, mut unreachable, mut rows) = (Vec::new(), String::new(), String::new());
+    for id in placement.current_members().iter() {
+        let Some(member) = placement.member(id) else {
+            continue;
+        };
+        // The name of a pasted member may already include a port.
+        let address = format!(
+            "https://{}{}",
+            member.name,
+            if member.name.contains(':') {
+                ""
+            } else {
+                ":2379"
+            }
+        );
+        if up.contains(id) {
+            let has_leader = world
+                .leader()
+                .is_some_and(|leader| leader == id || reach.reachable_from(id).contains(leader));
+            let error = if has_leader {
+                ""
+            } else {
+                "etcdserver: no leader"
+            };
+            let (is_leader, learner) = (world.leader() == Some(id), learners.contains(id));
+            let (number, index) = (id.index() + 1, world.committed_writes_on(id));
+            // ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX, RAFT APPLIED
+            // INDEX, ERRORS
+            let _ = writeln!(
+                rows,
+                "{address}, {number:x}, 3.5.21, 20 kB, {is_leader}, {learner}, 2, {index}, {index}, {error}"
+            );
+        } else {
+            let _ = writeln!(
+                unreachable,
+                "Failed to get the status of endpoint {address} (context deadline exceeded)"
+            );
+        }
+        addresses.push(address);
+    }
+    format!(
+        "$ etcdctl endpoint status --endpoints={}\n{unreachable}{rows}",
+        addresses.join(",")
+    )
+}
+
+/// Returns the diagnosed cause for the state in a permalink code. The lessons' tests check it at
+/// every suggested step.
+#[cfg(test)]
+pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
+    let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
+    let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+    assert_eq!(diagnostics.unparsed_lines, [], "{code}");
+    diagnostics.items.first().map(|diagnostic| diagnostic.cause)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::rule_book::static_provisioning::Field;
+    use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
+    use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+    #[test]
+    fn states_off_the_tour_are_diagnosed() {
+        use UserAction::{Attach, DeleteClaim, Mount, UnmountAll};
+        let single_pod = Settings {
+            mode: AccessMode::ReadWriteOncePod,
+            ..Settings::default()
+        };
+        assert_eq!(
+            cause(&single_pod.permalink([Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)])),
+            Some(Cause::ReadWriteOncePodInUse)
+        );
+        let delayed = Settings {
+            binding: VolumeBindingMode::WaitForFirstConsumer,
+            ..Settings::default()
+        };
+        assert_eq!(
+            cause(&delayed.permalink([])),
+            Some(Cause::WaitsForFirstConsumer)
+        );
+        let volumes =
+            |actions: &[UserAction]| cause(&Settings::default().permalink(actions.iter().copied()));
+        assert_eq!(
+            volumes(&[Attach(NODE_A), Mount(NODE_A), DeleteClaim]),
+            Some(Cause::InUseProtection)
+        );
+        assert_eq!(
+            volumes(&[DeleteClaim, Attach(NODE_A)]),
+            Some(Cause::ClaimMissing)
+        );
+        // These resolve with time: the disk has yet to be attached, or to be detached from the
+        // other node.
+        assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
+        assert_eq!(
+            volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
+            Some(Cause::SlowButNormal)
+        );
+        for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
+            let actions = [
+                rule_book::UserAction::SetSize("60Gi".into()),
+                rule_book::UserAction::SelectOption(field, option),
+            ];
+            assert_eq!(
+                cause(&rule_book::permalink(&actions)),
+                Some(Cause::NoMatchingVolume),
+                "{actions:?}"
+            );
+        }
+        let actions = [
+            reclaim::UserAction::ToggleClaim,
+            reclaim::UserAction::TogglePod,
+            reclaim::UserAction::TogglePod,
+        ];
+        assert_eq!(
+            cause(&reclaim::permalink(ReclaimPolicy::Delete, &actions)),
+            Some(Cause::ClaimMissing)
+        );
+    }
+
+    #[test]
+    fn outage_and_sandbox_diagnoses_match_their_lessons() {
+        let outage = |example, domain| {
+            let clicks = vec![blackout::state::UserAction::ToggleFailure(domain)];
+            cause(
+                &blackout::state::LessonState {
+                    example,
+                    actions: clicks,
+                }
+                .permalink(1),
+            )
+        };
+        assert_eq!(
+            outage(blackout::Example::TwoSites, "hv-a"),
+            Some(Cause::QuorumLost)
+        );
+        assert_eq!(
+            outage(blackout::Example::ThreeSites, "site-a"),
+            Some(Cause::NodeUnreachable)
+        );
+        for variation in late_binding::Variation::all() {
+            // A table does not show why a pod is terminating.
+            let terminating = output(&variation.permalink())
+                .expect("the permalink should be valid")
+                .expect("there should be output")
+                .contains("Terminating");
+            assert!(
+                cause(&variation.permalink())
+                    .is_some_and(|cause| cause != Cause::Unknown || terminating),
+                "{variation:?}"
+            );
+        }
+        let stuck =
+            output(&late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink());
+        assert!(
+            stuck
+                .expect("the permalink should be valid")
+                .expect("there should be output")
+                .contains("Terminating")
+        );
+        assert_eq!(
+            cause(&late_binding::Variation::None.permalink()),
+            Some(Cause::Healthy)
+        );
+    }
+
+    #[test]
+    fn bare_pod_is_deleted_instead_of_scaled() {
+        let code = Settings::default().permalink([
+            UserAction::Attach(NODE_A),
+            UserAction::Mount(NODE_A),
+            UserAction::Attach(NODE_B),
+        ]);
+        let state = tsunagu_kubectl::read(
+            &output(&code)
+                .expect("the permalink should be valid")
+                .expect("there should be output"),
+        );
+        let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
+        assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
+    }
+
+    #[test]
+    fn states_with_nothing_to_show_have_no_output() {
+        assert_eq!(
+            output(&node_death::LessonState::default().permalink()),
+            Ok(None),
+            "the reader has not guessed yet"
+        );
+        assert_eq!(
+            output(&rule_book::permalink(&[rule_book::UserAction::SetSize(
+                "0".into()
+            )])),
+            Ok(None),
+            "the PVC is rejected"
+        );
+        let deleted = reclaim::permalink(
+            ReclaimPolicy::Delete,
+            &[
+                reclaim::UserAction::ToggleClaim,
+                reclaim::UserAction::TogglePod,
+            ],
+        );
+        assert_eq!(output(&deleted), Ok(None), "the PVC and pod are deleted");
+        assert_eq!(
+            output(&rule_book::permalink(&[
+                rule_book::UserAction::SetAccessMode(9)
+            ])),
+            Err(LinkError::InvalidState)
+        );
+    }
+}

@@ -1,0 +1,62 @@
+//! The event log of the lesson.
+
+use std::collections::VecDeque;
+use tsunagu_i18n::{Lang, volume as messages};
+use tsunagu_model::volume::{InitialState, World};
+use tsunagu_model::{Step, Timeline};
+use tsunagu_ui::components::LogLine;
+use yew::prelude::*;
+
+/// The number of steps that the log shows. Undo is not limited by this.
+const MAX_LOGGED_STEPS: usize = 50;
+
+/// Returns the log lines, newest first, ending with the initial state. Each step is formatted only
+/// once.
+#[hook]
+pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> Vec<LogLine> {
+    let world = timeline.now();
+    let start = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
+        let line = LogLine {
+            step: 0,
+            text: messages::events(world, &initial_state.initial_events(), *lang).into(),
+            outcome: "ok",
+        };
+        (
+            line,
+            std::cell::RefCell::new(VecDeque::<(Step<World>, LogLine)>::new()),
+        )
+    });
+    let mut cache = start.1.borrow_mut();
+    let past = timeline.past();
+    let first = past.len().saturating_sub(MAX_LOGGED_STEPS);
+    if cache.front().is_some_and(|(_, line)| line.step == first) {
+        cache.pop_front();
+    }
+    let steps = || past[first..].iter().zip(first + 1..);
+    let unchanged = steps()
+        .zip(&*cache)
+        .take_while(|(now, (step, line))| *now == (step, line.step))
+        .count();
+    cache.truncate(unchanged);
+    for (step, number) in steps().skip(unchanged) {
+        let text = match &step.outcome {
+            Ok(events) => messages::events(world, events, lang),
+            Err(rejection) => messages::rejection(world, rejection, lang),
+        };
+        cache.push_back((
+            step.clone(),
+            LogLine {
+                step: number,
+                text: text.into(),
+                outcome: step.slug(),
+            },
+        ));
+    }
+    cache
+        .iter()
+        .rev()
+        .map(|(_, line)| line)
+        .chain((first == 0).then_some(&start.0))
+        .cloned()
+        .collect()
+}

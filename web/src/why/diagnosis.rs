@@ -1,0 +1,190 @@
+use super::markdown;
+use tsunagu_diagnose::{
+    LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
+};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_ui::clipboard;
+use tsunagu_ui::components::{Command, Icon, Shape};
+use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, slug};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Properties for [`DiagnosisView`].
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct DiagnosisViewProps {
+    /// The display language.
+    pub(crate) lang: Lang,
+    /// The diagnosis to show.
+    pub(crate) diagnostic: LocalizedDiagnostic,
+    /// The diagrams of the diagnosis, if it can be drawn.
+    #[prop_or_default]
+    pub(crate) pictures: Option<Pictures>,
+    /// An additional figure of another kind.
+    #[prop_or_default]
+    pub(crate) figure: Option<Html>,
+    /// The controls shown next to the "Copy as Markdown" button.
+    #[prop_or_default]
+    pub(crate) children: Html,
+    /// The missing information, each with the command that would provide it.
+    #[prop_or_default]
+    pub(crate) next_steps: Vec<LocalizedNextStep>,
+    /// The index of the highlighted cause.
+    #[prop_or_default]
+    pub(crate) highlighted: Option<usize>,
+    /// Called when the highlighted cause changes.
+    #[prop_or_default]
+    pub(crate) onhighlight: Callback<Option<usize>>,
+}
+
+/// A diagnosis: what is stuck, whether it will recover, why, and the fixes.
+#[component]
+pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
+    let DiagnosisViewProps {
+        lang,
+        diagnostic,
+        pictures,
+        figure,
+        children,
+        next_steps: ask,
+        highlighted,
+        onhighlight,
+    } = props;
+    let lang = *lang;
+    let cause = |(index, reason): (usize, &LocalizedReason)| {
+        let highlight = |to: Option<usize>| onhighlight.reform(move |()| to);
+        html! {
+            <li key={index}>
+                <button
+                    type="button"
+                    class={classes!((*highlighted == Some(index)).then_some("pointed"))}
+                    onclick={highlight(Some(index)).reform(|_: MouseEvent| ())}
+                    onpointerenter={highlight(Some(index)).reform(|_: PointerEvent| ())}
+                    onfocus={highlight(Some(index)).reform(|_: FocusEvent| ())}
+                >
+                    <span class="number">{ index + 1 }</span><span>{ &reason.sentence }</span>
+                </button>
+            </li>
+        }
+    };
+    let frames = pictures
+        .iter()
+        .flat_map(|all| all.fixes.iter().flatten().chain(&all.without_action));
+    let span = frames.map(|frame| frame.at).max().unwrap_or(0);
+    let fix = |(index, fix): (usize, &LocalizedFix)| {
+        let preview = pictures.as_ref().and_then(|all| {
+            let frames = all
+                .fixes
+                .get(index)
+                .filter(|frames| !frames.is_empty())?
+                .clone();
+            Some(html! { <TimelineView {lang} now={all.now.clone()} {frames} {span} play=true /> })
+        });
+        html! { <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} /> }
+    };
+    html! {
+        <article class="answer" data-object={diagnostic.object.clone()} data-ends={slug(diagnostic.resolution)} data-cause={slug(diagnostic.cause)}>
+            { headline(diagnostic) }
+            <ol class="causes">{ for diagnostic.because.iter().enumerate().map(cause) }</ol>
+            if let Some(pictures) = pictures {
+                <TimelineView {lang} now={pictures.now.clone()} frames={pictures.without_action.clone()} never={diagnostic.resolution == Resolution::Never} {span} />
+            }
+            { figure.clone() }
+            if !diagnostic.fixes.is_empty() {
+                <h3>{ Label::Fixes.text(lang) }</h3>
+                <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(fix) }</ul>
+            }
+            if !ask.is_empty() {
+                <h3>{ Label::NextStep.text(lang) }</h3>
+                <ul class="asks">
+                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.shows }<Command {lang} line={ask.command.clone()} /></li> }) }
+                </ul>
+                <p>{ Label::PasteNext.text(lang) }</p>
+            }
+            <div class="share">
+                <CopyButton {lang} action="ticket" label={Label::CopyMarkdown} text={markdown::markdown(diagnostic, ask, lang)} />
+                { children.clone() }
+            </div>
+        </article>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct FixItemProps {
+    lang: Lang,
+    fix: LocalizedFix,
+    /// An animation of the fix's effect.
+    preview: Option<Html>,
+}
+
+/// A fix, with a button that previews its effect.
+#[component]
+fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
+    let lang = *lang;
+    let open = use_state(|| false);
+    let onclick = {
+        let open = open.clone();
+        Callback::from(move |_: MouseEvent| open.set(!*open))
+    };
+    html! {
+        <li>
+            { instructions(fix, lang) }
+            if let Some(preview) = preview {
+                <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
+                    <Icon shape={Shape::Play} />{ Label::Simulate.text(lang) }
+                </button>
+                if *open {
+                    { preview.clone() }
+                }
+            }
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct CopyButtonProps {
+    pub(super) lang: Lang,
+    pub(super) action: &'static str,
+    pub(super) label: Label,
+    pub(super) text: AttrValue,
+}
+
+/// A button that copies text and confirms it. If the clipboard is unavailable, it shows the text
+/// instead.
+#[component]
+pub(super) fn CopyButton(
+    CopyButtonProps {
+        lang,
+        action,
+        label,
+        text,
+    }: &CopyButtonProps,
+) -> Html {
+    let last_attempt = use_state(|| None::<(bool, AttrValue)>);
+    let copied = last_attempt
+        .as_ref()
+        .filter(|(_, old)| old == text)
+        .map(|(copied, _)| *copied);
+    let onclick = {
+        let text = text.clone();
+        Callback::from(move |_: MouseEvent| {
+            let (last_attempt, text) = (last_attempt.clone(), text.clone());
+            spawn_local(
+                async move { last_attempt.set(Some((clipboard::write(&text).await, text))) },
+            );
+        })
+    };
+    let (shape, label) = if copied == Some(true) {
+        (Shape::Check, Label::Copied)
+    } else {
+        (Shape::Copy, *label)
+    };
+    html! {
+        <>
+            <button type="button" data-action={*action} {onclick}><Icon {shape} />{ label.text(*lang) }</button>
+            if copied == Some(false) {
+                <textarea readonly=true value={text} aria-label={tsunagu_i18n::Label::CopyManually.text(*lang)} />
+            }
+        </>
+    }
+}

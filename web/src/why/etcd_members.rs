@@ -1,0 +1,55 @@
+use crate::lessons::quorum::Picture;
+use gloo::utils::window;
+use std::rc::Rc;
+use tsunagu_diagnose::Resolution;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::quorum::Plan;
+use yew::prelude::*;
+
+/// Properties for [`Members`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct MembersProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// A permalink code for the `quorum` lesson.
+    pub(super) code: AttrValue,
+    /// How the diagnosis says that the problem resolves.
+    pub(super) resolution: Resolution,
+}
+
+/// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
+#[component]
+pub(super) fn Members(
+    MembersProps {
+        lang,
+        code,
+        resolution,
+    }: &MembersProps,
+) -> Html {
+    let Ok((plan, commands)) =
+        permalink::decode(code).and_then(|(_, body)| Plan::parse_permalink(body))
+    else {
+        return Html::default();
+    };
+    let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
+    let failed = world.failed();
+    let onclick = move |(domain, needs)| {
+        let command = crate::lessons::quorum::toggle(domain, &needs, failed);
+        let _ = window()
+            .location()
+            .set_hash(&plan.permalink(commands.iter().chain([&command])));
+    };
+    html! {
+        <div class="shown members">
+            <div class="lesson quorum">
+                if *resolution == Resolution::Unknown {
+                    <p>{ Label::IfAllMembersRespond.text(*lang) }</p>
+                }
+                <Picture lang={*lang} {world} {onclick} />
+                <a href={format!("#{code}")} data-action="lesson">{ Label::InLesson.text(*lang) }</a>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,68 @@
+//! Formats a diagnosis as Markdown, for a ticket or a chat.
+
+use std::fmt::Write;
+use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedNextStep};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, within};
+
+pub(super) fn markdown(
+    diagnostic: &LocalizedDiagnostic,
+    ask: &[LocalizedNextStep],
+    lang: Lang,
+) -> String {
+    let mut text = format!("**{}** {}\n\n", diagnostic.sentence, diagnostic.outlook);
+    // Writing to a `String` cannot fail.
+    for (index, reason) in diagnostic.because.iter().enumerate() {
+        let _ = writeln!(text, "{}. {}", index + 1, reason.sentence);
+    }
+    if !diagnostic.fixes.is_empty() {
+        let _ = writeln!(text, "\n{}:\n", Label::Fixes.text(lang));
+    }
+    for fix in &diagnostic.fixes {
+        let after = fix
+            .after
+            .map(|[_, latest]| format!(" ({})", within(latest, lang)))
+            .unwrap_or_default();
+        let risk = fix
+            .risk
+            .as_ref()
+            .map(|risk| format!(" {}: {risk}", Label::Risk.text(lang)))
+            .unwrap_or_default();
+        let _ = writeln!(text, "- {}{after}{risk}", fix.sentence);
+        for command in &fix.commands {
+            let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
+        }
+    }
+    if !ask.is_empty() {
+        let _ = writeln!(text, "\n{}:\n", Label::NextStep.text(lang));
+    }
+    for ask in ask {
+        let _ = writeln!(text, "- {} `{}`", ask.shows, ask.command);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::why::query::{Analysis, respond};
+
+    #[test]
+    fn tickets_and_quoted_lines_contain_no_credentials() {
+        let input = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
+        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, input)
+            .expect("the worker should respond");
+        let Analysis {
+            answers, quotes, ..
+        } = serde_json::from_str(&reply).expect("JSON");
+        for text in [
+            markdown(&answers.items[0], &answers.next_steps, Lang::En),
+            quotes.concat().concat(),
+        ] {
+            assert!(
+                text.contains("password=[REDACTED]") && !text.contains("hunter2"),
+                "{text}"
+            );
+        }
+    }
+}

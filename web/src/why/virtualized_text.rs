@@ -1,0 +1,129 @@
+//! A virtualized editor for long text.
+//!
+//! A browser lays out an entire text area on every keystroke. Long text is therefore split into a
+//! stack of short text areas, and only those near the viewport are rendered.
+
+use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
+use super::input::{Chunk, Input, lines};
+use js_sys::JsString;
+use std::rc::Rc;
+use tsunagu_i18n::{Lang, why as messages};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The distance from the top of the viewport within which chunks are rendered, in pixels.
+const RENDER_MARGIN: i32 = 600;
+/// A chunk longer than this, which means one very long line, is shown truncated and read-only.
+const MAX_CHUNK_CHARS: u32 = 20_000;
+
+/// Properties for [`LongText`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct LongTextProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The input whose chunks are shown.
+    pub(super) input: Rc<Input>,
+    /// The lines that support the diagnosis.
+    pub(super) marks: Marks,
+    /// The index of the highlighted cause.
+    pub(super) highlighted: Option<usize>,
+    /// Called with the line under the cursor or pointer.
+    pub(super) online: Callback<i32>,
+    /// Called with the index and new contents of an edited chunk.
+    pub(super) onedit: Callback<(usize, Chunk)>,
+}
+
+/// An editor that scrolls and responds to typing equally fast at any length.
+#[component]
+pub(super) fn LongText(
+    LongTextProps {
+        lang,
+        input,
+        marks,
+        highlighted,
+        online,
+        onedit,
+    }: &LongTextProps,
+) -> Html {
+    let node = use_node_ref();
+    let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
+    let (mut before, mut visible) = (0, Vec::new());
+    for (index, chunk) in input.chunks.iter().enumerate() {
+        if before * LINE_HEIGHT < top + RENDER_MARGIN
+            && (before + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN
+        {
+            visible.push(html! { <ChunkField key={index} lang={*lang} {index} {before} chunk={chunk.clone()} {online} {onedit} /> });
+        }
+        before += chunk.lines;
+    }
+    html! {
+        <div class="sheet long">
+            { marks.render(*highlighted, top) }
+            <div class="window" ref={node} {onscroll}>
+                <div style={format!("height: {}px", before * LINE_HEIGHT + 2 * PADDING)}>{ for visible }</div>
+            </div>
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ChunkFieldProps {
+    lang: Lang,
+    index: usize,
+    /// The number of lines above this chunk.
+    before: i32,
+    chunk: Chunk,
+    online: Callback<i32>,
+    onedit: Callback<(usize, Chunk)>,
+}
+
+#[component]
+fn ChunkField(props: &ChunkFieldProps) -> Html {
+    let ChunkFieldProps {
+        lang,
+        index,
+        before,
+        chunk,
+        online,
+        onedit,
+    } = props.clone();
+    let value = String::from(chunk.text.slice(0, MAX_CHUNK_CHARS));
+    let width = value.lines().map(str::len).max().unwrap_or(0) + 8;
+    let area = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>();
+    let line = |area: &HtmlTextAreaElement| {
+        lines(
+            &JsString::from(area.value())
+                .slice(0, area.selection_start().ok().flatten().unwrap_or(0)),
+        )
+    };
+    // The arrow keys move between chunks.
+    let onkeydown = move |event: KeyboardEvent| {
+        let area = area(&event);
+        let (next, cursor) = match event.key().as_str() {
+            "ArrowUp" if line(&area) == 1 => (area.previous_element_sibling(), MAX_CHUNK_CHARS),
+            "ArrowDown" if line(&area) == chunk.lines => (area.next_element_sibling(), 0),
+            _ => return,
+        };
+        if let Some(next) = next.map(JsCast::unchecked_into::<HtmlTextAreaElement>) {
+            event.prevent_default();
+            let _ = next
+                .set_selection_range(cursor, cursor)
+                .and_then(|()| next.focus());
+        }
+    };
+    html! {
+        <textarea
+            style={format!("top: {}px; height: {}px; width: {width}ch", PADDING + before * LINE_HEIGHT, chunk.lines * LINE_HEIGHT)}
+            aria-label={messages::from_line(before + 1, lang)}
+            wrap="off"
+            spellcheck="false"
+            readonly={chunk.text.length() > MAX_CHUNK_CHARS}
+            {value}
+            {onkeydown}
+            oninput={onedit.reform(move |event: InputEvent| (index, Chunk::new(area(&event).value().into())))}
+            onkeyup={online.reform(move |event: KeyboardEvent| before + line(&area(&event)))}
+            onmousemove={online.reform(move |event: MouseEvent| before + event.offset_y() / LINE_HEIGHT + 1)}
+        />
+    }
+}

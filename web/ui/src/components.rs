@@ -1,0 +1,27 @@
+//! Components shared by the lessons. Each has a single purpose, and none contains simulation rules.
+
+mod brand;
+mod button;
+mod choice;
+mod command;
+mod disk;
+mod icon;
+mod log;
+mod node;
+mod pods;
+mod toolbar;
+mod verdict;
+mod wire;
+
+pub use brand::Brand;
+pub use button::Button;
+pub use choice::{Choice, ChoiceOption};
+pub use command::Command;
+pub use disk::Disk;
+pub use icon::{Icon, Shape};
+pub use log::{Log, LogLine};
+pub use node::NodeCard;
+pub use pods::Pods;
+pub use toolbar::{Terminal, Tools};
+pub use verdict::Verdict;
+pub use wire::{Barrier, Wire};

@@ -1,0 +1,51 @@
+use yew::prelude::*;
+
+/// Properties for [`Button`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ButtonProps {
+    /// The stable name of the action, rendered as `data-action`.
+    pub action: &'static str,
+    /// Called when the button is clicked.
+    pub onclick: Callback<()>,
+    /// Whether to highlight the button as the suggested next click.
+    #[prop_or_default]
+    pub next: bool,
+    /// The state of a toggle button, or `None` for a plain one.
+    #[prop_or_default]
+    pub pressed: Option<bool>,
+    /// A note shown next to the button after a click that changed nothing.
+    #[prop_or_default]
+    pub note: Option<AttrValue>,
+    /// The label.
+    pub children: Html,
+}
+
+/// A button that is never disabled: an invalid action is rejected, and the rejection is what the
+/// lesson teaches.
+#[component]
+pub fn Button(props: &ButtonProps) -> Html {
+    let ButtonProps {
+        action,
+        onclick,
+        next,
+        pressed,
+        note,
+        children,
+    } = props;
+    html! {
+        <span class="press">
+            <button
+                type="button"
+                class={classes!("button", next.then_some("next"))}
+                data-action={*action}
+                aria-pressed={pressed.map(|on| on.to_string())}
+                onclick={onclick.reform(|_: MouseEvent| ())}
+            >
+                { children.clone() }
+            </button>
+            if let Some(note) = note {
+                <span class="note" role="status">{ note }</span>
+            }
+        </span>
+    }
+}

@@ -1,0 +1,47 @@
+use super::icon::{Icon, Shape};
+use crate::clipboard;
+use tsunagu_i18n::{Label, Lang};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Properties for [`Command`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct CommandProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The shell command.
+    pub line: AttrValue,
+}
+
+/// A shell command with a copy button. If the clipboard is unavailable, the text can still be
+/// selected.
+#[component]
+pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
+    let copied = use_state(AttrValue::default);
+    let is_copied = *copied == *line;
+    let onclick = {
+        let line = line.clone();
+        Callback::from(move |_: MouseEvent| {
+            let (copied, line) = (copied.clone(), line.clone());
+            spawn_local(async move {
+                if clipboard::write(&line).await {
+                    copied.set(line);
+                }
+            });
+        })
+    };
+    let label = if is_copied {
+        Label::Copied
+    } else {
+        Label::Copy
+    }
+    .text(*lang);
+    html! {
+        <div class="command">
+            <code>{ line }</code>
+            <button type="button" data-action="copy-command" title={label} aria-label={label} {onclick}>
+                <Icon shape={if is_copied { Shape::Check } else { Shape::Copy }} />
+            </button>
+        </div>
+    }
+}

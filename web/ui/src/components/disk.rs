@@ -1,0 +1,44 @@
+use yew::prelude::*;
+
+/// Properties for [`Disk`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct DiskProps {
+    /// The name of the attached volume, if any.
+    pub volume: Option<AttrValue>,
+    /// The label shown when no volume is attached.
+    pub empty: AttrValue,
+}
+
+/// A node's disk slot, with or without a disk in it.
+#[component]
+pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
+    /// The number of characters that fit on a disk.
+    const MAX_LABEL_CHARS: usize = 11;
+    let label = volume.as_ref().unwrap_or(empty);
+    let truncated = volume
+        .as_ref()
+        .map(|name| match name.char_indices().nth(MAX_LABEL_CHARS) {
+            Some(_) => name
+                .chars()
+                .take(MAX_LABEL_CHARS - 1)
+                .chain(['…'])
+                .collect(),
+            None => name.to_string(),
+        });
+    html! {
+        <svg class={classes!("disk", volume.is_some().then_some("there"))} viewBox="0 0 128 66" role="img" aria-label={label}>
+            <path class="tray" d="M4 34v22a8 8 0 0 0 8 8h104a8 8 0 0 0 8-8V34" />
+            <g class="ghost">
+                <path d="M14 14v34c0 5.5 22 10 50 10s50-4.5 50-10V14" />
+                <ellipse cx="64" cy="14" rx="50" ry="10" />
+                <text x="64" y="45">{ empty }</text>
+            </g>
+            // The disk is always rendered, so that attaching and detaching can be animated.
+            <g class="body">
+                <path d="M14 14v34c0 5.5 22 10 50 10s50-4.5 50-10V14z" />
+                <ellipse cx="64" cy="14" rx="50" ry="10" />
+                <text x="64" y="45">{ truncated }</text>
+            </g>
+        </svg>
+    }
+}

@@ -1,0 +1,52 @@
+use super::icon::{Icon, Shape};
+use tsunagu_i18n::{Label, Lang};
+use yew::prelude::*;
+
+/// One line of a [`Log`].
+#[derive(Clone, Debug, PartialEq, Properties)]
+pub struct LogLine {
+    /// The step number. Step 0 is the initial state.
+    pub step: usize,
+    /// The events of the step, or the reason that it was rejected.
+    pub text: AttrValue,
+    /// The slug of the rule that rejected the step, or `ok`.
+    pub outcome: &'static str,
+}
+
+/// Properties for [`Log`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct LogProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The lines, newest first, so that the latest one is visible.
+    pub lines: Vec<LogLine>,
+}
+
+/// A scrollable event log, with the newest line on top.
+#[component]
+pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
+    let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };
+    html! {
+        // A scrollable region must be reachable by keyboard.
+        <div class="log" data-role="log" role="log" aria-label={Label::Log.text(*lang)} tabindex="0">
+            <ol reversed=true>{ for lines.iter().map(line) }</ol>
+        </div>
+    }
+}
+
+/// One log line. It is a separate component so that it renders only once.
+#[component]
+fn Line(
+    LogLine {
+        step,
+        text,
+        outcome,
+    }: &LogLine,
+) -> Html {
+    let shape = if *outcome == "ok" {
+        Shape::Check
+    } else {
+        Shape::Cross
+    };
+    html! { <li data-step={step.to_string()} data-outcome={*outcome}><Icon {shape} />{ text }</li> }
+}

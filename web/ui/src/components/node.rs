@@ -1,0 +1,54 @@
+use super::disk::Disk;
+use super::pods::Pods;
+use tsunagu_diagnose::PodPicture;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::Label;
+use yew::prelude::*;
+
+/// Properties for [`NodeCard`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct NodeCardProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The node's name.
+    pub name: AttrValue,
+    /// The node's zone, if the cluster has more than one.
+    #[prop_or_default]
+    pub zone: Option<AttrValue>,
+    /// A label for what is wrong with the node, if anything.
+    #[prop_or_default]
+    pub trouble: Option<AttrValue>,
+    /// The volume attached to the node.
+    pub volume: Option<AttrValue>,
+    /// The pods on the node that use the volume, may still be using it, or are waiting for it.
+    pub pods: Vec<PodPicture>,
+    /// The action buttons for the node.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// A node with its disk slot and the pods that use the disk.
+#[component]
+pub fn NodeCard(props: &NodeCardProps) -> Html {
+    let NodeCardProps {
+        lang,
+        name,
+        zone,
+        trouble,
+        volume,
+        pods,
+        children,
+    } = props;
+    html! {
+        <section class="node" role="group" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
+            <header><b>{ name }</b><span>{ zone.clone() }</span>
+                if let Some(trouble) = trouble {
+                    <em>{ trouble }</em>
+                }
+            </header>
+            <Disk volume={volume} empty={Label::NoDisk.text(*lang)} />
+            <Pods lang={*lang} pods={pods.clone()} wired={volume.is_some()} />
+            <div class="moves">{ children.clone() }</div>
+        </section>
+    }
+}

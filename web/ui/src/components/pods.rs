@@ -1,0 +1,57 @@
+use super::icon::{Icon, Shape};
+use tsunagu_diagnose::{PodPicture, PodState};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::Label;
+use yew::prelude::*;
+
+/// The number of pods that fit without making the node's card taller.
+const MAX_VISIBLE_PODS: usize = 2;
+
+/// Properties for [`Pods`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct PodsProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The pods that use the disk, may still be using it, or are waiting for it.
+    pub pods: Vec<PodPicture>,
+    /// Whether the disk is attached.
+    pub wired: bool,
+}
+
+/// The list of pods below a disk, connected to it by a line.
+#[component]
+pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
+    let hidden = pods.len().saturating_sub(MAX_VISIBLE_PODS);
+    let pod = |(index, pod): (usize, &PodPicture)| {
+        let (shape, class, label) = match pod.state {
+            PodState::Using => (Shape::Check, None, None),
+            PodState::Waiting => (Shape::Clock, Some("waits"), Some(Label::Waits)),
+            PodState::Unconfirmed => (
+                Shape::Question,
+                Some("unconfirmed"),
+                Some(Label::Unconfirmed),
+            ),
+        };
+        html! {
+            <li
+                key={pod.name.clone()}
+                class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("unseen"))}
+                data-pod={pod.name.clone()}
+                data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
+            >
+                <Icon {shape} />{ &pod.name }
+                if let Some(label) = label {
+                    <span class="unseen">{ label.text(*lang) }</span>
+                }
+            </li>
+        }
+    };
+    html! {
+        <ul class={classes!("pods", wired.then_some("wired"))} aria-label={Label::Pods.text(*lang)}>
+            { for pods.iter().enumerate().map(pod) }
+            if hidden > 0 {
+                <li key="more" class="more" aria-hidden="true">{ "+" }{ hidden }</li>
+            }
+        </ul>
+    }
+}

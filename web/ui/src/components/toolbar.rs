@@ -1,0 +1,117 @@
+use super::icon::{Icon, Shape};
+use crate::clipboard;
+use gloo::utils::window;
+use tsunagu_i18n::{Label, Lang};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Properties for [`Tools`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ToolsProps {
+    /// The display language.
+    pub lang: Lang,
+    /// Whether to show undo, redo and the permalink in addition to reset.
+    pub full: bool,
+    /// The permalink code of the current state.
+    pub code: AttrValue,
+    /// Whether to highlight reset as the suggested click.
+    #[prop_or_default]
+    pub next: bool,
+    /// Called to undo a step.
+    pub onundo: Callback<()>,
+    /// Called to redo a step.
+    pub onredo: Callback<()>,
+    /// Called to reset the lesson.
+    pub onreset: Callback<()>,
+}
+
+/// A context provided by pages that have the `#why` input. It returns whether a permalink code has
+/// a terminal view.
+pub type Terminal = Callback<AttrValue, bool>;
+
+/// The result of copying the link.
+#[derive(Clone, PartialEq)]
+enum CopyResult {
+    /// The link for this code is on the clipboard.
+    Done(AttrValue),
+    /// The clipboard is unavailable, so the URL for this code is shown for manual copying.
+    Manual(AttrValue, String),
+}
+
+/// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
+#[component]
+pub fn Tools(props: &ToolsProps) -> Html {
+    let ToolsProps {
+        lang,
+        full,
+        code,
+        next,
+        onundo,
+        onredo,
+        onreset,
+    } = props.clone();
+    let copied = use_state(|| None);
+    let terminal = use_context::<Terminal>();
+    let has_terminal_view = use_memo((terminal, code.clone()), |(terminal, code)| {
+        terminal
+            .as_ref()
+            .is_some_and(|terminal| terminal.emit(code.clone()))
+    });
+    let oncopy = {
+        let (copied, code) = (copied.clone(), code.clone());
+        Callback::from(move |()| {
+            let (copied, code) = (copied.clone(), code.clone());
+            spawn_local(async move {
+                let url = clipboard::link_to(&code);
+                let is_copied = clipboard::write(&url).await;
+                copied.set(Some(if is_copied {
+                    CopyResult::Done(code)
+                } else {
+                    CopyResult::Manual(code, url)
+                }));
+            });
+        })
+    };
+    // Save the state in the URL, so that the back button restores the lesson.
+    let onleave = {
+        let code = code.clone();
+        Callback::from(move |_: MouseEvent| {
+            let _ = window().location().replace(&format!("#{code}"));
+        })
+    };
+    // The copy result applies only until the next step changes the link.
+    let is_copied = matches!(&*copied, Some(CopyResult::Done(old)) if *old == code);
+    let manual_url = match &*copied {
+        Some(CopyResult::Manual(old, url)) if *old == code => Some(url.clone()),
+        _ => None,
+    };
+    let tool = |action: &'static str, label: Label, shape: Shape, callback: Callback<()>| {
+        let label = label.text(lang);
+        let class = (next && action == "reset").then_some("next");
+        html! {
+            <button type="button" {class} data-action={action} title={label} aria-label={label} onclick={callback.reform(|_: MouseEvent| ())}>
+                <Icon {shape} />
+            </button>
+        }
+    };
+    html! {
+        <div class="tools">
+            if full {
+                { tool("undo", Label::Undo, Shape::Undo, onundo) }
+                { tool("redo", Label::Redo, Shape::Redo, onredo) }
+            }
+            { tool("reset", Label::Reset, Shape::Reset, onreset) }
+            if full {
+                { tool("copy-link", if is_copied { Label::Copied } else { Label::CopyLink }, if is_copied { Shape::Check } else { Shape::Link }, oncopy) }
+            }
+            if *has_terminal_view {
+                <a href={format!("#why.{code}")} data-action="terminal" onclick={onleave} title={Label::Terminal.text(lang)} aria-label={Label::Terminal.text(lang)}>
+                    <Icon shape={Shape::Prompt} />
+                </a>
+            }
+            if let Some(url) = manual_url {
+                <input class="address" readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
+            }
+        </div>
+    }
+}

@@ -1,0 +1,42 @@
+use super::icon::{Icon, Shape};
+use tsunagu_i18n::Tone;
+use yew::prelude::*;
+
+/// Properties for [`Verdict`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct VerdictProps {
+    /// Whether the last action was rejected.
+    pub rejected: bool,
+    /// The emphasis with which the verdict is displayed.
+    pub tone: Tone,
+    /// The one-sentence summary, shown in bold.
+    pub sentence: AttrValue,
+    /// The reason.
+    pub reason: AttrValue,
+}
+
+/// The current status as a bold sentence and a reason. Screen readers announce changes.
+#[component]
+pub fn Verdict(
+    VerdictProps {
+        rejected,
+        tone,
+        sentence,
+        reason,
+    }: &VerdictProps,
+) -> Html {
+    let shape = match tone {
+        _ if *rejected => Shape::Cross,
+        Tone::Danger => Shape::Question,
+        Tone::Plain => Shape::Dot,
+        Tone::Works => Shape::Check,
+    };
+    let data_tone = if *rejected { "refused" } else { tone.as_str() };
+    html! {
+        <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
+            <Icon {shape} />
+            <strong>{ sentence }</strong>
+            <p>{ reason }</p>
+        </div>
+    }
+}

@@ -1,0 +1,154 @@
+use crate::components::{Barrier, NodeCard, Wire};
+use gloo::utils::window;
+use std::time::Duration;
+use tsunagu_diagnose::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, time_offset};
+use web_sys::HtmlInputElement;
+use yew::platform::{spawn_local, time::sleep};
+use yew::prelude::*;
+
+/// How long each frame is shown during playback.
+const FRAME_DURATION: Duration = Duration::from_millis(800);
+
+/// Properties for [`TimelineView`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct TimelineViewProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The current state.
+    pub now: Picture,
+    /// The predicted future states.
+    #[prop_or_default]
+    pub frames: Vec<Frame>,
+    /// Whether the state will not change without action.
+    #[prop_or_default]
+    pub never: bool,
+    /// The minimum length of the timeline in seconds, so that several timelines share one scale.
+    #[prop_or_default]
+    pub span: u64,
+    /// Whether to start playing on mount.
+    #[prop_or_default]
+    pub play: bool,
+}
+
+/// The reader's own nodes, disk and pods, with a timeline to scrub through.
+#[component]
+pub fn TimelineView(
+    TimelineViewProps {
+        lang,
+        now,
+        frames,
+        never,
+        span,
+        play,
+    }: &TimelineViewProps,
+) -> Html {
+    let lang = *lang;
+    let time = use_state(|| 0);
+    let scrubbed = use_mut_ref(|| false);
+    use_effect_with(
+        (
+            *play,
+            frames.iter().map(|frame| frame.at).collect::<Vec<_>>(),
+        ),
+        {
+            let (time, scrubbed) = (time.setter(), scrubbed.clone());
+            move |(play, times)| {
+                let reduced_motion = window()
+                    .match_media("(prefers-reduced-motion)")
+                    .ok()
+                    .flatten()
+                    .is_some_and(|query| query.matches());
+                let times = if *play { times.clone() } else { Vec::new() };
+                spawn_local(async move {
+                    for at in times {
+                        if !reduced_motion {
+                            sleep(FRAME_DURATION).await;
+                        }
+                        if !*scrubbed.borrow() {
+                            time.set(at);
+                        }
+                    }
+                });
+            }
+        },
+    );
+    let picture = frames
+        .iter()
+        .rfind(|frame| frame.at <= *time)
+        .map_or(now, |frame| &frame.picture);
+    let waits = |node: &NodePicture| {
+        node.volume.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waiting)
+    };
+    let blocked =
+        matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.volume.is_some()));
+    let oninput = {
+        let time = time.setter();
+        move |event: InputEvent| {
+            scrubbed.replace(true);
+            time.set(
+                event
+                    .target_unchecked_into::<HtmlInputElement>()
+                    .value_as_number() as u64,
+            );
+        }
+    };
+    let line = frames.last().map(|end| {
+        // The last quarter shows the state after the longest wait.
+        let total = end.at.max(*span) * 4 / 3 + 1;
+        let percent = |at: u64| format!("{}%", at * 100 / total);
+        html! {
+            <>
+                <div class="time">
+                    <svg aria-hidden="true">
+                        <rect class="runs" width="100%" height="100%" />
+                        <rect class="waits" width={percent(end.at)} height="100%" />
+                        <text x="98%" y="17">{ Label::Runs.text(lang) }</text>
+                    </svg>
+                    <input type="range" min="0" max={total.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={time_offset(*time, lang)} {oninput} />
+                </div>
+                <p class="scale"><strong>{ time_offset(*time, lang) }</strong></p>
+            </>
+        }
+    });
+    html! {
+        <div class="happen" role="group" aria-label={if *play { Label::Simulate } else { Label::Now }.text(lang)}>
+            <div class="nodes">
+                { for picture.nodes.iter().enumerate().map(|(at, item)| node(item, at, picture, lang)) }
+                if blocked {
+                    <Wire key="wire" barrier={Barrier::Mode} />
+                }
+            </div>
+            if *never {
+                <p class="time never"><span>{ Label::NeverRecovers.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
+            }
+            { line }
+        </div>
+    }
+}
+
+/// Renders a node. Objects that the input does not name are labeled with their kind.
+fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html {
+    let name_or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
+    let (kind, trouble) = match node.state {
+        NodeState::Healthy if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
+            (Label::Elsewhere, None)
+        }
+        NodeState::Healthy => (Label::SomeNode, None),
+        NodeState::Unreachable => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
+        NodeState::Deleted => (Label::SomeNode, Some(Label::Deleted.text(lang))),
+        NodeState::Unscheduled => (Label::Unscheduled, None),
+        NodeState::Storage => (Label::Storage, None),
+    };
+    let pods: Vec<_> = node
+        .pods
+        .iter()
+        .map(|pod| PodPicture {
+            name: name_or(&pod.name, "Pod"),
+            ..*pod
+        })
+        .collect();
+    let volume = node.volume.as_ref().map(|disk| name_or(disk, "PV"));
+    html! { <NodeCard key={index} {lang} name={name_or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
+}
