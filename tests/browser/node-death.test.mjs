@@ -43,7 +43,7 @@ test('the time slider works by keyboard, and acting immediately is too early', {
   await page.keyboard.press('ArrowLeft');
   assert.equal(await slider.getAttribute('aria-valuetext'), 'you act after 9 min');
   await page.keyboard.press('Home');
-  assert.match(await verdict(page), /never[^]*Too early/);
+  assert.match(await verdict(page), /still does not recover[^]*Too early/);
   await find(page, '[data-action="undo"]').click();
   assert.equal(await slider.inputValue(), '10', 'moving the slider is one undo step');
 });

@@ -16,7 +16,7 @@ test('after a guess, every PV shows whether it matches', { url: '/page/#rule-boo
   assert.match(await verdict(page), /10G is less than 10Gi/);
   assert.deepEqual(await outcomes(page), ['volume-too-small', 'class-mismatch', 'after', 'ok', 'volume-taken', 'unseen']);
   await choose(root(page), 'size', '10G');
-  assert.match(await verdict(page), /data gets pv-1/);
+  assert.match(await verdict(page), /data binds to pv-1/);
 });
 
 test('WaitForFirstConsumer fixes a bound PVC whose pod cannot start', { url: '/page/#rule-book', locale: 'ja' }, async ({ page }) => {

@@ -108,7 +108,7 @@ fn recovery_during_a_disconnect_is_reported_and_saved() {
     wait_for_output("No connection");
     env.kubectl("delete deployment web --cascade=foreground");
     *connections.lock().unwrap() = Some(Vec::new());
-    wait_for_output("Connected");
+    wait_for_output("Reconnected");
     let printed = wait_for_output("stopped waiting");
 
     Command::new("sh")

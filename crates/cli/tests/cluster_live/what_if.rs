@@ -47,7 +47,7 @@ impl TestEnv {
             .collect();
         assert_eq!(summary, expected, "{predicted:#}");
         let never = pods.iter().any(|pod| pod["runs"] == "never");
-        assert_eq!(support::code(&output), i32::from(never));
+        assert_eq!(support::code(&output), i32::from(never), "{predicted:#}");
 
         let (before, start, mut ready_after) = (self.ready(), Instant::now(), BTreeMap::new());
         act();
