@@ -7,6 +7,7 @@
 
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
@@ -21,20 +22,22 @@ fn every_trace_matches_the_chapter() {
     let override_path = std::env::var("TSUNAGU_VECTORS").ok();
     let path = override_path.as_deref().unwrap_or(BUILT_IN);
     let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let (mut traces, mut steps, mut failures) = (0, 0, Vec::new());
-    for (line, text) in text
-        .lines()
-        .enumerate()
-        .filter(|(_, text)| !text.trim().is_empty())
-    {
-        let trace: Value = serde_json::from_str(text)
-            .unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
+    let mut traces = 0;
+    let mut steps = 0;
+    let mut failures = Vec::new();
+    for (number, line) in (1..).zip(text.lines()) {
+        if line.trim().is_empty() {
+            continue;
+        }
+        let trace: Value =
+            serde_json::from_str(line).unwrap_or_else(|error| panic!("{path}:{number}: {error}"));
         traces += 1;
         match replay(&trace) {
             Ok(count) => steps += count,
-            Err(failure) => failures.push(format!("{path}:{}: {failure}", line + 1)),
+            Err(failure) => failures.push(format!("{path}:{number}: {failure}")),
         }
     }
+
     println!(
         "{steps} steps of {traces} traces match; {} traces differ",
         failures.len()
@@ -52,23 +55,22 @@ fn every_trace_matches_the_chapter() {
 
 /// Replays a trace. Returns the number of steps, or a description of the first mismatch.
 fn replay(trace: &Value) -> Result<usize, String> {
-    let mut world = world(trace);
+    let mut world = initial_world(trace);
     let steps = trace["steps"].as_array().unwrap();
-    for (number, step) in steps.iter().enumerate() {
-        let outcome = command(&world, step).and_then(|command| world.apply(&command));
+    for (number, step) in (1..).zip(steps) {
+        let outcome = parse_command(&world, step).and_then(|command| world.apply(&command));
         let actual = outcome
             .as_ref()
             .map_or_else(|rejection| rejection.rule().as_str(), |_| "ok");
-        let mismatch = |label: &str,
-                        expected: &dyn std::fmt::Display,
-                        actual: &dyn std::fmt::Display| {
-            let (id, number, op) = (&trace["id"], number + 1, &step["op"]);
+        let mismatch = |label: &str, expected: &dyn Display, actual: &dyn Display| {
+            let (id, op) = (&trace["id"], &step["op"]);
             format!("trace {id}, step {number} ({op}): {label} expected {expected}, got {actual}")
         };
         if step["outcome"] != actual {
             return Err(mismatch("outcome", &step["outcome"], &actual));
         }
-        let (expected, state) = (expected(step), state(&world));
+        let expected = expected_volumes(step);
+        let state = actual_volumes(&world);
         if expected != state {
             return Err(mismatch("state", &json!(expected), &json!(state)));
         }
@@ -79,19 +81,19 @@ fn replay(trace: &Value) -> Result<usize, String> {
     Ok(steps.len())
 }
 
-fn world(trace: &Value) -> World {
+fn initial_world(trace: &Value) -> World {
     let classes = trace["classes"]
         .as_array()
         .unwrap()
         .iter()
         .map(|class| StorageClass {
             name: name(&class["name"]),
-            binding_mode: one_of(
+            binding_mode: parse_enum(
                 &VolumeBindingMode::ALL,
                 VolumeBindingMode::as_str,
                 &class["binding"],
             ),
-            reclaim_policy: one_of(
+            reclaim_policy: parse_enum(
                 &ReclaimPolicy::ALL,
                 ReclaimPolicy::as_str,
                 &class["reclaim"],
@@ -106,7 +108,7 @@ fn world(trace: &Value) -> World {
 }
 
 /// Resolves the names in a step to IDs. An unknown name is itself the outcome of the step.
-fn command(world: &World, step: &Value) -> Result<Command, Rejection> {
+fn parse_command(world: &World, step: &Value) -> Result<Command, Rejection> {
     let claim = || world.claim_named(&name(&step["claim"]));
     let node = || world.node_named(&name(&step["node"]));
     let maybe_node = || {
@@ -121,7 +123,7 @@ fn command(world: &World, step: &Value) -> Result<Command, Rejection> {
             name: name(&step["claim"]),
             class: name(&step["class"]),
             size_gib: u32::try_from(step["size_gib"].as_u64().unwrap()).unwrap(),
-            mode: one_of(&AccessMode::ALL, AccessMode::as_str, &step["mode"]),
+            mode: parse_enum(&AccessMode::ALL, AccessMode::as_str, &step["mode"]),
             zone: zone(&step["zone"]),
         }),
         "attach" => {
@@ -174,28 +176,24 @@ fn mount_node(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
     attachment.or_else(|| world.node_ids().next()).unwrap()
 }
 
-fn expected(step: &Value) -> BTreeMap<String, Value> {
-    let volumes = step["volumes"].as_array().unwrap().iter().cloned();
+/// Returns the volumes that the trace recorded after a step, by name.
+fn expected_volumes(step: &Value) -> BTreeMap<String, Value> {
+    let mut volumes = BTreeMap::new();
+    for volume in step["volumes"].as_array().unwrap() {
+        let name = volume["name"].as_str().unwrap().to_owned();
+        volumes.insert(name, sort_sets(volume.clone()));
+    }
     volumes
-        .map(|volume| {
-            (
-                volume["name"].as_str().unwrap().to_owned(),
-                sort_sets(volume),
-            )
-        })
-        .collect()
 }
 
-fn state(world: &World) -> BTreeMap<String, Value> {
-    world
-        .volumes()
-        .map(|volume| {
-            (
-                volume.name.to_string(),
-                sort_sets(volume_json(world, volume)),
-            )
-        })
-        .collect()
+/// Returns the volumes of the model by name, in the format of the traces.
+fn actual_volumes(world: &World) -> BTreeMap<String, Value> {
+    let mut volumes = BTreeMap::new();
+    for volume in world.volumes() {
+        let json = sort_sets(volume_json(world, volume));
+        volumes.insert(volume.name.to_string(), json);
+    }
+    volumes
 }
 
 /// Converts a volume to the JSON format of the traces.
@@ -205,8 +203,10 @@ fn volume_json(world: &World, volume: &Volume) -> Value {
         VolumePhase::Released { from } => (from, true),
         phase => panic!("the traces have no {phase:?} volumes"),
     };
-    let attached = volume.attachments.iter();
-    let node = |node| world.node(node).unwrap().name.as_str();
+    let nodes = volume
+        .attachments
+        .iter()
+        .map(|attachment| world.node(attachment.node).unwrap().name.as_str());
     let pods = volume
         .attachments
         .iter()
@@ -218,7 +218,7 @@ fn volume_json(world: &World, volume: &Volume) -> Value {
         "size_gib": volume.size_gib,
         "mode": volume.mode.as_str(),
         "reclaim": volume.reclaim.as_str(),
-        "attached_to": attached.map(|attachment| node(attachment.node)).collect::<Vec<_>>(),
+        "attached_to": nodes.collect::<Vec<_>>(),
         "mounted_by": pods.collect::<Vec<_>>(),
         "released": released,
     });
@@ -228,6 +228,7 @@ fn volume_json(world: &World, volume: &Volume) -> Value {
     value
 }
 
+/// Sorts the lists of a volume whose order is not significant.
 fn sort_sets(mut volume: Value) -> Value {
     for set in ["attached_to", "mounted_by"] {
         volume[set]
@@ -238,9 +239,10 @@ fn sort_sets(mut volume: Value) -> Value {
     volume
 }
 
-fn one_of<T: Copy>(all: &[T], text: fn(T) -> &'static str, value: &Value) -> T {
+/// Returns the variant in `all` whose name is `value`.
+fn parse_enum<T: Copy>(all: &[T], as_str: fn(T) -> &'static str, value: &Value) -> T {
     *all.iter()
-        .find(|&&item| *value == text(item))
+        .find(|&&item| *value == as_str(item))
         .unwrap_or_else(|| panic!("unknown value {value}"))
 }
 

@@ -9,45 +9,51 @@
 use proptest::prelude::*;
 use serde_json::Value;
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use tsunagu_kubectl::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
 const FORMATS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
 
-/// The standard output and standard error of one command in one scenario, by output format.
-type Group = BTreeMap<String, (Option<String>, String)>;
+/// What one run of `etcdctl` printed.
+#[derive(Default)]
+struct Capture {
+    stdout: Option<String>,
+    stderr: String,
+}
 
-fn groups() -> BTreeMap<(String, String), Group> {
+/// The captures of one command in one scenario, by output format.
+type Group = BTreeMap<String, Capture>;
+
+fn sorted_entries(dir: &Path) -> Vec<PathBuf> {
+    let entries =
+        std::fs::read_dir(dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
+    let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    paths
+}
+
+/// Reads all captures, grouped by etcd version and by the file name without its format suffix.
+fn read_groups() -> BTreeMap<(String, String), Group> {
     let override_dir = std::env::var("TSUNAGU_ETCDCTL").ok();
-    let root = override_dir.as_deref().unwrap_or(BUILT_IN);
-    let list = |path: &Path| {
-        let entries =
-            std::fs::read_dir(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
-        paths.sort();
-        paths
-    };
+    let root = Path::new(override_dir.as_deref().unwrap_or(BUILT_IN));
     let mut groups: BTreeMap<(String, String), Group> = BTreeMap::new();
-    for version in list(Path::new(root)).iter().filter(|path| path.is_dir()) {
-        for path in list(version) {
-            let name = path.file_stem().unwrap().to_str().unwrap();
-            let format = FORMATS
-                .iter()
-                .find(|format| name.ends_with(&format!("-{format}")));
-            let format = format.unwrap_or_else(|| panic!("{name}: unknown output format"));
-            let group = name.strip_suffix(&format!("-{format}")).unwrap().to_owned();
-            let version = version.file_name().unwrap().to_str().unwrap().to_owned();
+    for dir in sorted_entries(root).iter().filter(|path| path.is_dir()) {
+        let version = dir.file_name().unwrap().to_str().unwrap();
+        for path in sorted_entries(dir) {
+            let stem = path.file_stem().unwrap().to_str().unwrap();
+            let (name, format) = FORMATS
+                .into_iter()
+                .find_map(|format| Some((stem.strip_suffix(&format!("-{format}"))?, format)))
+                .unwrap_or_else(|| panic!("{stem}: unknown output format"));
+            let group = groups.entry((version.into(), name.into())).or_default();
+            let capture = group.entry(format.into()).or_default();
+
             let text = std::fs::read_to_string(&path).unwrap();
-            let entry = groups
-                .entry((version, group))
-                .or_default()
-                .entry((*format).to_owned())
-                .or_default();
             match path.extension().and_then(|extension| extension.to_str()) {
-                Some("out") => entry.0 = Some(text),
-                Some("err") => entry.1 = text,
-                _ => panic!("{}", path.display()),
+                Some("out") => capture.stdout = Some(text),
+                Some("err") => capture.stderr = text,
+                _ => panic!("{}: unknown extension", path.display()),
             }
         }
     }
@@ -65,7 +71,7 @@ fn parse(text: &str) -> Result<Output, ParseError> {
     Ok(parsed)
 }
 
-fn texts(value: &Value) -> Vec<String> {
+fn strings(value: &Value) -> Vec<String> {
     value
         .as_array()
         .into_iter()
@@ -78,8 +84,8 @@ fn members(json: &Value) -> Vec<MemberRow> {
     let member = |entry: &Value| MemberRow {
         id: entry["ID"].as_u64().unwrap(),
         name: entry["name"].as_str().unwrap_or_default().to_owned(),
-        peer_urls: texts(&entry["peerURLs"]),
-        client_urls: texts(&entry["clientURLs"]),
+        peer_urls: strings(&entry["peerURLs"]),
+        client_urls: strings(&entry["clientURLs"]),
         is_learner: Some(entry["isLearner"] == true),
         line: 0,
     };
@@ -101,7 +107,7 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
             is_leader: fields["leader"] == fields["header"]["member_id"],
             is_learner: fields["isLearner"] == true,
             term: fields["raftTerm"].as_u64().unwrap(),
-            errors: texts(&fields["errors"]).join(", "),
+            errors: strings(&fields["errors"]).join(", "),
             line: 0,
         }
     };
@@ -109,109 +115,115 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
 }
 
 /// Returns the endpoints that standard error reports as unreachable.
-fn unreachable_endpoints(err: &str) -> Vec<String> {
-    let failures = err
+fn unreachable_endpoints(stderr: &str) -> Vec<String> {
+    stderr
         .lines()
-        .filter(|line| line.starts_with("Failed to get the status"));
-    failures
+        .filter(|line| line.starts_with("Failed to get the status"))
         .map(|line| line.split_whitespace().nth(7).unwrap().to_owned())
         .collect()
 }
 
-#[test]
-fn every_output_parses_or_is_rejected_with_the_right_error() {
-    let (mut read, mut rejected) = (0, 0);
-    for ((version, name), group) in groups() {
-        let json = group.get("json").and_then(|(out, _)| out.as_ref());
-        let json: Option<Value> = json.map(|text| serde_json::from_str(text).unwrap());
-        for (format, (out, err)) in &group {
-            let case = format!("{version}/{name}-{format}");
-            if !err.is_empty() {
-                let error = err.lines().find_map(|line| line.strip_prefix("Error: "));
-                let other = error.filter(|error| !error.contains("deadline exceeded"));
-                let expected_error = other.map_or(ParseError::TimedOut, |error| {
-                    ParseError::CommandFailed(error.into())
-                });
-                assert_eq!(
-                    parse(err),
-                    Err(expected_error),
-                    "{case}: standard error alone"
-                );
-                rejected += 1;
-            }
-            let Some(out) = out else { continue };
-            let json = json
-                .as_ref()
-                .unwrap_or_else(|| panic!("{case}: no JSON to compare with"));
-            // Also try it with standard error before and after it, and with CRLF line endings.
-            for text in [
-                out.clone(),
-                format!("{err}{out}"),
-                format!("{out}{err}"),
-                out.replace('\n', "\r\n"),
-            ] {
-                let parsed = parse(&text)
-                    .unwrap_or_else(|expected_error| panic!("{case}: {expected_error:?}"));
-                match parsed {
-                    Output::Members(parsed) => {
-                        let mut expected = members(json);
-                        if format == "json-hex" && out.contains("clientURLS") {
-                            for member in &mut expected {
-                                member.is_learner = None;
-                            }
-                        }
-                        assert_eq!(parsed, expected, "{case}");
+/// Returns the error that parsing standard error alone must give.
+fn expected_error(stderr: &str) -> ParseError {
+    match stderr.lines().find_map(|line| line.strip_prefix("Error: ")) {
+        Some(error) if !error.contains("deadline exceeded") => {
+            ParseError::CommandFailed(error.into())
+        }
+        _ => ParseError::TimedOut,
+    }
+}
+
+/// Checks that `stdout` parses to the same rows as the JSON output: alone, with `stderr` before or
+/// after it, and with CRLF line endings.
+fn assert_matches_json(case: &str, format: &str, stdout: &str, stderr: &str, json: &Value) {
+    let inputs = [
+        stdout.to_owned(),
+        format!("{stderr}{stdout}"),
+        format!("{stdout}{stderr}"),
+        stdout.replace('\n', "\r\n"),
+    ];
+    for text in inputs {
+        match parse(&text) {
+            Ok(Output::Members(rows)) => {
+                let mut expected = members(json);
+                if format == "json-hex" && stdout.contains("clientURLS") {
+                    for member in &mut expected {
+                        member.is_learner = None;
                     }
-                    Output::Status { rows, unreachable } => {
-                        assert_eq!(rows, statuses(json), "{case}");
-                        let includes_stderr = text.len() > out.len() && text.contains(err.as_str());
-                        let endpoints =
-                            Vec::from_iter(unreachable.into_iter().map(|row| row.endpoint));
-                        assert_eq!(
-                            endpoints,
-                            if includes_stderr {
-                                unreachable_endpoints(err)
-                            } else {
-                                Vec::new()
-                            },
-                            "{case}"
-                        );
-                    }
-                    other => panic!("{case}: {other:?}"),
                 }
+                assert_eq!(rows, expected, "{case}");
             }
-            read += 1;
+            Ok(Output::Status { rows, unreachable }) => {
+                assert_eq!(rows, statuses(json), "{case}");
+                let includes_stderr = text.len() > stdout.len() && text.contains(stderr);
+                let expected = if includes_stderr {
+                    unreachable_endpoints(stderr)
+                } else {
+                    Vec::new()
+                };
+                let endpoints: Vec<_> = unreachable.into_iter().map(|row| row.endpoint).collect();
+                assert_eq!(endpoints, expected, "{case}");
+            }
+            other => panic!("{case}: {other:?}"),
         }
     }
-    println!("{read} outputs parsed, {rejected} rejected");
+}
+
+#[test]
+fn every_output_parses_or_is_rejected_with_the_right_error() {
+    let (mut parsed, mut rejected) = (0, 0);
+    for ((version, name), group) in read_groups() {
+        let json: Option<Value> = group
+            .get("json")
+            .and_then(|capture| capture.stdout.as_ref())
+            .map(|text| serde_json::from_str(text).unwrap());
+        for (format, Capture { stdout, stderr }) in &group {
+            let case = format!("{version}/{name}-{format}");
+            if !stderr.is_empty() {
+                let expected = Err(expected_error(stderr));
+                assert_eq!(parse(stderr), expected, "{case}: standard error alone");
+                rejected += 1;
+            }
+            if let Some(stdout) = stdout {
+                let Some(json) = &json else {
+                    panic!("{case}: no JSON to compare with");
+                };
+                assert_matches_json(&case, format, stdout, stderr, json);
+                parsed += 1;
+            }
+        }
+    }
+
+    println!("{parsed} outputs parsed, {rejected} rejected");
     match std::env::var("TSUNAGU_ETCDCTL") {
         Err(_) => assert_eq!(
-            (read, rejected),
+            (parsed, rejected),
             (113, 23),
             "the built-in directory is incomplete"
         ),
-        Ok(path) => assert!(read > 0, "{path} contains no outputs"),
+        Ok(path) => assert!(parsed > 0, "{path} contains no outputs"),
     }
 }
 
 #[test]
 fn truncated_output_never_yields_extra_rows() {
-    for ((version, name), group) in groups() {
-        for (format, (out, _)) in group {
-            let Some(out) = out else { continue };
-            let Ok(full) = parse(&out) else {
-                panic!("{version}/{name}-{format}")
+    let row_count = |output: &Output| match output {
+        Output::Members(rows) => rows.len(),
+        Output::Status { rows, .. } => rows.len(),
+        other => panic!("unexpected output: {other:?}"),
+    };
+    for ((version, name), group) in read_groups() {
+        for (format, capture) in group {
+            let Some(stdout) = capture.stdout else {
+                continue;
             };
-            for end_index in (0..out.len()).filter(|&end_index| out.is_char_boundary(end_index)) {
-                let count = |parsed: &Output| match parsed {
-                    Output::Members(members) => members.len(),
-                    Output::Status { rows, .. } => rows.len(),
-                    other => panic!("{other:?}"),
-                };
-                if let Ok(part) = parse(&out[..end_index]) {
+            let case = format!("{version}/{name}-{format}");
+            let full = parse(&stdout).expect(&case);
+            for (end, _) in stdout.char_indices() {
+                if let Ok(truncated) = parse(&stdout[..end]) {
                     assert!(
-                        count(&part) <= count(&full),
-                        "{version}/{name}-{format}, truncated at {end_index}"
+                        row_count(&truncated) <= row_count(&full),
+                        "{case}, truncated at {end}"
                     );
                 }
             }
@@ -284,10 +296,8 @@ ab13, started, m1, http://b:2380, http://b:2379, false
     let Ok(Output::Members(members)) = output::parse(text) else {
         panic!("not a member list")
     };
-    assert_eq!(
-        Vec::from_iter(members.iter().map(|member| member.line)),
-        [3, 4]
-    );
+    let lines: Vec<_> = members.iter().map(|member| member.line).collect();
+    assert_eq!(lines, [3, 4]);
 }
 
 proptest! {

@@ -1,4 +1,4 @@
-//! Checks the placements T1 to T15 against all their expected results.
+//! Checks the quorum model against the 15 member placements in `vectors/quorum.json`.
 //!
 //! Set `TSUNAGU_QUORUM_CASES=/path/x.json` to use another file in the same format.
 // An unreadable case should fail the test, so helpers may unwrap.
@@ -14,6 +14,7 @@ use tsunagu_tests::placements::{
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
 
+/// Returns the cases, and whether they come from the built-in file.
 fn cases() -> (Vec<Value>, bool) {
     let override_path = std::env::var("TSUNAGU_QUORUM_CASES").ok();
     let path = override_path.as_deref().unwrap_or(BUILT_IN);
@@ -29,8 +30,8 @@ fn every_case_matches() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = placement_from_case(row);
         let failed = domains_named(&placement, &row["fail"]);
-        let reach = placement.reachability(failed);
-        let possible = reach.possible_leaders();
+        let reachability = placement.reachability(failed);
+        let possible_leaders = reachability.possible_leaders();
         assert_eq!(
             placement.voters().len() as u64,
             row["voters"].as_u64().unwrap(),
@@ -41,37 +42,35 @@ fn every_case_matches() {
             row["quorum"].as_u64().unwrap(),
             "{id}"
         );
-        let up = reach.up.intersection(placement.voters()).len() as u64;
+        let up = reachability.up.intersection(placement.voters()).len() as u64;
         assert_eq!(up, expect["voters_up"].as_u64().unwrap(), "{id}: voters up");
         assert_eq!(
-            member_numbers(possible),
+            member_numbers(possible_leaders),
             numbers(&expect["possible_leaders"]),
             "{id}: leaders"
         );
         assert_eq!(
-            !possible.is_empty(),
+            !possible_leaders.is_empty(),
             expect["writes_commit"].as_bool().unwrap(),
             "{id}: writes"
         );
+
         let served = expect["endpoints_served_by_leader"].as_object().unwrap();
-        assert_eq!(served.len(), possible.len(), "{id}");
+        assert_eq!(served.len(), possible_leaders.len(), "{id}");
         for (leader, endpoints) in served {
             let leader = member(leader.parse().unwrap());
-            assert_eq!(
-                member_numbers(
-                    reach
-                        .reachable_from(leader)
-                        .intersection(placement.voters())
-                ),
-                numbers(endpoints),
-                "{id}: served"
-            );
+            let voters = reachability
+                .reachable_from(leader)
+                .intersection(placement.voters());
+            assert_eq!(member_numbers(voters), numbers(endpoints), "{id}: served");
         }
-        let cuts = |cuts: &Value| {
-            let sets = cuts.as_array().unwrap().iter();
-            sets.map(|cut| domains_named(&placement, cut))
-                .collect::<BTreeSet<Domains>>()
-        };
+
+        let expected_cuts: BTreeSet<Domains> = expect["min_cut_sets"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|cut| domains_named(&placement, cut))
+            .collect();
         let actual = placement.minimal_cuts(Domains::EMPTY, 2);
         assert!(
             actual.is_sorted_by_key(|cut| cut.len()),
@@ -79,13 +78,15 @@ fn every_case_matches() {
         );
         assert_eq!(
             actual.into_iter().collect::<BTreeSet<_>>(),
-            cuts(&expect["min_cut_sets"]),
+            expected_cuts,
             "{id}: cuts"
         );
     }
-    match built_in {
-        true => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
-        false => assert!(!cases.is_empty()),
+
+    if built_in {
+        assert_eq!(cases.len(), 15, "the built-in file is incomplete");
+    } else {
+        assert!(!cases.is_empty());
     }
 }
 
@@ -97,25 +98,26 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = placement_from_case(&row);
         let failed = domains_named(&placement, &row["fail"]);
-        let possible = numbers(&expect["possible_leaders"]);
+        let possible_leaders = numbers(&expect["possible_leaders"]);
         for start in placement.possible_leaders(Domains::EMPTY).iter() {
             let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
             let mut timeline = Timeline::new(world);
             timeline.apply(Command::Fail(failed));
-            let now = timeline.now();
-            assert_eq!(now.violated_invariant(), None, "{id}");
-            let leader = now.leader().map(|leader| leader.index() as u64 + 1);
-            let expected = if possible.contains(&(start.index() as u64 + 1)) {
-                Some(start.index() as u64 + 1)
+            let world = timeline.now();
+            assert_eq!(world.violated_invariant(), None, "{id}");
+            let leader = world.leader().map(|leader| leader.index() as u64 + 1);
+            let old_leader = start.index() as u64 + 1;
+            let expected = if possible_leaders.contains(&old_leader) {
+                Some(old_leader)
             } else {
-                possible.first().copied()
+                possible_leaders.first().copied()
             };
             assert_eq!(
                 leader, expected,
                 "{id}: the leader stays if it can, otherwise the first eligible member leads"
             );
             for member_id in placement.current_members().iter() {
-                let endpoint = now.endpoint(member_id);
+                let endpoint = world.endpoint(member_id);
                 let number = member_id.index() as u64 + 1;
                 let served = leader.is_some_and(|leader| {
                     numbers(&expect["endpoints_served_by_leader"][leader.to_string()])
@@ -128,19 +130,16 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
                 );
                 assert_eq!(
                     endpoint.serializable,
-                    now.reachability().up.contains(member_id),
+                    world.reachability().up.contains(member_id),
                     "{id}: endpoint {number}"
                 );
-                assert_eq!(
-                    now.decide(&Command::Write {
-                        via: member_id,
-                        replicate_to: None
-                    })
-                    .is_ok(),
-                    served,
-                    "{id}"
-                );
+                let write = Command::Write {
+                    via: member_id,
+                    replicate_to: None,
+                };
+                assert_eq!(world.decide(&write).is_ok(), served, "{id}");
             }
+
             timeline.apply(Command::Repair(failed));
             assert!(
                 timeline.now().leader().is_some(),

@@ -7,18 +7,19 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Command, Domains, Event, MemberId, Members, Placement, Settings, Timers, World, WritePause,
+    Command, Domains, EndpointStatus, Event, MemberId, Members, Placement, Settings, Timers, World,
+    WritePause,
 };
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::placements;
 use tsunagu_tests::placements::{
-    domains_named, failed_domains, member, member_numbers, mesh, numbers, placement_from_case,
+    domain, domains_named, failed_domains, member, member_numbers, mesh, numbers,
+    placement_from_case,
 };
 
 const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcd/");
 
-fn rows(path: &str) -> Vec<Value> {
+fn read_rows(path: &str) -> Vec<Value> {
     let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     lines
@@ -27,14 +28,14 @@ fn rows(path: &str) -> Vec<Value> {
 }
 
 fn built_in_rows(file: &str) -> Vec<Value> {
-    rows(&format!("{VECTORS}{file}"))
+    read_rows(&format!("{VECTORS}{file}"))
 }
 
 fn scenarios() -> Vec<Value> {
     let override_path = std::env::var("TSUNAGU_RAFT_VECTORS").ok();
     let rows = override_path
         .as_deref()
-        .map_or_else(|| built_in_rows("raft.jsonl"), rows);
+        .map_or_else(|| built_in_rows("raft.jsonl"), read_rows);
     match override_path {
         None => assert_eq!(rows.len(), 420, "the built-in file is incomplete"),
         Some(path) => assert!(!rows.is_empty(), "{path} contains no scenarios"),
@@ -51,7 +52,7 @@ fn parse_scenario(row: &Value) -> (Placement, Domains) {
 
 #[track_caller]
 fn assert_range_within(value: &Value, range: Timing, label: &str) {
-    let bound = |key: &str| Millis((value[key].as_f64().unwrap()) as u64);
+    let bound = |key: &str| Millis(value[key].as_f64().unwrap() as u64);
     assert!(
         range.earliest <= bound("min") && bound("max") <= range.latest,
         "{label}: {value} outside {range:?}"
@@ -76,8 +77,8 @@ fn placement_analysis_matches_etcd_raft() {
     for row in scenarios() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let (placement, failed) = parse_scenario(&row);
-        let reach = placement.reachability(failed);
-        let possible = reach.possible_leaders();
+        let reachability = placement.reachability(failed);
+        let possible = reachability.possible_leaders();
         assert_eq!(
             !possible.is_empty(),
             expect["commits"].as_bool().unwrap(),
@@ -94,7 +95,7 @@ fn placement_analysis_matches_etcd_raft() {
             "{id}"
         );
         for (leader, endpoints) in expect["endpoints_served_by_leader"].as_object().unwrap() {
-            let served = reach
+            let served = reachability
                 .reachable_from(member(leader.parse().unwrap()))
                 .intersection(placement.voters());
             assert_eq!(
@@ -113,10 +114,11 @@ fn placement_analysis_matches_etcd_raft() {
         for (start, outcome) in expect["by_start_leader"].as_object().unwrap() {
             let start = member(start.parse().unwrap());
             let pause = placement.write_pause(start, failed);
-            let class = pause.map_or("never", |pause| match pause {
-                WritePause::LeaseBlocked => "lease_blocked",
-                pause => pause.as_str(),
-            });
+            let class = match pause {
+                None => "never",
+                Some(WritePause::LeaseBlocked) => "lease_blocked",
+                Some(pause) => pause.as_str(),
+            };
             assert_eq!(
                 class,
                 outcome["class"].as_str().unwrap(),
@@ -141,7 +143,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
     for row in scenarios() {
         let id = &row["id"];
         let (placement, failed) = parse_scenario(&row);
-        let (mut stuck, mut led) = (false, false);
+        let (mut can_stall, mut can_commit) = (false, false);
         let mut electable = BTreeSet::new();
         for start in placement.voters().iter() {
             for traffic in [false, true] {
@@ -155,46 +157,45 @@ fn simulation_matches_etcd_with_and_without_traffic() {
                 }
                 assert_eq!(world.violated_invariant(), None, "{id}");
                 if traffic {
-                    let reach = world.reachability();
-                    let newest = world.electable(&reach);
-                    electable.extend(member_numbers(if world.leader() == Some(start) {
+                    let candidates = if world.leader() == Some(start) {
                         Members::singleton(start)
                     } else {
-                        newest
-                    }));
-                    (stuck, led) = (
-                        stuck || world.leader().is_none(),
-                        led || world.leader().is_some(),
-                    );
+                        world.electable(&world.reachability())
+                    };
+                    electable.extend(member_numbers(candidates));
+                    can_stall |= world.leader().is_none();
+                    can_commit |= world.leader().is_some();
                 } else {
                     let commits = row["expect"]["commits"].as_bool().unwrap();
                     assert_eq!(world.leader().is_some(), commits, "{id}");
                     assert_eq!(
-                        Some(world.pause()).filter(|_| commits),
+                        commits.then(|| world.pause()),
                         placement.write_pause(start, failed),
                         "{id}"
                     );
                 }
             }
         }
+
         let traffic = &row["with_client_traffic"];
-        let (runs, commits) = (
-            traffic["runs"].as_u64().unwrap(),
-            traffic["commits_runs"].as_u64().unwrap(),
+        let runs = traffic["runs"].as_u64().unwrap();
+        let commits = traffic["commits_runs"].as_u64().unwrap();
+        assert!(
+            commits == 0 || can_commit,
+            "{id}: etcd committed under traffic"
         );
-        assert!(commits == 0 || led, "{id}: etcd committed under traffic");
-        // Scenario R564: an entry was in flight at the partition, and only some members
-        // have it.
-        let unequal = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
-        let in_flight = || {
-            unequal
+
+        // In scenario R564, an entry was in flight at the partition and reached only some members.
+        let has_unequal_logs = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
+        let is_blocked_by_logs = || {
+            has_unequal_logs
                 && placement
                     .voters()
                     .iter()
                     .any(|start| in_flight_entry_blocks_election(&placement, start, failed))
         };
         assert!(
-            commits == runs || stuck || in_flight(),
+            commits == runs || can_stall || is_blocked_by_logs(),
             "{id}: etcd was stuck under traffic"
         );
         let final_leaders = numbers(&traffic["end_leaders"]);
@@ -280,19 +281,20 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
         via: member(4),
         replicate_to: Some(Members::singleton(member(1))),
     });
-    let named = |names: &[&str]| {
+    let domains = |names: &[&str]| {
         names
             .iter()
             .map(|name| placement.domain_named(name).unwrap())
             .collect()
     };
-    let gone: Domains = named(&["m4", "1-3"]);
-    let step = timeline.apply(Command::Fail(gone));
+    let failed: Domains = domains(&["m4", "1-3"]);
+    let step = timeline.apply(Command::Fail(failed));
     let events = step.outcome.as_ref().unwrap();
-    assert!(
-        matches!(events.last(), Some(Event::ElectionBlockedByLogs { candidates: possible }) if member_numbers(*possible) == [2].into())
-    );
-    timeline.apply(Command::Repair(named(&["1-3"])));
+    let Some(Event::ElectionBlockedByLogs { candidates }) = events.last() else {
+        panic!("the election was not blocked: {events:?}");
+    };
+    assert_eq!(member_numbers(*candidates), BTreeSet::from([2]));
+    timeline.apply(Command::Repair(domains(&["1-3"])));
     assert_eq!(
         timeline.now().leader(),
         Some(member(1)),
@@ -303,14 +305,14 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
     for start in three.voters().iter() {
         for holders in 0..8_u64 {
             for failed in 0..64_u64 {
-                let subset = |bits: u64| move |index: &u8| bits >> index & 1 == 1;
+                let is_set_in = |bits: u64| move |index: &u8| bits >> index & 1 == 1;
                 let holders = (0..3)
-                    .filter(subset(holders))
+                    .filter(is_set_in(holders))
                     .map(|index| member(index as usize + 1))
                     .collect();
                 let failed: Domains = (0..6)
-                    .filter(subset(failed))
-                    .map(|index| placements::domain(index as usize))
+                    .filter(is_set_in(failed))
+                    .map(|index| domain(index as usize))
                     .collect();
                 let mut world =
                     World::new(three.clone(), Settings::default(), Some(start)).unwrap();
@@ -333,7 +335,7 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
 }
 
 /// Case X1 of `real.jsonl`: three sites, with the route between b and c passing through a.
-fn x1() -> Value {
+fn hub_and_spoke_case() -> Value {
     let needs = serde_json::json!({"1": [["a"]], "2": [["b"]], "3": [["c"]]});
     let link = |a: u8, b: u8, via: &[&str]| serde_json::json!({"a": a, "b": b, "via": via});
     let links = [
@@ -347,13 +349,15 @@ fn x1() -> Value {
 fn cases() -> Vec<Value> {
     let text = std::fs::read_to_string(format!("{VECTORS}../quorum.json")).unwrap();
     let mut cases: Vec<Value> = serde_json::from_str(&text).unwrap();
-    cases.push(x1());
+    cases.push(hub_and_spoke_case());
     cases
 }
 
 #[test]
 fn real_etcd_agrees_in_every_fault() {
-    let (rows, cases, timers) = (built_in_rows("real.jsonl"), cases(), Timers::default());
+    let rows = built_in_rows("real.jsonl");
+    let cases = cases();
+    let timers = Timers::default();
     assert_eq!(rows.len(), 180);
     for (index, row) in rows.iter().enumerate() {
         let label = format!("row {} ({})", index + 1, row["case"]);
@@ -369,30 +373,31 @@ fn real_etcd_agrees_in_every_fault() {
         let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
         let possible = member_numbers(placement.possible_leaders(failed));
         world.apply(&Command::Fail(failed)).unwrap();
-        let kept = world.leader() == Some(start);
+        let kept_leader = world.leader() == Some(start);
         // The election winner is random, so move the leader to the member that actually won.
-        if let Some(new) = row["new_leader"].as_u64() {
-            assert!(!kept && possible.contains(&new), "{label}");
+        if let Some(winner) = row["new_leader"].as_u64() {
+            assert!(!kept_leader && possible.contains(&winner), "{label}");
             assert_within(
                 seconds(&row["new_leader_s"]),
                 world.pause().duration(timers),
                 &label,
             );
             world
-                .apply(&Command::MoveLeader(member(new as usize)))
+                .apply(&Command::MoveLeader(member(winner as usize)))
                 .unwrap();
         } else {
-            assert!(kept || world.leader().is_none(), "{label}");
+            assert!(kept_leader || world.leader().is_none(), "{label}");
         }
         if !row["stepdown_s"].is_null() {
-            assert!(!kept, "{label}");
+            assert!(!kept_leader, "{label}");
             assert_within(seconds(&row["stepdown_s"]), timers.step_down(), &label);
         }
-        let members_where = |outcome: fn(tsunagu_model::quorum::EndpointStatus) -> bool| {
+
+        let members_where = |predicate: fn(EndpointStatus) -> bool| {
             let voters = placement
                 .voters()
                 .iter()
-                .filter(|&id| outcome(world.endpoint(id)));
+                .filter(|&id| predicate(world.endpoint(id)));
             member_numbers(voters.collect())
         };
         assert_eq!(
@@ -415,20 +420,20 @@ fn real_etcd_agrees_in_every_fault() {
             numbers(&row["serializable_stale"]),
             "{label}: stale"
         );
-        let led = world.leader();
+
+        let had_leader = world.leader().is_some();
         let events = world.apply(&Command::Repair(failed)).unwrap();
-        let changed = events
+        let has_election = events
             .iter()
-            .any(|event| matches!(event, Event::Elected { .. }))
-            && led.is_some()
-            || led.is_none();
+            .any(|event| matches!(event, Event::Elected { .. }));
+        let leader_changed = has_election || !had_leader;
         // A member that was down did not campaign, so its return causes no disruption.
         assert_eq!(
-            changed,
+            leader_changed,
             row["leader_change_within_8s_of_heal"].as_bool().unwrap(),
             "{label}: after healing"
         );
-        if changed {
+        if leader_changed {
             let value = seconds(&row["first_new_leader_after_heal_s"]);
             assert_within(
                 value,
@@ -441,7 +446,9 @@ fn real_etcd_agrees_in_every_fault() {
 
 #[test]
 fn real_etcd_recovers_as_the_model_predicts() {
-    let (rows, cases, timers) = (built_in_rows("heal.jsonl"), cases(), Timers::default());
+    let rows = built_in_rows("heal.jsonl");
+    let cases = cases();
+    let timers = Timers::default();
     assert_eq!(rows.len(), 15);
     for row in rows {
         let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();

@@ -3,7 +3,7 @@
 //!
 //! It does not try deleting PVCs, PVs or workloads, or changes that need a new value from the user.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Command, Damage, Eta, Forecast, Goal, HORIZON, Owner, PodId, TaintEffect, VolumePhase,
@@ -39,6 +39,7 @@ impl CandidateFix {
             .any(|command| matches!(command, Command::RolloutUndo(_) | Command::Scale(..)))
     }
 
+    /// Returns the sort key that [`search_fixes`] describes. Lower is better.
     fn cost(&self) -> (Option<Damage>, bool, usize, bool, Millis) {
         let (certain, latest) = match self.ready {
             Eta::Within(_, latest) => (true, latest),
@@ -73,18 +74,16 @@ pub fn search_fixes(forecast: &Forecast, pod: PodId) -> Vec<CandidateFix> {
             continue;
         };
         let is_better = match (fix.ready, baseline) {
-            (Eta::Within(_, ours), Eta::Within(_, theirs)) => ours < theirs,
+            (Eta::Within(_, with_fix), Eta::Within(_, without_fix)) => with_fix < without_fix,
             (Eta::Uncertain(..), Eta::Within(..)) => false,
-            (Eta::Uncertain(_, ours), Eta::Uncertain(_, theirs)) => ours < theirs,
+            (Eta::Uncertain(_, with_fix), Eta::Uncertain(_, without_fix)) => with_fix < without_fix,
             _ => true,
         };
         if is_better {
-            fixes.insert(
-                fixes.partition_point(|other| other.cost() <= fix.cost()),
-                fix,
-            );
+            fixes.push(fix);
         }
     }
+    fixes.sort_by_key(CandidateFix::cost);
     fixes
 }
 
@@ -96,20 +95,23 @@ pub fn evaluate_fix(
     commands: Vec<Command>,
 ) -> Option<CandidateFix> {
     let (goal, current) = (goal.into(), forecast.world());
-    let (mut times, mut damage, mut stopped_pods) = (Vec::new(), None, BTreeSet::new());
+    let mut times = Vec::new();
+    let mut damage = None;
+    let mut stopped_pods = BTreeSet::new();
     for world in forecast.worlds() {
-        let mut end = world.clone();
+        let mut simulated = world.clone();
         for command in &commands {
-            end.apply(command).ok()?;
+            simulated.apply(command).ok()?;
         }
-        let is_reached = end.run_until(HORIZON, |world| world.is_goal_reached(goal, current));
-        times.push(is_reached.then(|| end.now() - world.now()));
+        let is_reached = simulated.run_until(HORIZON, |world| world.is_goal_reached(goal, current));
+        times.push(is_reached.then(|| simulated.now() - world.now()));
         if is_reached {
             // Give briefly interrupted pods time to recover.
-            end.apply(&Command::Advance(Millis::minutes(10)))
+            simulated
+                .apply(&Command::Advance(Millis::minutes(10)))
                 .expect("time can always advance");
-            damage = damage.max(damage_since(&end, world));
-            stopped_pods.extend(stopped_since(&end, current));
+            damage = damage.max(damage_since(&simulated, world));
+            stopped_pods.extend(stopped_since(&simulated, current));
         }
     }
     let ready = Eta::from_runs(&times);
@@ -124,23 +126,20 @@ pub fn evaluate_fix(
 /// Returns the pods that were running in `before` and are not now, unless their workload has made
 /// up for them.
 fn stopped_since(world: &World, before: &World) -> Vec<PodId> {
+    let is_running = |world: &World, id: PodId| {
+        let pod = world.pod(id).unwrap();
+        pod.ready && pod.is_active()
+    };
     let ready_count = |world: &World, id: WorkloadId| {
-        let pods = world
-            .workload(id)
-            .unwrap()
-            .pods
-            .iter()
-            .map(|&id| world.pod(id).unwrap());
-        pods.filter(|pod| pod.ready && pod.is_active()).count()
+        let pods = &world.workload(id).unwrap().pods;
+        pods.iter().filter(|&&pod| is_running(world, pod)).count()
     };
     let has_fewer =
         |owner: Owner| ready_count(world, owner.workload) < ready_count(before, owner.workload);
-    let was_running = before
+    before
         .pods()
-        .filter(|(_, pod)| pod.ready && pod.is_active());
-    let is_running = |id: PodId| world.pod(id).unwrap().ready && world.pod(id).unwrap().is_active();
-    was_running
-        .filter(|(id, pod)| !is_running(*id) && pod.owner.is_none_or(has_fewer))
+        .filter(|&(id, _)| is_running(before, id) && !is_running(world, id))
+        .filter(|(_, pod)| pod.owner.is_none_or(has_fewer))
         .map(|(id, _)| id)
         .collect()
 }
@@ -180,90 +179,105 @@ fn candidate_fixes(world: &World, id: PodId) -> Vec<Vec<Command>> {
         nodes.extend(world.nodes().map(|(node, _)| node));
     }
     let volumes = refs().filter_map(|refs| refs.volume);
-    let elsewhere = volumes
+    let other_attachments = volumes
         .flat_map(|volume| world.attachments_of(volume))
         .filter(|attachment| target.node_id() != Some(attachment.node));
-    let mut fixes: Vec<Vec<Command>> = Vec::new();
-    let mut add = |commands: &[Command]| {
-        if !fixes.iter().any(|fix| fix == commands) {
-            fixes.push(commands.into());
-        }
-    };
-    for attachment in elsewhere {
-        nodes.push(attachment.node);
+
+    let mut fixes = Vec::new();
+    for attachment in other_attachments {
+        let (volume, node) = (attachment.volume, attachment.node);
+        nodes.push(node);
         // Only remove attachments that no pod on the node needs.
         if world
             .attach_detach()
-            .scheduled_pods(attachment.node, attachment.volume)
+            .scheduled_pods(node, volume)
             .is_empty()
         {
-            add(&[Command::RemoveAttachment(
-                attachment.volume,
-                attachment.node,
-            )]);
+            fixes.push(vec![Command::RemoveAttachment(volume, node)]);
         }
     }
-    for id in nodes {
-        let node = world.node(id).unwrap();
-        if !node.is_reachable() {
-            add(&[Command::PowerOn(id), Command::Connect(id)]);
-            add(&[Command::TaintOutOfService(id, TaintEffect::NoExecute)]);
-            add(&[Command::DeleteNode(id)]);
-        }
-        if node.cordoned {
-            add(&[Command::Uncordon(id)]);
-        }
-        if node.out_of_service.is_some() {
-            add(&[Command::RemoveOutOfServiceTaint(id)]);
-        }
+    for node in nodes {
+        fixes.extend(node_fixes(world, node));
     }
     for pod in pods {
-        let pod_object = world.pod(pod).unwrap();
-        let unreachable = pod_object
-            .node_id()
-            .is_some_and(|node| !world.node(node).unwrap().is_reachable());
-        if pod_object.deletion_timestamp.is_none() {
-            add(&[Command::DeletePod(pod)]);
-        }
-        // Only force delete pods for which a graceful deletion is pending or cannot work.
-        if pod_object.deletion_timestamp.is_some() || unreachable {
-            add(&[Command::ForceDeletePod(pod)]);
-        }
-        let Some(owner) = pod_object.owner.map(|owner| owner.workload) else {
-            continue;
-        };
-        if target.owner.is_none_or(|target| target.workload != owner) {
-            add(&[Command::Scale(owner, 0)]);
-            continue;
-        }
-        let workload = world.workload(owner).unwrap();
-        if let WorkloadKind::RollingUpdate { .. } = workload.spec.kind {
-            add(&[Command::SetStrategy(owner, WorkloadKind::Recreate)]);
-        }
-        let pod_revisions = workload
-            .pods
-            .iter()
-            .filter_map(|&id| Some(world.pod(id)?.owner?.revision));
-        if workload
-            .replica_sets
-            .iter()
-            .map(|set| set.revision)
-            .chain(pod_revisions)
-            .any(|other| other != workload.revision)
-        {
-            add(&[Command::RolloutUndo(owner)]);
-        }
-        let ready = workload
-            .pods
-            .iter()
-            .filter(|&&pod| world.pod(pod).unwrap().ready)
-            .count() as u32;
-        if (1..workload.spec.replicas).contains(&ready) {
-            add(&[Command::Scale(owner, ready)]);
+        fixes.extend(pod_fixes(world, pod, id).into_iter().map(|fix| vec![fix]));
+    }
+    for (id, volume) in world.volumes() {
+        if matches!(volume.phase, VolumePhase::Released | VolumePhase::Failed) {
+            fixes.push(vec![Command::ClearClaimRef(id, false)]);
         }
     }
-    let released = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
-    let released = world.volumes().filter(|(_, volume)| released(volume.phase));
-    released.for_each(|(id, _)| add(&[Command::ClearClaimRef(id, false)]));
+
+    let mut seen = HashSet::new();
+    fixes.retain(|fix| seen.insert(fix.clone()));
+    fixes
+}
+
+/// Returns the actions that could repair a node or release what it holds.
+fn node_fixes(world: &World, id: NodeId) -> Vec<Vec<Command>> {
+    let node = world.node(id).unwrap();
+    let mut fixes = Vec::new();
+    if !node.is_reachable() {
+        fixes.push(vec![Command::PowerOn(id), Command::Connect(id)]);
+        fixes.push(vec![Command::TaintOutOfService(id, TaintEffect::NoExecute)]);
+        fixes.push(vec![Command::DeleteNode(id)]);
+    }
+    if node.cordoned {
+        fixes.push(vec![Command::Uncordon(id)]);
+    }
+    if node.out_of_service.is_some() {
+        fixes.push(vec![Command::RemoveOutOfServiceTaint(id)]);
+    }
+    fixes
+}
+
+/// Returns the actions on a pod or its workload that could unblock `target`.
+fn pod_fixes(world: &World, id: PodId, target: PodId) -> Vec<Command> {
+    let pod = world.pod(id).unwrap();
+    let is_unreachable = pod
+        .node_id()
+        .is_some_and(|node| !world.node(node).unwrap().is_reachable());
+    let mut fixes = Vec::new();
+    if pod.deletion_timestamp.is_none() {
+        fixes.push(Command::DeletePod(id));
+    }
+    // Only force delete pods for which a graceful deletion is pending or cannot work.
+    if pod.deletion_timestamp.is_some() || is_unreachable {
+        fixes.push(Command::ForceDeletePod(id));
+    }
+
+    if let Some(Owner { workload, .. }) = pod.owner {
+        let target_owner = world.pod(target).unwrap().owner;
+        if target_owner.is_some_and(|owner| owner.workload == workload) {
+            fixes.extend(workload_fixes(world, workload));
+        } else {
+            fixes.push(Command::Scale(workload, 0));
+        }
+    }
+    fixes
+}
+
+/// Returns the changes that could unblock one of the workload's own pods.
+fn workload_fixes(world: &World, id: WorkloadId) -> Vec<Command> {
+    let workload = world.workload(id).unwrap();
+    let pods = || workload.pods.iter().map(|&pod| world.pod(pod).unwrap());
+    let mut fixes = Vec::new();
+    if let WorkloadKind::RollingUpdate { .. } = workload.spec.kind {
+        fixes.push(Command::SetStrategy(id, WorkloadKind::Recreate));
+    }
+
+    let pod_revisions = pods()
+        .filter_map(|pod| pod.owner)
+        .map(|owner| owner.revision);
+    let set_revisions = workload.replica_sets.iter().map(|set| set.revision);
+    let mut revisions = set_revisions.chain(pod_revisions);
+    if revisions.any(|revision| revision != workload.revision) {
+        fixes.push(Command::RolloutUndo(id));
+    }
+
+    let ready = pods().filter(|pod| pod.ready).count() as u32;
+    if (1..workload.spec.replicas).contains(&ready) {
+        fixes.push(Command::Scale(id, ready));
+    }
     fixes
 }

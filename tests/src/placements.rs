@@ -1,7 +1,7 @@
 //! Builds placements from test vectors and converts members to and from 1-based numbers.
 
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
     Numbered, Placement,
@@ -10,62 +10,53 @@ use tsunagu_model::time::Millis;
 
 /// Builds the placement of a case in `quorum.json` from its `needs`, `links` and `learners`.
 pub fn placement_from_case(row: &Value) -> Placement {
-    let mut domains = Vec::new();
-    let mut id = |name: &Value| {
+    let mut domains: Vec<Domain> = Vec::new();
+    let mut domain_id = |name: &Value| {
         let name = name.as_str().unwrap();
-        let index = domains
-            .iter()
-            .position(|domain: &Domain| &*domain.name == name)
-            .unwrap_or_else(|| {
-                domains.push(Domain {
-                    name: name.into(),
-                    kind: DomainKind::Site,
-                });
-                domains.len() - 1
-            });
-        domain(index)
+        if let Some(index) = domains.iter().position(|domain| &*domain.name == name) {
+            return domain(index);
+        }
+        domains.push(Domain {
+            name: name.into(),
+            kind: DomainKind::Site,
+        });
+        domain(domains.len() - 1)
     };
-    let dependencies = row["needs"].as_object().unwrap();
-    let learners: BTreeSet<u64> = numbers(&row["learners"]);
-    let mut members: Vec<(u64, Dependencies)> = Vec::new();
-    for (number, groups) in dependencies {
-        let mut group = |group: &Value| {
-            group
-                .as_array()
-                .unwrap()
-                .iter()
-                .map(&mut id)
-                .collect::<Domains>()
-        };
-        let dependencies =
-            Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
-        members.push((number.parse().unwrap(), dependencies));
-    }
-    members.sort_by_key(|(number, _)| *number);
-    let links = row["links"].as_array().unwrap().iter().map(|link| Link {
-        ends: LinkEnds::Members(
-            member(link["a"].as_u64().unwrap() as usize),
-            member(link["b"].as_u64().unwrap() as usize),
-        ),
-        dependencies: Dependencies::all(link["via"].as_array().unwrap().iter().map(&mut id)),
-        round_trip: Millis::ZERO,
-    });
-    let links = links.collect();
-    let members = members.into_iter().map(|(number, dependencies)| {
+
+    let learners = numbers(&row["learners"]);
+    let mut members = BTreeMap::new();
+    for (number, groups) in row["needs"].as_object().unwrap() {
+        let number: u64 = number.parse().unwrap();
         let name = format!("m{number}");
-        if learners.contains(&number) {
+        let groups = groups.as_array().unwrap().iter().map(|group| {
+            let names = group.as_array().unwrap();
+            names.iter().map(&mut domain_id).collect::<Domains>()
+        });
+        let dependencies = Dependencies(groups.collect());
+        let member = if learners.contains(&number) {
             Member::learner(&name, dependencies)
         } else {
             Member::voter(&name, dependencies)
-        }
-    });
-    let members = members.collect();
-    Placement::new(domains, members, links).unwrap()
+        };
+        members.insert(number, member);
+    }
+
+    let mut links = Vec::new();
+    for link in row["links"].as_array().unwrap() {
+        let end = |key: &str| member(link[key].as_u64().unwrap() as usize);
+        let via = link["via"].as_array().unwrap();
+        links.push(Link {
+            ends: LinkEnds::Members(end("a"), end("b")),
+            dependencies: Dependencies::all(via.iter().map(&mut domain_id)),
+            round_trip: Millis::ZERO,
+        });
+    }
+    Placement::new(domains, members.into_values().collect(), links).unwrap()
 }
 
 /// Builds a full mesh of voting members and learners. Each member (`m1`) and each link (`1-2`) has
 /// its own failure domain.
-pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
+pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip_ms: u64) -> Placement {
     let count = voters + learners.len();
     let mut domains: Vec<Domain> = (1..=count)
         .map(|n| Domain {
@@ -74,10 +65,8 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
         })
         .collect();
     let members = (0..count).map(|index| {
-        let (name, dependencies) = (
-            format!("m{}", index + 1),
-            Dependencies::all([domain(index)]),
-        );
+        let name = format!("m{}", index + 1);
+        let dependencies = Dependencies::all([domain(index)]);
         if index < voters {
             Member::voter(&name, dependencies)
         } else {
@@ -85,6 +74,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
         }
     });
     let members = members.collect();
+
     let mut links = Vec::new();
     for a in 1..=count {
         for b in a + 1..=count {
@@ -97,7 +87,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
             links.push(Link {
                 ends,
                 dependencies,
-                round_trip: Millis(round_trip),
+                round_trip: Millis(round_trip_ms),
             });
         }
     }

@@ -19,10 +19,10 @@ pub struct Fixture {
 impl Fixture {
     /// Creates two nodes and four StorageClasses. With `zones`, each node is in its own zone.
     pub fn new(zones: bool) -> Fixture {
-        let class = |text, binding, reclaim| StorageClass {
+        let class = |text, binding_mode, reclaim_policy| StorageClass {
             name: name(text),
-            binding_mode: binding,
-            reclaim_policy: reclaim,
+            binding_mode,
+            reclaim_policy,
         };
         let zone = |text| zones.then(|| Zone::new(text).unwrap());
         let node = |text, zone| Node {
@@ -162,8 +162,9 @@ impl Fixture {
 
     /// Returns the names of the nodes that the PVC's volume is attached to.
     pub fn nodes_of(&self, claim: &str) -> Vec<&str> {
-        let attached = self.volume_of(claim).attachments.iter();
-        attached
+        self.volume_of(claim)
+            .attachments
+            .iter()
             .map(|attachment| self.world.node(attachment.node).unwrap().name.as_str())
             .collect()
     }

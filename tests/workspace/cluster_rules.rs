@@ -39,13 +39,13 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
     found
 }
 
-/// Advances the clock by `length`, calling `observe` every 100 ms.
+/// Advances the clock by `duration`, calling `observe` every 100 ms.
 fn advance_and_observe(
     world: &mut World,
-    length: Millis,
+    duration: Millis,
     observe: &mut impl FnMut(&World, &[Event]),
 ) {
-    for _ in 0..length.0 / 100 {
+    for _ in 0..duration.0 / 100 {
         let events = world.apply(&Command::Advance(Millis(100))).unwrap();
         observe(world, &events);
     }
@@ -53,7 +53,8 @@ fn advance_and_observe(
 
 /// Returns clusters whose replicas are blocked by constraints that stories cannot express.
 fn constrained_worlds() -> Vec<World> {
-    let (pods, topology_key) = (PodSelector::default(), Arc::<str>::from("rack"));
+    let pods = PodSelector::default();
+    let topology_key = Arc::<str>::from("rack");
     let affinity = PodAffinityTerm {
         pods: pods.clone(),
         topology_key: topology_key.clone(),
@@ -126,6 +127,7 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
             }
         }
     }
+
     let mut world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
     let mut stalled = world.clone();
     let mount = Operation::Mount(PodId::from_index(0));
@@ -150,27 +152,24 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
 #[test]
 fn every_rule_is_triggered() {
     let mut covered = rules_expected_by_stories();
-    let stories = covered.len();
-    visit_scenarios(|world, _| {
-        covered.extend(
-            world
-                .workloads()
-                .flat_map(|(id, _)| world.workload_blockers(id))
-                .map(|blocker| blocker.rule.as_str()),
-        );
-        for (id, _) in world.pods() {
-            covered.extend(
-                world
-                    .pod_blockers(id)
-                    .iter()
-                    .map(|blocker| blocker.rule.as_str()),
-            );
-        }
-    });
     println!(
-        "{stories} of {} rules are expected by stories",
+        "{} of {} rules are expected by stories",
+        covered.len(),
         Rule::ALL.len()
     );
+    visit_scenarios(|world, _| {
+        for (id, _) in world.workloads() {
+            for blocker in world.workload_blockers(id) {
+                covered.insert(blocker.rule.as_str());
+            }
+        }
+        for (id, _) in world.pods() {
+            for blocker in world.pod_blockers(id) {
+                covered.insert(blocker.rule.as_str());
+            }
+        }
+    });
+
     let missing: Vec<_> = Rule::ALL
         .iter()
         .map(|rule| rule.as_str())
@@ -197,11 +196,11 @@ fn rules_have_unique_slugs_and_sources() {
 }
 
 fn assert_well_formed(text: &str, lang: Lang) {
-    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    let is_japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
     assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
     assert_eq!(
-        text.chars().any(japanese),
+        text.chars().any(is_japanese),
         lang == Lang::Ja,
         "wrong language: {text}"
     );
@@ -213,13 +212,13 @@ fn events_and_blockers_render_with_names() {
     visit_scenarios(|world, events| {
         kinds.extend(events.iter().map(|event| event.kind));
         for lang in Lang::ALL {
-            events
-                .iter()
-                .for_each(|event| assert_well_formed(&messages::event(world, event, lang), lang));
+            for event in events {
+                assert_well_formed(&messages::event(world, event, lang), lang);
+            }
             for (id, _) in world.pods() {
-                world.pod_blockers(id).iter().for_each(|blocker| {
-                    assert_well_formed(&messages::blocker(world, blocker, lang), lang)
-                });
+                for blocker in world.pod_blockers(id) {
+                    assert_well_formed(&messages::blocker(world, &blocker, lang), lang);
+                }
             }
         }
     });
@@ -230,12 +229,12 @@ fn events_and_blockers_render_with_names() {
     );
     assert!(kinds.len() > 35);
     for lang in Lang::ALL {
-        Rule::ALL
-            .iter()
-            .for_each(|&rule| assert_well_formed(messages::rule(rule, lang), lang));
-        Actor::ALL
-            .iter()
-            .for_each(|&actor| assert!(!messages::actor(actor, lang).is_empty()));
+        for &rule in Rule::ALL {
+            assert_well_formed(messages::rule(rule, lang), lang);
+        }
+        for actor in Actor::ALL {
+            assert!(!messages::actor(actor, lang).is_empty());
+        }
     }
 }
 
@@ -243,26 +242,19 @@ fn events_and_blockers_render_with_names() {
 /// rejections.
 #[test]
 fn stories_render_with_names() {
-    let files =
-        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster"))
-            .unwrap();
-    for (file, lang) in files
-        .iter()
-        .flat_map(|file| Lang::ALL.map(|lang| (file, lang)))
-    {
-        let text = fs::read_to_string(file).unwrap();
-        let report = Story::read("story.yaml", text.as_bytes())
-            .unwrap()
-            .run(lang)
-            .unwrap();
-        for step in report.setup.iter().chain(&report.steps) {
-            step.events
-                .iter()
-                .chain(&step.state)
-                .for_each(|text| assert_well_formed(text, lang));
-            step.rejection
-                .iter()
-                .for_each(|rejection| assert_well_formed(&rejection.message, lang));
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
+    for file in tsunagu_story::files(&dir).unwrap() {
+        let story = Story::read("story.yaml", &fs::read(file).unwrap()).unwrap();
+        for lang in Lang::ALL {
+            let report = story.run(lang).unwrap();
+            for step in report.setup.iter().chain(&report.steps) {
+                for text in step.events.iter().chain(&step.state) {
+                    assert_well_formed(text, lang);
+                }
+                if let Some(rejection) = &step.rejection {
+                    assert_well_formed(&rejection.message, lang);
+                }
+            }
         }
     }
 }

@@ -11,7 +11,7 @@ fn root() -> PathBuf {
 }
 
 /// Collects the project's Markdown files, skipping built, installed and copied ones.
-fn documents(dir: &Path, found: &mut Vec<PathBuf>) {
+fn collect_documents(dir: &Path, found: &mut Vec<PathBuf>) {
     const SKIPPED_DIRS: [&str; 6] = [
         ".git",
         "dist",
@@ -27,14 +27,14 @@ fn documents(dir: &Path, found: &mut Vec<PathBuf>) {
             .and_then(|name| name.to_str())
             .unwrap_or_default();
         if path.is_dir() && !SKIPPED_DIRS.contains(&name) {
-            documents(&path, found);
+            collect_documents(&path, found);
         } else if name.ends_with(".md") {
             found.push(path);
         }
     }
 }
 
-/// The targets of `[…](target)` and `![…](target)` outside of code.
+/// Returns the targets of `[…](target)` and `![…](target)` outside of code.
 fn links(text: &str) -> Vec<&str> {
     let prose = text.split("```").step_by(2);
     let pieces = prose.flat_map(|piece| piece.split('`').step_by(2));
@@ -53,14 +53,14 @@ fn links_are_found_in_prose_and_not_in_code() {
 #[test]
 fn relative_links_and_images_resolve() {
     let mut paths = Vec::new();
-    documents(&root(), &mut paths);
+    collect_documents(&root(), &mut paths);
     let (mut checked, mut broken) = (0, Vec::new());
     for document in &paths {
         let text = fs::read_to_string(document).unwrap();
-        for link in links(&text)
-            .into_iter()
-            .filter(|link| !link.contains("://") && !link.starts_with('#'))
-        {
+        for link in links(&text) {
+            if link.contains("://") || link.starts_with('#') {
+                continue;
+            }
             let path = document
                 .parent()
                 .unwrap()

@@ -6,15 +6,16 @@ use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
 
-const DISK: &str = "
-  drivers: [{name: block}]
-  classes: [{name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]";
-const DATA: &str = "
-  claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
+const STORAGE_CLASS: &str = "
+        drivers: [{name: block}]
+        classes: [{name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]";
+const DATA_PVC: &str = "
+        claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
 
 /// Runs a story and returns the forecast from its final state.
 fn forecast_after(given: &str, steps: &str) -> Forecast {
-    let text = format!("title: forecast\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
+    let text =
+        format!("title: forecast\nmodel: cluster\ngiven:{STORAGE_CLASS}{given}\nsteps:{steps}\n");
     let story =
         Story::read("forecast", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
@@ -29,7 +30,7 @@ fn forecast_after(given: &str, steps: &str) -> Forecast {
 }
 
 /// Formats the fixes for a pod, each with the time range in which it takes effect.
-fn fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
+fn describe_fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
     let (id, _) = world
         .pods()
@@ -91,9 +92,10 @@ fn format_command(world: &World, command: &Command) -> String {
     }
 }
 
+/// Runs a story and checks the fixes for `pod`, best first.
 #[track_caller]
 fn check(given: &str, steps: &str, pod: &str, expected: &[&str]) {
-    let actual = fixes(&forecast_after(given, steps), pod);
+    let actual = describe_fixes(&forecast_after(given, steps), pod);
     assert_eq!(actual, expected, "\n{}", actual.join("\n"));
 }
 
@@ -102,12 +104,16 @@ fn check(given: &str, steps: &str, pod: &str, expected: &[&str]) {
 /// again.
 #[test]
 fn rollout_deadlock() {
-    let app = format!(
-        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, claims: [data]}}]"
-    );
+    let given = "
+        nodes: [{name: node-a}, {name: node-b}]
+        deployments: [{name: web, claims: [data]}]";
+    let steps = "
+        - advance: {by: 5m}
+        - rollout: {workload: web}
+        - advance: {by: 1m}";
     check(
-        &app,
-        "\n  - advance: {by: 5m}\n  - rollout: {workload: web}\n  - advance: {by: 1m}",
+        &format!("{DATA_PVC}{given}"),
+        steps,
         "web-2",
         &[
             "web Recreate: 5..100 s",
@@ -121,12 +127,15 @@ fn rollout_deadlock() {
 /// Measured: scaling down the other Deployment worked after 13 s.
 #[test]
 fn volume_held_by_another_deployment() {
-    let app = format!(
-        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: db, claims: [data]}}]"
-    );
-    let steps = "\n  - advance: {by: 5m}\n  - create-deployment: {name: report, claims: [data]}\n  - advance: {by: 1m}";
+    let given = "
+        nodes: [{name: node-a}, {name: node-b}]
+        deployments: [{name: db, claims: [data]}]";
+    let steps = "
+        - advance: {by: 5m}
+        - create-deployment: {name: report, claims: [data]}
+        - advance: {by: 1m}";
     check(
-        &app,
+        &format!("{DATA_PVC}{given}"),
         steps,
         "report-1",
         &[
@@ -140,12 +149,14 @@ fn volume_held_by_another_deployment() {
 /// Measured: scaling down by one replica worked after 2 s.
 #[test]
 fn two_replicas_share_one_volume() {
-    let app = format!(
-        "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, replicas: 2, apart: true, claims: [data]}}]"
-    );
+    let given = "
+        nodes: [{name: node-a}, {name: node-b}]
+        deployments: [{name: web, replicas: 2, apart: true, claims: [data]}]";
+    let steps = "
+        - advance: {by: 5m}";
     check(
-        &app,
-        "\n  - advance: {by: 5m}",
+        &format!("{DATA_PVC}{given}"),
+        steps,
         "web-2",
         &["scale web --replicas=1: 0..0 s"],
     );
@@ -154,20 +165,43 @@ fn two_replicas_share_one_volume() {
 /// Measured: uncordoning the only node in the volume's zone worked after 2 s.
 #[test]
 fn the_only_node_of_the_zone_is_cordoned() {
-    let app = format!(
-        "{DATA}\n  nodes: [{{name: node-a, zone: zone-a}}, {{name: node-b, zone: zone-b}}]\n  pods: [{{name: first, claims: [data], nodeSelector: [{{key: topology.kubernetes.io/zone, value: zone-a}}]}}]"
+    let given = "
+        nodes: [{name: node-a, zone: zone-a}, {name: node-b, zone: zone-b}]
+        pods:
+          - name: first
+            claims: [data]
+            nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-a}]";
+    let steps = "
+        - advance: {by: 5m}
+        - cordon: {node: node-a}
+        - delete-pod: {pod: first}
+        - advance: {by: 1m}
+        - create-pod: {name: db, claims: [data]}
+        - advance: {by: 1m}";
+    check(
+        &format!("{DATA_PVC}{given}"),
+        steps,
+        "db",
+        &["uncordon node-a: 2..25 s"],
     );
-    let steps = "\n  - advance: {by: 5m}\n  - cordon: {node: node-a}\n  - delete-pod: {pod: first}\n  - advance: {by: 1m}\n  - create-pod: {name: db, claims: [data]}\n  - advance: {by: 1m}";
-    check(&app, steps, "db", &["uncordon node-a: 2..25 s"]);
 }
 
 /// Measured: the out-of-service taint worked after 15 s, and `--force` after 363 s.
 #[test]
 fn stateful_set_on_a_shut_down_node() {
-    let app = "\n  nodes: [{name: node-a}, {name: node-b}]\n  statefulSets: [{name: db, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]}]";
+    let given = "
+        nodes: [{name: node-a}, {name: node-b}]
+        statefulSets:
+          - name: db
+            volumeClaimTemplates:
+              - {name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}";
+    let steps = "
+        - advance: {by: 5m}
+        - power-off: {node: node-a}
+        - advance: {by: 10m}";
     check(
-        app,
-        "\n  - advance: {by: 5m}\n  - power-off: {node: node-a}\n  - advance: {by: 10m}",
+        given,
+        steps,
         "db-0",
         &[
             "taint node-a: 3..60 s",
@@ -181,10 +215,18 @@ fn stateful_set_on_a_shut_down_node() {
 /// Measured: deleting the first pod worked after 3 s.
 #[test]
 fn read_write_once_pod() {
-    let app = "\n  claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod]}]\n  nodes: [{name: node-a}, {name: node-b}]\n  pods: [{name: first, claims: [data]}]";
+    let given = "
+        claims:
+          - {name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod]}
+        nodes: [{name: node-a}, {name: node-b}]
+        pods: [{name: first, claims: [data]}]";
+    let steps = "
+        - advance: {by: 5m}
+        - create-pod: {name: second, claims: [data]}
+        - advance: {by: 1m}";
     check(
-        app,
-        "\n  - advance: {by: 5m}\n  - create-pod: {name: second, claims: [data]}\n  - advance: {by: 1m}",
+        given,
+        steps,
         "second",
         &["delete pod first: 2..100 s, stops first"],
     );
@@ -194,10 +236,19 @@ fn read_write_once_pod() {
 /// worked after 20 s.
 #[test]
 fn too_many_volumes() {
-    let app = "\n  claims:\n    - {name: one, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n    - {name: two, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n  nodes: [{name: node-a, volumeLimits: [{driver: block, count: 1}]}]\n  pods: [{name: db-1, claims: [one]}]";
+    let given = "
+        claims:
+          - {name: one, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}
+          - {name: two, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}
+        nodes: [{name: node-a, volumeLimits: [{driver: block, count: 1}]}]
+        pods: [{name: db-1, claims: [one]}]";
+    let steps = "
+        - advance: {by: 5m}
+        - create-pod: {name: db-2, claims: [two]}
+        - advance: {by: 1m}";
     check(
-        app,
-        "\n  - advance: {by: 5m}\n  - create-pod: {name: db-2, claims: [two]}\n  - advance: {by: 1m}",
+        given,
+        steps,
         "db-2",
         &["delete pod db-1: 6..110 s, stops db-1"],
     );

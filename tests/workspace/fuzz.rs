@@ -47,6 +47,7 @@ fn seeds(dirs: &[&str]) -> Vec<Vec<u8>> {
 struct Rng(u64);
 
 impl Rng {
+    /// Returns a number less than `end`, or 0 if `end` is 0.
     fn below(&mut self, end: usize) -> usize {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -54,12 +55,14 @@ impl Rng {
         usize::try_from(self.0 >> 11).unwrap() % end.max(1)
     }
 
+    /// Returns a random slice of at most 64 bytes.
     fn slice<'a>(&mut self, bytes: &'a [u8]) -> &'a [u8] {
         let start = self.below(bytes.len() + 1);
         let longest = (bytes.len() - start).min(64);
         &bytes[start..start + self.below(longest + 1)]
     }
 
+    /// Inserts, replaces or deletes a few bytes at a random position.
     fn mutate(&mut self, input: &mut Vec<u8>, seeds: &[Vec<u8>]) {
         const DICTIONARY: [&[u8]; 16] = [
             b"\t",
@@ -81,7 +84,7 @@ impl Rng {
         ];
         let position = self.below(input.len() + 1);
         let end = (position + self.below(16)).min(input.len());
-        let new = match self.below(5) {
+        let replacement = match self.below(5) {
             0 if position < input.len() => vec![input[position] ^ (1 << self.below(8))],
             1 => Vec::new(),
             2 => DICTIONARY[self.below(DICTIONARY.len())].to_vec(),
@@ -92,13 +95,13 @@ impl Rng {
             }
         };
         let end = if self.below(2) == 0 { position } else { end };
-        input.splice(position..end, new);
+        input.splice(position..end, replacement);
     }
 }
 
 /// Runs `target` on every seed and then on mutated seeds.
 fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>], rounds: usize) {
-    let try_one = |input: &[u8]| {
+    let check = |input: &[u8]| {
         let passed = catch_unwind(|| target(input)).is_ok();
         assert!(
             passed,
@@ -106,14 +109,16 @@ fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>], rounds: usize
             input.escape_ascii()
         );
     };
-    seeds.iter().for_each(|seed| try_one(seed));
+    for seed in seeds {
+        check(seed);
+    }
     let mut rng = Rng(0x7473_756e_6167_7521);
     for _ in 0..rounds {
         let mut input = seeds[rng.below(seeds.len())].clone();
         for _ in 0..=rng.below(4) {
             rng.mutate(&mut input, seeds);
         }
-        try_one(&input);
+        check(&input);
     }
 }
 
@@ -151,9 +156,9 @@ fn finds_a_planted_bug() {
         b"ReadWriteMany.xx".to_vec(),
     ];
     let faulty = |input: &[u8]| assert!(!input.ends_with(b"xqx"), "planted");
-    let found = catch_unwind(|| fuzz(faulty, &seeds, ROUNDS));
+    let result = catch_unwind(|| fuzz(faulty, &seeds, ROUNDS));
     assert!(
-        found.is_err(),
+        result.is_err(),
         "none of {ROUNDS} mutated inputs triggered the planted bug"
     );
 }

@@ -1,9 +1,8 @@
 //! Checks that at every step of every story, diagnosing the `kubectl` output gives the same result
 //! as the model.
 
+use crate::support::cluster_stories;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::Path;
 use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::print::Kubectl;
@@ -14,7 +13,6 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
-use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
 
 /// The stories or steps whose outcome depends on something that `kubectl` does not print, and what
@@ -53,28 +51,21 @@ fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String);
         .claims()
         .filter_map(|(_, claim)| kubectl.describe_claim(&claim.spec.namespace, &claim.spec.name));
     let described = pods.chain(claims).collect::<Vec<_>>().join("\n");
-    [
-        (
-            "yaml",
-            format!(
-                "{get},csinodes,csidrivers,events -A -o yaml\n{}",
-                kubectl.yaml()
-            ),
-        ),
-        (
-            "text",
-            format!(
-                "{get} -A -o wide\n{}\n{described}\n{}$\n",
-                kubectl.get(),
-                kubectl.events()
-            ),
-        ),
-    ]
+    let yaml = format!(
+        "{get},csinodes,csidrivers,events -A -o yaml\n{}",
+        kubectl.yaml()
+    );
+    let text = format!(
+        "{get} -A -o wide\n{}\n{described}\n{}$\n",
+        kubectl.get(),
+        kubectl.events()
+    );
+    [("yaml", yaml), ("text", text)]
 }
 
 /// Translates a suggested kubectl command into a model command, independently of the translation in
 /// `tsunagu-diagnose` that it checks.
-fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
+fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
     let pod = |text| world.pod_named(namespace, &name(text)).unwrap();
@@ -111,7 +102,7 @@ fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
 }
 
 /// Returns the causes that a diagnosis may name if the model's last blocker has this rule.
-fn causes(rule: Rule) -> &'static [Cause] {
+fn allowed_causes(rule: Rule) -> &'static [Cause] {
     use Cause::*;
     match rule {
         Rule::StillDesired | Rule::RolloutWaiting => {
@@ -150,6 +141,14 @@ fn causes(rule: Rule) -> &'static [Cause] {
     }
 }
 
+/// Returns `true` if the simulated time overlaps the predicted range of seconds.
+fn overlaps(eta: Eta, [earliest, latest]: [u64; 2]) -> bool {
+    match eta {
+        Eta::Within(from, to) => earliest <= to.as_secs_ceil() && from.as_secs_ceil() <= latest,
+        Eta::Uncertain(..) | Eta::Never => false,
+    }
+}
+
 /// Describes how a conclusive diagnosis differs from the full model in resolution, time, cause or
 /// fixes.
 fn difference(
@@ -159,13 +158,13 @@ fn difference(
     fixes_checked: &mut usize,
 ) -> Option<String> {
     let forecast = Forecast::from(world);
-    let overlaps = |eta, predicted: [u64; 2]| matches!(eta, Eta::Within(from, to) if predicted[0] <= to.as_secs_ceil() && from.as_secs_ceil() <= predicted[1]);
-    let (eta, last) = (forecast.eta(goal), world.goal_blockers(goal).pop());
-    let correct = match (eta, diagnosis.resolution) {
+    let eta = forecast.eta(goal);
+    let last = world.goal_blockers(goal).pop();
+    let is_correct = match (eta, diagnosis.resolution) {
         (Eta::Within(_, Millis::ZERO), resolution) => resolution == Resolution::Healthy,
         (Eta::Never, Resolution::Healthy) => diagnosis.cause == Cause::WaitsForFirstConsumer,
         (Eta::Never, Resolution::Never) => last.as_ref().is_none_or(|last| {
-            !last.resolution.is_never() || causes(last.rule).contains(&diagnosis.cause)
+            !last.resolution.is_never() || allowed_causes(last.rule).contains(&diagnosis.cause)
         }),
         (_, resolution) => {
             resolution == Resolution::Automatic
@@ -174,7 +173,7 @@ fn difference(
                     .is_some_and(|predicted| overlaps(eta, predicted))
         }
     };
-    if !correct {
+    if !is_correct {
         return Some(format!(
             "{eta:?} {:?}, diagnosed {:?} {:?}: {}",
             last.map(|blocker| blocker.rule),
@@ -183,43 +182,75 @@ fn difference(
             diagnosis.sentence
         ));
     }
-    if let (Goal::Pod(pod), Resolution::Never) = (goal, diagnosis.resolution)
-        && !diagnosis
-            .fixes
-            .iter()
-            .any(|fix| !fix.manual || !fix.manual_steps.is_empty())
+
+    let offers_fix = diagnosis
+        .fixes
+        .iter()
+        .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
+    if let Goal::Pod(pod) = goal
+        && diagnosis.resolution == Resolution::Never
+        && !offers_fix
         && let Some(fix) = fix_search::search_fixes(&forecast, pod).first()
     {
         return Some(format!("no fix offered, although {:?} works", fix.commands));
     }
-    diagnosis.fixes.iter().find_map(|fix| {
-        // Only single commands are translated back.
-        let ([line], false) = (&fix.commands[..], fix.commands.concat().contains('\n')) else {
-            return None;
+
+    for fix in &diagnosis.fixes {
+        // Only single, one-line commands are translated back.
+        let [line] = &fix.commands[..] else { continue };
+        if fix.manual || line.contains('\n') {
+            continue;
+        }
+        let namespace = Name::new(&diagnosis.namespace).unwrap();
+        let Some(command) = parse_command(world, &namespace, line) else {
+            continue;
         };
-        let command = command(world, &Name::new(&diagnosis.namespace).unwrap(), line)
-            .filter(|_| !fix.manual)?;
         // A fix without a duration still has to work.
         let predicted = fix.after.unwrap_or([0, u64::MAX]);
         let eta = fix_search::evaluate_fix(&forecast, goal, vec![command])
             .map_or(Eta::Never, |fix| fix.ready);
         *fixes_checked += 1;
-        (!overlaps(eta, predicted)).then(|| format!("{line}: {eta:?}, predicted {predicted:?}"))
-    })
+        if !overlaps(eta, predicted) {
+            return Some(format!("{line}: {eta:?}, predicted {predicted:?}"));
+        }
+    }
+    None
+}
+
+/// Diagnoses every pod and PVC of `world` from nothing but the `kubectl` output in `text`.
+fn diagnose_output(world: &World, text: &str) -> Vec<(Goal, LocalizedDiagnostic)> {
+    let mut objects = Vec::new();
+    for (id, pod) in world.pods().filter(|(_, pod)| !pod.removed) {
+        let object = format!("pod/{}", pod.name);
+        objects.push((Goal::Pod(id), &pod.spec.namespace, object));
+    }
+    for (id, claim) in world.claims().filter(|(_, claim)| !claim.removed) {
+        let object = format!("pvc/{}", claim.spec.name);
+        objects.push((Goal::Claim(id), &claim.spec.namespace, object));
+    }
+
+    let state = read(text);
+    let overall = diagnose_all(&state, Lang::En).items;
+    let mut diagnoses = Vec::new();
+    for (goal, namespace, object) in objects {
+        let targeted = diagnose_objects(&state, &[&object], Lang::En).unwrap();
+        let found = overall.iter().chain(&targeted.items).find(|candidate| {
+            candidate.object == object && candidate.namespace == namespace.as_str()
+        });
+        if let Some(diagnosis) = found {
+            diagnoses.push((goal, diagnosis.clone()));
+        }
+    }
+    diagnoses
 }
 
 #[test]
 fn diagnosis_of_kubectl_output_matches_the_model() {
-    let (mut mismatches, mut counts, mut fixes_checked, mut known_mismatches) =
-        (Vec::new(), BTreeMap::new(), 0, BTreeSet::new());
-    for file in
-        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap()
-    {
-        let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
-        let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
-        let Some(timeline) = cluster::timeline(&story, Pace::Typical).unwrap() else {
-            continue;
-        };
+    let mut mismatches = Vec::new();
+    let mut known_mismatches = BTreeSet::new();
+    let mut counts = BTreeMap::new();
+    let mut fixes_checked = 0;
+    for (name, timeline) in cluster_stories(Pace::Typical) {
         let mut world = timeline.start().clone();
         let mut history = Vec::new();
         for (index, step) in timeline.past().iter().enumerate() {
@@ -229,52 +260,30 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                 continue;
             }
             for (format, text) in kubectl_outputs(&world, &history) {
-                let (state, location) = (read(&text), format!("{name} {index} {format}"));
-                let pods = world.pods().filter(|(_, pod)| !pod.removed);
-                let pods = pods.map(|(id, pod)| {
-                    (
-                        Goal::Pod(id),
-                        &pod.spec.namespace,
-                        format!("pod/{}", pod.name),
-                    )
-                });
-                let claims = world.claims().filter(|(_, claim)| !claim.removed);
-                let claims = claims.map(|(id, claim)| {
-                    (
-                        Goal::Claim(id),
-                        &claim.spec.namespace,
-                        format!("pvc/{}", claim.spec.name),
-                    )
-                });
-                let overall = diagnose_all(&state, Lang::En).items;
-                for (goal, namespace, object) in pods.chain(claims) {
-                    let targeted = diagnose_objects(&state, &[&object], Lang::En)
-                        .unwrap()
-                        .items;
-                    let Some(diagnosis) = overall.iter().chain(&targeted).find(|candidate| {
-                        candidate.object == object && candidate.namespace == namespace.as_str()
-                    }) else {
+                let location = format!("{name} {index} {format}");
+                let known = UNOBSERVABLE
+                    .iter()
+                    .find(|(step, _)| location.starts_with(step));
+                for (goal, diagnosis) in diagnose_output(&world, &text) {
+                    let resolution = diagnosis.resolution;
+                    *counts.entry(format!("{resolution:?}")).or_insert(0) += 1;
+                    if resolution == Resolution::Unknown {
+                        continue;
+                    }
+                    let Some(difference) = difference(&world, goal, &diagnosis, &mut fixes_checked)
+                    else {
                         continue;
                     };
-                    *counts
-                        .entry(format!("{:?}", diagnosis.resolution))
-                        .or_insert(0) += 1;
-                    if diagnosis.resolution != Resolution::Unknown
-                        && let Some(difference) =
-                            difference(&world, goal, diagnosis, &mut fixes_checked)
-                    {
-                        match UNOBSERVABLE
-                            .iter()
-                            .find(|(step, _)| location.starts_with(step))
-                        {
-                            Some(known) => _ = known_mismatches.insert(known),
-                            None => mismatches.push(format!("{location} {object}: {difference}")),
-                        }
+                    if let Some(known) = known {
+                        known_mismatches.insert(known);
+                    } else {
+                        mismatches.push(format!("{location} {}: {difference}", diagnosis.object));
                     }
                 }
             }
         }
     }
+
     println!("{counts:?}, {fixes_checked} fixes");
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     assert_eq!(known_mismatches, UNOBSERVABLE.iter().collect());

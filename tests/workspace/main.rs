@@ -9,3 +9,4 @@ mod kubectl_round_trip;
 mod pages;
 mod sidecar_backoff;
 mod snapshot_round_trip;
+mod support;

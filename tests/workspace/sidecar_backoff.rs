@@ -7,10 +7,10 @@ use tsunagu_story::{Story, cluster};
 
 /// Returns the seconds from the last `cause` to the last `effect` in a story, with early and with
 /// late timing.
-fn delay(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
+fn delay_secs(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
     let story = Story::read("story", story.as_bytes()).expect("valid story");
-    [Pace::Earliest, Pace::Latest].map(|timing| {
-        let timeline = cluster::timeline(&story, timing)
+    [Pace::Earliest, Pace::Latest].map(|pace| {
+        let timeline = cluster::timeline(&story, pace)
             .expect("the story runs")
             .expect("a cluster story");
         let mut world = timeline.start().clone();
@@ -35,7 +35,7 @@ fn delay(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
 fn a_failed_delete_is_retried_within_five_minutes() {
     let story = include_str!("../stories/cluster/R28-pv-deletion-waits-for-detach.yaml");
     assert_eq!(
-        delay(story, EventKind::Detached, EventKind::VolumeDeleted),
+        delay_secs(story, EventKind::Detached, EventKind::VolumeDeleted),
         [0, 300]
     );
 }
@@ -45,7 +45,7 @@ fn a_failed_attach_is_retried_within_five_minutes() {
     let story = include_str!("../stories/cluster/R26-attachment-left-behind.yaml");
     // Two calls of 1 to 15 seconds surround the backoff.
     assert_eq!(
-        delay(story, EventKind::Attaching, EventKind::Attached),
+        delay_secs(story, EventKind::Attaching, EventKind::Attached),
         [2, 330]
     );
 }
@@ -54,7 +54,7 @@ fn a_failed_attach_is_retried_within_five_minutes() {
 fn rescheduling_resets_the_backoff_of_the_provisioner() {
     let story = include_str!("../stories/rule-book/clone.yaml").replace("{by: 5s}", "{by: 1h}");
     assert_eq!(
-        delay(&story, EventKind::PodCreated, EventKind::Provisioning),
+        delay_secs(&story, EventKind::PodCreated, EventKind::Provisioning),
         [0, 0]
     );
 }

@@ -1,39 +1,30 @@
 //! Checks that the observable state is sufficient: at every step of every story, a simulation
 //! resumed from a snapshot continues like the original.
 
+use crate::support::cluster_stories;
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::observed::{
     self, Claim, ClusterSnapshot, InvalidSnapshot, Node, Pod, SnapshotProblem,
 };
 use tsunagu_model::cluster::{
-    Blocker, Command, CsiDriver, InFlightCall, PodSpec, Volume, VolumeAttachment, World,
+    Blocker, Command, CsiDriver, InFlightCall, PodSpec, Rule, Volume, VolumeAttachment, World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
-use tsunagu_story::{Story, cluster};
 
 /// Returns the state after each step of each cluster story, with the story name and the step index.
 fn story_states(pace: Pace) -> Vec<(String, usize, World)> {
-    let mut all = Vec::new();
-    for file in
-        tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap()
-    {
-        let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
-        let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
-        let Some(timeline) = cluster::timeline(&story, pace).unwrap() else {
-            continue;
-        };
+    let mut states = Vec::new();
+    for (name, timeline) in cluster_stories(pace) {
         let mut world = timeline.start().clone();
         for (index, step) in timeline.past().iter().enumerate() {
             let _ = world.apply(&step.command);
-            all.push((name.clone(), index, world.clone()));
+            states.push((name.clone(), index, world.clone()));
         }
     }
-    assert!(all.len() > 400);
-    all
+    assert!(states.len() > 400);
+    states
 }
 
 /// Summarizes what `kubectl` would show a day later.
@@ -50,82 +41,63 @@ fn final_state(start: &World) -> BTreeMap<String, String> {
             .volume_named(name)
             .map_or("new".to_owned(), |_| name.to_string())
     };
-    let pods = world
-        .pods()
-        .filter(|(_, pod)| !pod.removed)
-        .map(|(id, pod)| {
-            let node_name = pod
-                .node_id()
-                .and_then(|id| world.node(id))
-                .map(|node| node.spec.name.to_string());
-            let rules: Vec<_> = world
-                .pod_blockers(id)
-                .iter()
-                .map(|blocker| blocker.rule)
-                .collect();
-            // The phases of the controller loops and of the volume binder's sync period are not
-            // observable.
-            let since = pod
-                .running_since
-                .filter(|_| !has_unbound_claims)
-                .map(|since| since.0 / 1000);
-            let summary = format!(
-                "{:?} {:?} {node_name:?} since {since:?} {rules:?}",
-                pod.phase, pod.ready
-            );
-            (format!("pod {}/{}", pod.spec.namespace, pod.name), summary)
+
+    let mut state = BTreeMap::new();
+    for (id, pod) in world.pods().filter(|(_, pod)| !pod.removed) {
+        let node_name = pod
+            .node_id()
+            .and_then(|id| world.node(id))
+            .map(|node| node.spec.name.to_string());
+        let rules = rules_of(&world.pod_blockers(id));
+        // The phases of the controller loops and of the volume binder's sync period are not
+        // observable.
+        let since = pod
+            .running_since
+            .filter(|_| !has_unbound_claims)
+            .map(|since| since.0 / 1000);
+        let summary = format!(
+            "{:?} {:?} {node_name:?} since {since:?} {rules:?}",
+            pod.phase, pod.ready
+        );
+        state.insert(format!("pod {}/{}", pod.spec.namespace, pod.name), summary);
+    }
+
+    let describe_attachment = |attachment: &VolumeAttachment| {
+        let node = world.node(attachment.node).unwrap();
+        (node.spec.name.to_string(), attachment.attached)
+    };
+    for (id, claim) in world.claims().filter(|(_, claim)| !claim.removed) {
+        let rules = rules_of(&world.claim_blockers(id));
+        let volume = claim.volume.and_then(|id| {
+            let volume = world.volume(id)?;
+            let nodes: Vec<_> = world.attachments_of(id).map(describe_attachment).collect();
+            Some((display_name(volume), volume.phase, nodes))
         });
-    let claims = world
-        .claims()
-        .filter(|(_, claim)| !claim.removed)
-        .map(|(id, claim)| {
-            let rules: Vec<_> = world
-                .claim_blockers(id)
-                .iter()
-                .map(|blocker| blocker.rule)
-                .collect();
-            let describe_attachment = |attachment: &VolumeAttachment| {
-                (
-                    world.node(attachment.node).unwrap().spec.name.to_string(),
-                    attachment.attached,
-                )
-            };
-            let volume = claim.volume.and_then(|id| Some((id, world.volume(id)?)));
-            let volume = volume.map(|(id, volume)| {
-                let nodes: Vec<_> = world.attachments_of(id).map(describe_attachment).collect();
-                (display_name(volume), volume.phase, nodes)
-            });
-            (
-                format!("claim {}/{}", claim.spec.namespace, claim.spec.name),
-                format!("{volume:?} {rules:?}"),
-            )
-        });
-    let volumes = world.volumes().filter(|(_, volume)| volume.exists());
-    let volumes = volumes.map(|(_, volume)| {
-        (
-            format!("volume {}", display_name(volume)),
-            format!("{:?}", volume.phase),
-        )
-    });
-    pods.chain(claims).chain(volumes).collect()
+        let key = format!("claim {}/{}", claim.spec.namespace, claim.spec.name);
+        state.insert(key, format!("{volume:?} {rules:?}"));
+    }
+
+    for (_, volume) in world.volumes().filter(|(_, volume)| volume.exists()) {
+        let key = format!("volume {}", display_name(volume));
+        state.insert(key, format!("{:?}", volume.phase));
+    }
+    state
+}
+
+fn rules_of(blockers: &[Blocker]) -> Vec<Rule> {
+    blockers.iter().map(|blocker| blocker.rule).collect()
 }
 
 /// Returns the current blockers of each pod.
 fn blockers(world: &World) -> BTreeMap<String, String> {
-    let blocker = |blocker: &Blocker| format!("{:?} {:?}", blocker.rule, blocker.resolution);
-    let pods = world.pods().filter(|(_, pod)| !pod.removed);
-    let entries = pods.map(|(id, pod)| {
-        (
-            format!("{}/{}", pod.spec.namespace, pod.name),
-            world
-                .pod_blockers(id)
-                .iter()
-                .map(blocker)
-                .collect::<Vec<_>>()
-                .join(", "),
-        )
-    });
-    entries.collect()
+    let describe = |blocker: &Blocker| format!("{:?} {:?}", blocker.rule, blocker.resolution);
+    let mut by_pod = BTreeMap::new();
+    for (id, pod) in world.pods().filter(|(_, pod)| !pod.removed) {
+        let key = format!("{}/{}", pod.spec.namespace, pod.name);
+        let blockers: Vec<_> = world.pod_blockers(id).iter().map(describe).collect();
+        by_pod.insert(key, blockers.join(", "));
+    }
+    by_pod
 }
 
 /// Shows both texts around their first difference.
@@ -140,15 +112,14 @@ fn first_difference(a: &str, b: &str) -> String {
     format!("{}\n      {}", around(a), around(b))
 }
 
+/// Describes the entries of `a` that are different or missing in `b`.
 fn differences(
     label: &str,
     a: &BTreeMap<String, String>,
     b: &BTreeMap<String, String>,
 ) -> Vec<String> {
-    let differs = a
-        .iter()
-        .filter(|(name, value)| b.get(*name) != Some(*value));
-    differs
+    a.iter()
+        .filter(|(name, value)| b.get(*name) != Some(*value))
         .map(|(name, value)| format!("{label} {name}: {value}\n      {:?}", b.get(name)))
         .collect()
 }
@@ -156,21 +127,21 @@ fn differences(
 #[test]
 fn resumed_state_behaves_like_the_original() {
     for pace in Pace::ALL {
-        let (mut mismatches, mut all) = (Vec::new(), 0);
+        let (mut mismatches, mut checked) = (Vec::new(), 0);
         for (story, step, mut world) in story_states(pace) {
             // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
             // Skip what is not observable: a fault injected into an in-flight call, and a call
             // whose VolumeAttachment is gone.
-            let hidden = |in_flight: &InFlightCall| {
+            let is_hidden = |in_flight: &InFlightCall| {
                 let mut attachments = world.attachments_of(in_flight.call.volume);
                 in_flight.fault.is_some()
                     || !attachments.any(|attachment| attachment.node == in_flight.call.node)
             };
-            if world.in_flight_calls().iter().any(hidden) {
+            if world.in_flight_calls().iter().any(is_hidden) {
                 continue;
             }
-            all += 1;
+            checked += 1;
             let resumed = match World::from_snapshot(world.to_snapshot()) {
                 Ok(resumed) => resumed,
                 Err(error) => {
@@ -178,27 +149,25 @@ fn resumed_state_behaves_like_the_original() {
                     continue;
                 }
             };
-            let mut differs =
+            let mut diffs =
                 differences("final state", &final_state(&world), &final_state(&resumed));
-            differs.extend(differences(
+            diffs.extend(differences(
                 "blockers",
                 &blockers(&world),
                 &blockers(&resumed),
             ));
-            let (a, b) = (
-                format!("{:?}", world.to_snapshot()),
-                format!("{:?}", resumed.to_snapshot()),
-            );
+            let a = format!("{:?}", world.to_snapshot());
+            let b = format!("{:?}", resumed.to_snapshot());
             if a != b {
-                differs.push(first_difference(&a, &b));
+                diffs.push(first_difference(&a, &b));
             }
-            if !differs.is_empty() {
-                mismatches.push(format!("{story} {step}: {}", differs.join("\n   ")));
+            if !diffs.is_empty() {
+                mismatches.push(format!("{story} {step}: {}", diffs.join("\n   ")));
             }
         }
         assert!(
             mismatches.is_empty(),
-            "{pace:?}: {} of {all} states\n{}",
+            "{pace:?}: {} of {checked} states\n{}",
             mismatches.len(),
             mismatches.join("\n")
         );

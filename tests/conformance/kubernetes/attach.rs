@@ -16,7 +16,7 @@ const CALL_LATENCY: Millis = Millis(10);
 const LOOP_PERIOD: Millis = Millis(100);
 
 /// Checks that, over all node iteration orders, the results are exactly those in `allowed`.
-pub(crate) fn trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
+pub(crate) fn check_trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     let orders = if allowed.len() == 1 {
         vec![(0..nodes.len()).collect()]
@@ -46,44 +46,79 @@ fn permutations(count: usize) -> Vec<Vec<usize>> {
     if count == 0 {
         return vec![Vec::new()];
     }
-    let shorter = permutations(count - 1);
-    let inserted = |order: &Vec<usize>, index: usize| {
-        let mut order = order.clone();
-        order.insert(index, count - 1);
-        order
-    };
-    shorter
-        .iter()
-        .flat_map(|order| (0..count).map(move |index| inserted(order, index)))
-        .collect()
+    let mut orders = Vec::new();
+    for shorter in permutations(count - 1) {
+        for index in 0..count {
+            let mut order = shorter.clone();
+            order.insert(index, count - 1);
+            orders.push(order);
+        }
+    }
+    orders
 }
 
+struct TraceVolume<'t> {
+    name: &'t str,
+    access_modes: AccessModes,
+}
+
+struct TracePod<'t> {
+    name: &'t str,
+    node: NodeId,
+    volume: VolumeId,
+}
+
+/// A failure that the backend injects into its next `remaining` matching calls.
+struct Fault<'t> {
+    kind: &'t str,
+    volume: VolumeId,
+    node: NodeId,
+    remaining: u64,
+}
+
+impl Fault<'_> {
+    fn operation(&self) -> OperationKind {
+        if self.kind.starts_with("attach") {
+            OperationKind::Attach
+        } else {
+            OperationKind::Detach
+        }
+    }
+
+    fn applies_to(&self, operation: OperationKind, volume: VolumeId, node: NodeId) -> bool {
+        self.operation() == operation && self.volume == volume && self.node == node
+    }
+}
+
+/// The controller under test, with a fake API server and storage backend. The index of a node,
+/// volume or pod is its ID.
 struct Harness<'t> {
     controller: AttachDetachController,
     now: Millis,
     nodes: Vec<&'t str>,
-    volumes: Vec<(&'t str, AccessModes)>,
-    /// The name, namespace, node and volume of each pod. A pod's index is its ID.
-    pods: Vec<(&'t str, Name, NodeId, VolumeId)>,
+    volumes: Vec<TraceVolume<'t>>,
+    pods: Vec<TracePod<'t>>,
     deleted_nodes: BTreeSet<NodeId>,
     /// `status.volumesInUse` and `status.volumesAttached` as stored in the API server.
     in_use: BTreeMap<NodeId, Vec<VolumeId>>,
     attached: BTreeMap<NodeId, Vec<VolumeId>>,
     /// The actual attachments in the backend.
     disks: BTreeSet<(VolumeId, NodeId)>,
-    faults: Vec<(&'t str, VolumeId, NodeId, u64)>,
+    faults: Vec<Fault<'t>>,
 }
 
+/// Replays a trace with the nodes visited in `order`, and returns the result of each pass.
 fn run(row: &Value, order: &[usize]) -> Value {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
-    let volumes = array(&row["volumes"]).iter();
+    let volumes = array(&row["volumes"]).iter().map(|volume| TraceVolume {
+        name: text(&volume["name"]),
+        access_modes: modes(&volume["modes"]),
+    });
     let mut harness = Harness {
         controller: AttachDetachController::new(row["force_detach_disabled"] == true),
         now: Millis::ZERO,
         nodes,
-        volumes: volumes
-            .map(|volume| (text(&volume["name"]), modes(&volume["modes"])))
-            .collect(),
+        volumes: volumes.collect(),
         pods: Vec::new(),
         deleted_nodes: BTreeSet::new(),
         in_use: BTreeMap::new(),
@@ -93,34 +128,40 @@ fn run(row: &Value, order: &[usize]) -> Value {
     };
     array(&row["steps"])
         .iter()
-        .filter_map(|step| harness.step(step, order))
+        .filter_map(|step| harness.apply(step, order))
         .collect()
 }
 
 impl<'t> Harness<'t> {
     fn node(&self, step: &Value) -> NodeId {
-        let found = self.nodes.iter().position(|name| step["node"] == *name);
-        NodeId::from_index(found.unwrap_or_else(|| panic!("no node in {step}")) as u32)
+        let index = self.nodes.iter().position(|name| step["node"] == *name);
+        NodeId::from_index(index.unwrap_or_else(|| panic!("no node in {step}")) as u32)
     }
 
     fn volume(&self, name: &Value) -> VolumeId {
-        let found = self.volumes.iter().position(|volume| *name == volume.0);
-        VolumeId::from_index(found.unwrap_or_else(|| panic!("no volume {name}")) as u32)
+        let index = self.volumes.iter().position(|volume| *name == volume.name);
+        VolumeId::from_index(index.unwrap_or_else(|| panic!("no volume {name}")) as u32)
     }
 
-    fn name(&self, volume: VolumeId, node: NodeId) -> [&'t str; 2] {
-        [self.volumes[volume.index()].0, self.nodes[node.index()]]
+    fn names(&self, volume: VolumeId, node: NodeId) -> (&'t str, &'t str) {
+        (self.volumes[volume.index()].name, self.nodes[node.index()])
     }
 
-    fn step(&mut self, step: &'t Value, order: &[usize]) -> Option<Value> {
+    /// Applies a step. Only a `pass` has a result.
+    fn apply(&mut self, step: &'t Value, order: &[usize]) -> Option<Value> {
         match text(&step["op"]) {
             "pod_add" => {
                 let (node, volume) = (self.node(step), self.volume(&step["volume"]));
                 let pod = PodId::from_index(self.pods.len() as u32);
                 let namespace = Name::new(text(&step["ns"])).unwrap();
-                self.pods
-                    .push((text(&step["pod"]), namespace.clone(), node, volume));
-                let multi_attach = self.volumes[volume.index()].1.is_multi_attach_allowed();
+                self.pods.push(TracePod {
+                    name: text(&step["pod"]),
+                    node,
+                    volume,
+                });
+                let multi_attach = self.volumes[volume.index()]
+                    .access_modes
+                    .is_multi_attach_allowed();
                 self.controller.add_pod(
                     node,
                     volume,
@@ -132,9 +173,9 @@ impl<'t> Harness<'t> {
                 let index = self
                     .pods
                     .iter()
-                    .rposition(|pod| step["pod"] == pod.0)
+                    .rposition(|pod| step["pod"] == pod.name)
                     .unwrap();
-                let (_, _, node, volume) = self.pods[index];
+                let TracePod { node, volume, .. } = self.pods[index];
                 self.controller
                     .delete_pod(node, volume, PodId::from_index(index as u32));
             }
@@ -163,102 +204,112 @@ impl<'t> Harness<'t> {
             }
             "advance" => self.now += Millis(step["ms"].as_u64().unwrap()),
             "fault" => {
-                let (node, volume) = (self.node(step), self.volume(&step["volume"]));
-                let kind = text(&step["kind"]);
-                let call = |kind: &str| kind.starts_with("attach");
-                self.faults.retain(|fault| {
-                    (fault.1, fault.2) != (volume, node) || call(fault.0) != call(kind)
-                });
+                let fault = Fault {
+                    kind: text(&step["kind"]),
+                    volume: self.volume(&step["volume"]),
+                    node: self.node(step),
+                    remaining: step["times"].as_u64().unwrap(),
+                };
                 self.faults
-                    .push((kind, volume, node, step["times"].as_u64().unwrap()));
+                    .retain(|old| !old.applies_to(fault.operation(), fault.volume, fault.node));
+                self.faults.push(fault);
             }
-            "pass" => return Some(self.pass(order)),
+            "pass" => return Some(self.reconcile(order)),
             other => panic!("unknown op: {other}"),
         }
         None
     }
 
-    fn pass(&mut self, order: &[usize]) -> Value {
+    /// Runs one pass of the reconciler and returns its result in the format of the traces.
+    fn reconcile(&mut self, order: &[usize]) -> Value {
         let start = self.now;
-        let pass = self.controller.reconcile(
-            start,
-            order.iter().map(|&index| NodeId::from_index(index as u32)),
-        );
+        let nodes = order.iter().map(|&index| NodeId::from_index(index as u32));
+        let pass = self.controller.reconcile(start, nodes);
         for (node, volumes) in pass.status_updates {
             if !self.deleted_nodes.contains(&node) {
                 self.attached.insert(node, volumes);
             }
         }
+
         let (mut detach, mut attach) = (Vec::new(), Vec::new());
         for call in &pass.calls {
-            let [volume, node] = self.name(call.volume, call.node);
-            if let Some(ok) = self.execute(call) {
-                let list = if call.kind == OperationKind::Attach {
-                    &mut attach
-                } else {
-                    &mut detach
-                };
-                list.push(json!([volume, node, ok]));
+            let (volume, node) = self.names(call.volume, call.node);
+            let Some(succeeded) = self.execute(call) else {
+                continue;
+            };
+            let result = json!([volume, node, succeeded]);
+            match call.kind {
+                OperationKind::Attach => attach.push(result),
+                OperationKind::Detach => detach.push(result),
             }
         }
-        let mut events: Vec<Value> = Vec::new();
-        for event in &pass.multi_attach_errors {
-            let [volume, node] = self.name(event.volume, event.node);
-            let pod = |id: PodId| self.pods[id.index()].0;
-            let (kind, named, others) = match &event.cause {
-                MultiAttachCause::AttachedElsewhere => ("attached_elsewhere", &[][..], 0),
+        detach.sort_by_key(Value::to_string);
+        attach.sort_by_key(Value::to_string);
+
+        let mut events = Vec::new();
+        for error in &pass.multi_attach_errors {
+            let (volume, node) = self.names(error.volume, error.node);
+            let pod_name = |id: &PodId| self.pods[id.index()].name;
+            let (kind, pods, others) = match &error.cause {
+                MultiAttachCause::AttachedElsewhere => ("attached_elsewhere", BTreeSet::new(), 0),
                 MultiAttachCause::UsedByPods {
-                    same_namespace: named,
-                    other_namespaces: others,
-                } => ("used_by_pods", &named[..], *others),
+                    same_namespace,
+                    other_namespaces,
+                } => {
+                    let pods = same_namespace.iter().map(pod_name).collect();
+                    ("used_by_pods", pods, *other_namespaces)
+                }
             };
-            let named: BTreeSet<&str> = named.iter().map(|&id| pod(id)).collect();
-            events.push(
-                json!({"volume": volume, "node": node, "pod": pod(event.pod), "kind": kind,
-                "pods": named, "others": others}),
-            );
+            events.push(json!({
+                "volume": volume,
+                "node": node,
+                "pod": pod_name(&error.pod),
+                "kind": kind,
+                "pods": pods,
+                "others": others,
+            }));
         }
         events
             .sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
-        detach.sort_by_key(Value::to_string);
-        attach.sort_by_key(Value::to_string);
-        let entries = self.controller.actual().iter();
-        let pairs = |confirmed| {
-            let matching = self
-                .controller
-                .actual()
-                .iter()
-                .filter(move |entry| entry.confirmed == confirmed);
-            matching
-                .map(|entry| self.name(entry.volume, entry.node))
-                .collect::<BTreeSet<_>>()
-        };
-        let waiting: BTreeSet<_> = entries
-            .filter_map(|entry| {
-                let [volume, node] = self.name(entry.volume, entry.node);
-                entry
-                    .detach_requested_at
-                    .map(|since| (volume, node, since.0))
-            })
-            .collect();
-        let status: BTreeMap<&str, BTreeSet<&str>> = self
-            .attached
-            .iter()
-            .filter(|(_, volumes)| !volumes.is_empty())
-            .map(|(node, volumes)| {
-                (
-                    self.nodes[node.index()],
-                    volumes
-                        .iter()
-                        .map(|id| self.volumes[id.index()].0)
-                        .collect(),
-                )
-            })
-            .collect();
-        let result = json!({"t_ms": start.0, "detach": detach, "attach": attach, "multi_attach": events,
-            "attached": pairs(true), "uncertain": pairs(false), "waiting": waiting, "status": status});
+
+        let mut attached = BTreeSet::new();
+        let mut uncertain = BTreeSet::new();
+        let mut waiting = BTreeSet::new();
+        for entry in self.controller.actual() {
+            let (volume, node) = self.names(entry.volume, entry.node);
+            if entry.confirmed {
+                attached.insert((volume, node));
+            } else {
+                uncertain.insert((volume, node));
+            }
+            if let Some(since) = entry.detach_requested_at {
+                waiting.insert((volume, node, since.0));
+            }
+        }
+
         self.now = start + LOOP_PERIOD;
-        result
+        json!({
+            "t_ms": start.0,
+            "detach": detach,
+            "attach": attach,
+            "multi_attach": events,
+            "attached": attached,
+            "uncertain": uncertain,
+            "waiting": waiting,
+            "status": self.volumes_attached(),
+        })
+    }
+
+    /// Returns `status.volumesAttached` of each node on which it is not empty.
+    fn volumes_attached(&self) -> BTreeMap<&'t str, BTreeSet<&'t str>> {
+        let mut status: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for (&node, volumes) in &self.attached {
+            for &volume in volumes {
+                let (volume, node) = self.names(volume, node);
+                status.entry(node).or_default().insert(volume);
+            }
+        }
+        status
     }
 
     /// Returns whether the backend call succeeded, or `None` if re-reading the Node aborted a
@@ -267,51 +318,51 @@ impl<'t> Harness<'t> {
         let (volume, node) = (call.volume, call.node);
         let mut end = self.now + CALL_LATENCY;
         if call.verify_safe_to_detach {
-            let used = self
+            let is_in_use = self
                 .in_use
                 .get(&node)
-                .is_some_and(|used| used.contains(&volume));
-            if used && !self.deleted_nodes.contains(&node) {
+                .is_some_and(|volumes| volumes.contains(&volume));
+            if is_in_use && !self.deleted_nodes.contains(&node) {
                 self.controller.complete_operation(end, call, false);
                 return None;
             }
             end += CALL_LATENCY;
         }
-        let fault = self.fault(call);
-        let multi_attach = self.volumes[volume.index()].1.is_multi_attach_allowed();
-        let elsewhere = self
+        let fault = self.take_fault(call);
+        let multi_attach = self.volumes[volume.index()]
+            .access_modes
+            .is_multi_attach_allowed();
+        let attached_elsewhere = self
             .disks
             .iter()
-            .any(|disk| disk.0 == volume && disk.1 != node);
-        let ok = match (call.kind, fault) {
+            .any(|&(disk, host)| disk == volume && host != node);
+        let succeeded = match (call.kind, fault) {
             (OperationKind::Detach, None) => {
                 self.disks.remove(&(volume, node));
                 true
             }
-            (OperationKind::Attach, None) if multi_attach || !elsewhere => {
-                self.disks.insert((volume, node)) | true
+            (OperationKind::Attach, None) if multi_attach || !attached_elsewhere => {
+                self.disks.insert((volume, node));
+                true
             }
-            (OperationKind::Attach, Some("attach_fail_landed")) if multi_attach || !elsewhere => {
+            (OperationKind::Attach, Some("attach_fail_landed"))
+                if multi_attach || !attached_elsewhere =>
+            {
                 self.disks.insert((volume, node));
                 false
             }
             _ => false,
         };
-        self.controller.complete_operation(end, call, ok);
-        Some(ok)
+        self.controller.complete_operation(end, call, succeeded);
+        Some(succeeded)
     }
 
-    fn fault(&mut self, call: &AttachOperation) -> Option<&'t str> {
-        let attach = call.kind == OperationKind::Attach;
-        let found = self
-            .faults
-            .iter_mut()
-            .find(|(kind, volume, node, remaining)| {
-                (*volume, *node) == (call.volume, call.node)
-                    && kind.starts_with("attach") == attach
-                    && *remaining > 0
-            })?;
-        found.3 -= 1;
-        Some(found.0)
+    /// Consumes one use of the fault that applies to `call`, if any, and returns its kind.
+    fn take_fault(&mut self, call: &AttachOperation) -> Option<&'t str> {
+        let fault = self.faults.iter_mut().find(|fault| {
+            fault.remaining > 0 && fault.applies_to(call.kind, call.volume, call.node)
+        })?;
+        fault.remaining -= 1;
+        Some(fault.kind)
     }
 }

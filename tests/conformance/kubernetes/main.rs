@@ -12,7 +12,8 @@ mod scheduler;
 mod zones;
 
 use serde_json::Value;
-use tsunagu_model::cluster::AccessModes;
+use tsunagu_model::cluster::{AccessModes, Label};
+use tsunagu_model::place::Name;
 use tsunagu_model::volume::AccessMode;
 
 /// The number of lines in each built-in vector file.
@@ -42,22 +43,22 @@ fn check_vectors(file: &str, check: impl Fn(&Value) -> Result<(), String>) {
     );
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let (mut count, mut failures) = (0, Vec::new());
-    for (line, text) in text
-        .lines()
-        .enumerate()
-        .filter(|(_, text)| !text.trim().is_empty())
-    {
-        let row: Value = serde_json::from_str(text)
-            .unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
+    for (number, line) in (1..).zip(text.lines()) {
+        if line.trim().is_empty() {
+            continue;
+        }
+        let row: Value =
+            serde_json::from_str(line).unwrap_or_else(|error| panic!("{path}:{number}: {error}"));
         count += 1;
         if let Err(failure) = check(&row) {
-            failures.push(format!("{path}:{}: id {}: {failure}", line + 1, row["id"]));
+            failures.push(format!("{path}:{number}: id {}: {failure}", row["id"]));
         }
     }
+
     println!("{file}: {} of {count} lines match", count - failures.len());
     assert!(
         failures.is_empty(),
-        "{} of {count}\n{}",
+        "{} of {count} lines differ:\n{}",
         failures.len(),
         failures[..failures.len().min(5)].join("\n")
     );
@@ -92,6 +93,27 @@ fn modes(list: &Value) -> AccessModes {
         other => panic!("unknown access mode {other}"),
     };
     AccessModes::from_slice(&array(list).iter().map(mode).collect::<Vec<_>>())
+}
+
+fn parse_name(text: &str) -> Name {
+    Name::new(text).unwrap()
+}
+
+/// Parses an optional name; null and "" mean none.
+fn optional_name(value: &Value) -> Option<Name> {
+    value
+        .as_str()
+        .filter(|text| !text.is_empty())
+        .map(parse_name)
+}
+
+fn labels(value: &Value) -> Vec<Label> {
+    value
+        .as_object()
+        .into_iter()
+        .flatten()
+        .map(|(key, value)| Label::new(key, text(value)))
+        .collect()
 }
 
 /// Returns the items of a JSON array, or none if the value is missing.
@@ -129,61 +151,61 @@ fn mode_superset() {
 
 #[test]
 fn quantity_parse() {
-    check_vectors("quantity_parse", quantity::parse);
+    check_vectors("quantity_parse", quantity::check_parse);
 }
 
 #[test]
 fn quantity_cmp() {
-    check_vectors("quantity_cmp", quantity::compare);
+    check_vectors("quantity_cmp", quantity::check_compare);
 }
 
 #[test]
 fn static_match() {
-    check_vectors("static_match", matching::matching);
+    check_vectors("static_match", matching::check_match);
 }
 
 #[test]
 fn attach_traces() {
     check_vectors("attach_traces", |row| {
-        attach::trace(row, std::slice::from_ref(&row["passes"]))
+        attach::check_trace(row, std::slice::from_ref(&row["passes"]))
     });
 }
 
 #[test]
 fn attach_faults() {
     check_vectors("attach_faults", |row| {
-        attach::trace(row, std::slice::from_ref(&row["passes"]))
+        attach::check_trace(row, std::slice::from_ref(&row["passes"]))
     });
 }
 
 #[test]
 fn attach_races() {
     check_vectors("attach_races", |row| {
-        attach::trace(row, array(&row["allowed"]))
+        attach::check_trace(row, array(&row["allowed"]))
     });
 }
 
 #[test]
 fn zone_state() {
-    check_vectors("zone_state", zones::state);
+    check_vectors("zone_state", zones::check_state);
 }
 
 #[test]
 fn zone_steps() {
-    check_vectors("zone_steps", zones::steps);
+    check_vectors("zone_steps", zones::check_steps);
 }
 
 #[test]
 fn sched_rwop() {
-    check_vectors("sched_rwop", scheduler::read_write_once_pod);
+    check_vectors("sched_rwop", scheduler::check_read_write_once_pod);
 }
 
 #[test]
 fn sched_zone() {
-    check_vectors("sched_zone", scheduler::zone);
+    check_vectors("sched_zone", scheduler::check_zone);
 }
 
 #[test]
 fn sched_limits() {
-    check_vectors("sched_limits", scheduler::limits);
+    check_vectors("sched_limits", scheduler::check_limits);
 }

@@ -1,36 +1,14 @@
 //! Static matching: which PV a PVC binds to, through the binder, through the scheduler, and by
 //! name. Where the upstream result depends on map order, any result listed in the row is accepted.
 
-use super::{array, check_eq, modes, text};
+use super::{array, check_eq, labels, modes, optional_name, parse_name, text};
 use serde_json::Value;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, Label, NodeSelectorTerm, Operator, Quantity,
-    Requirement, Rule, Volume, VolumeId, VolumePhase, VolumeSpec,
+    ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, NodeSelectorTerm, Operator, Quantity, Requirement,
+    Rule, Volume, VolumeId, VolumePhase, VolumeSpec,
 };
-use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::ReclaimPolicy;
-
-fn parse_name(text: &str) -> Name {
-    Name::new(text).unwrap()
-}
-
-/// Parses an optional name; null and "" mean none.
-fn optional_name(value: &Value) -> Option<Name> {
-    value
-        .as_str()
-        .filter(|text| !text.is_empty())
-        .map(parse_name)
-}
-
-fn labels(value: &Value) -> Vec<Label> {
-    value
-        .as_object()
-        .into_iter()
-        .flatten()
-        .map(|(key, value)| Label::new(key, text(value)))
-        .collect()
-}
 
 fn requirement(row: &Value) -> Requirement {
     let operator = Operator::ALL
@@ -81,12 +59,12 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         has_match_fields: !array(&row["fields"]).is_empty(),
     };
     let claim_ref = Some(&row["claim_ref"]).filter(|claim_ref| claim_ref.is_object());
-    let name = claim_ref.map(|claim_ref| ClaimRef {
+    let reserved_for = claim_ref.map(|claim_ref| ClaimRef {
         namespace: parse_name(text(&claim_ref["namespace"])),
         name: parse_name(text(&claim_ref["name"])),
     });
     // A different name means a different PVC, whatever its UID.
-    let uid = claim_ref
+    let claim_id = claim_ref
         .filter(|claim_ref| !text(&claim_ref["uid"]).is_empty())
         .map(|claim_ref| {
             let is_same = ["namespace", "name", "uid"]
@@ -103,7 +81,7 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         access_modes: modes(&row["modes"]),
         block: row["volume_mode"] == "Block",
         attributes_class: optional_name(&row["attributes_class"]),
-        claim_ref: name,
+        claim_ref: reserved_for,
         node_affinity: row["node_affinity"]
             .as_array()
             .map(|terms| terms.iter().map(term).collect()),
@@ -120,11 +98,11 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         "Failed" => VolumePhase::Failed,
         other => panic!("unknown phase {other}"),
     };
-    let deleted = (row["deleting"] == true).then_some(Millis::ZERO);
+    let deletion_timestamp = (row["deleting"] == true).then_some(Millis::ZERO);
     Volume {
-        claim: uid,
+        claim: claim_id,
         phase,
-        deletion_timestamp: deleted,
+        deletion_timestamp,
         ..Volume::new(spec)
     }
 }
@@ -142,7 +120,7 @@ fn result_name(result: Result<(), Rule>) -> &'static str {
     }
 }
 
-pub(crate) fn matching(row: &Value) -> Result<(), String> {
+pub(crate) fn check_match(row: &Value) -> Result<(), String> {
     let spec = claim(&row["claim"]);
     let matcher = ClaimMatcher {
         id: THIS_CLAIM,
@@ -154,11 +132,11 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
         .collect();
     let all = || (0..).map(VolumeId::from_index).zip(&volumes);
     let node = labels(&row["node"]["labels"]);
-    let of_class = all().filter(|(_, volume)| volume.spec.class == spec.class);
+    let same_class = || all().filter(|(_, volume)| volume.spec.class == spec.class);
     for (path, result) in [
         ("immediate", matcher.find_best_match(all(), false)),
         ("immediate_delayed", matcher.find_best_match(all(), true)),
-        ("scheduler", matcher.find_match_on_node(of_class, &node)),
+        ("scheduler", matcher.find_match_on_node(same_class(), &node)),
         (
             "scheduler_all_classes",
             matcher.find_match_on_node(all(), &node),
@@ -170,32 +148,32 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
             return Err(format!("{path}: expected {}, got {actual}", row[path]));
         }
     }
+
     // The per-volume checks must agree with the search results.
-    let passes = |id: VolumeId, node| matcher.check_match(&volumes[id.index()], node).is_ok();
+    let is_match = |id: VolumeId, node| matcher.check_match(&volumes[id.index()], node).is_ok();
     let found = matcher.find_best_match(all(), false);
-    let any = all().any(|(id, _)| passes(id, None));
+    let has_match = all().any(|(id, _)| is_match(id, None));
     check_eq(
         "the immediate search",
-        found.map(|id| passes(id, None)),
-        any.then_some(true),
+        found.map(|id| is_match(id, None)),
+        has_match.then_some(true),
     )?;
-    let found = matcher.find_match_on_node(
-        all().filter(|(_, volume)| volume.spec.class == spec.class),
-        &node,
-    );
+
+    let found = matcher.find_match_on_node(same_class(), &node);
     // A pre-bound PV that the node cannot reach is not skipped in favor of another.
-    let waits = all().any(|(_, volume)| {
+    let is_prebound_elsewhere = all().any(|(_, volume)| {
         volume.is_reserved_for(matcher)
             && matcher.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
     });
-    let any = all().any(|(id, _)| passes(id, Some(&node)));
-    if found.is_some() || !waits {
+    let has_match = all().any(|(id, _)| is_match(id, Some(&node)));
+    if found.is_some() || !is_prebound_elsewhere {
         check_eq(
             "the scheduler's search",
-            found.map(|id| passes(id, Some(&node))),
-            any.then_some(true),
+            found.map(|id| is_match(id, Some(&node))),
+            has_match.then_some(true),
         )?;
     }
+
     for volume in &volumes {
         let name = volume.spec.name.as_str();
         check_eq(

@@ -8,7 +8,7 @@ use super::{check_eq, text};
 use serde_json::Value;
 use tsunagu_model::cluster::{ParseQuantityError, Quantity};
 
-pub(crate) fn parse(row: &Value) -> Result<(), String> {
+pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
     let input = row["input"].as_str().unwrap();
     // Upstream parses the text between the JSON quotes without decoding escapes.
     let json = serde_json::to_string(input).unwrap();
@@ -64,10 +64,10 @@ pub(crate) fn parse(row: &Value) -> Result<(), String> {
 /// Compares the canonical form, allowing for a suffix that upstream drops.
 fn check_canonical(label: &str, expected: &str, actual: &Quantity) -> Result<(), String> {
     let actual = actual.to_string();
-    let beyond = actual
+    let beyond_exa = actual
         .strip_suffix('E')
         .filter(|digits| digits.ends_with("000"));
-    match beyond {
+    match beyond_exa {
         Some(digits) => check_eq(label, expected, digits.trim_end_matches("000")),
         None => check_eq(label, expected, &actual),
     }
@@ -87,7 +87,7 @@ fn exact_digits(quantity: &Quantity) -> String {
     whole[..suffix_start].to_owned() + &"0".repeat(zeros)
 }
 
-pub(crate) fn compare(row: &Value) -> Result<(), String> {
+pub(crate) fn check_compare(row: &Value) -> Result<(), String> {
     let [a, b] = ["a", "b"].map(|key| Quantity::parse(text(&row[key])).unwrap());
     check_eq("cmp", row["cmp"].as_i64().unwrap(), a.cmp(&b) as i64)?;
     check_eq("equal", row["equal"].as_bool().unwrap(), a == b)

@@ -1,21 +1,17 @@
 //! The scheduler's filters, run on a state that holds only what each row specifies.
 
-use super::{array, check_eq, modes, text};
+use super::{array, check_eq, labels, modes, optional_name, parse_name, text};
 use serde_json::Value;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    AccessModes, ClaimSpec, Command, CsiDriver, InitialState, Label, NodeSpec, Pod, PodSpec,
-    Quantity, Rule, StorageClass, VolumeLimit, VolumeSpec, World,
+    AccessModes, ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, Pod, PodSpec, Quantity,
+    Rule, StorageClass, VolumeLimit, VolumeSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 fn name(value: &Value) -> Name {
     Name::new(text(value)).unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
-}
-
-fn parse_name(text: &str) -> Name {
-    Name::new(text).unwrap()
 }
 
 fn node(name: &str) -> NodeSpec {
@@ -25,21 +21,12 @@ fn node(name: &str) -> NodeSpec {
     }
 }
 
-fn labels(value: &Value) -> Vec<Label> {
-    let pairs = value.as_object().into_iter().flatten();
-    pairs
-        .map(|(key, value)| Label::new(key, text(value)))
-        .collect()
-}
-
-fn class(class: &str, driver: &str, binding: VolumeBindingMode) -> StorageClass {
-    let (name, driver) = (parse_name(class), parse_name(driver));
-    let reclaim = ReclaimPolicy::Delete;
+fn class(name: &str, driver: &str, binding_mode: VolumeBindingMode) -> StorageClass {
     StorageClass {
-        name,
-        driver,
-        binding_mode: binding,
-        reclaim_policy: reclaim,
+        name: parse_name(name),
+        driver: parse_name(driver),
+        binding_mode,
+        reclaim_policy: ReclaimPolicy::Delete,
         allow_volume_expansion: false,
         is_default: false,
         allowed_topologies: Vec::new(),
@@ -65,21 +52,15 @@ fn volume(pv: &Value) -> VolumeSpec {
 }
 
 fn claim(claim: &Value) -> ClaimSpec {
-    let optional_name = |key: &str| {
-        claim[key]
-            .as_str()
-            .filter(|text| !text.is_empty())
-            .map(parse_name)
-    };
     let access_modes = if claim["modes"].is_null() {
         AccessModes::default()
     } else {
         modes(&claim["modes"])
     };
     ClaimSpec {
-        namespace: optional_name("ns").unwrap_or_else(|| parse_name("default")),
+        namespace: optional_name(&claim["ns"]).unwrap_or_else(|| parse_name("default")),
         name: name(&claim["name"]),
-        class: optional_name("class"),
+        class: optional_name(&claim["class"]),
         size: Quantity::from_gib(1),
         access_modes,
         block: false,
@@ -87,7 +68,7 @@ fn claim(claim: &Value) -> ClaimSpec {
         explicitly_no_class: false,
         attributes_class: None,
         selector: Vec::new(),
-        volume_name: optional_name("pv"),
+        volume_name: optional_name(&claim["pv"]),
     }
 }
 
@@ -96,7 +77,7 @@ fn initial_state(row: &Value) -> InitialState {
         drivers: ["drv-a", "drv-b", "drv-c"]
             .map(|name| CsiDriver::disk(parse_name(name)))
             .into(),
-        nodes: Vec::from([node("node-a"), node("node-b"), node("node-c")]),
+        nodes: vec![node("node-a"), node("node-b"), node("node-c")],
         volumes: array(&row["pvs"]).iter().map(volume).collect(),
         claims: array(&row["claims"]).iter().map(claim).collect(),
         ..InitialState::default()
@@ -110,9 +91,7 @@ fn create_pod(world: &mut World, pod: &Value, node: &Value) {
         array(&pod["claims"]).iter().map(name).collect(),
     );
     spec.namespace = pod["ns"].as_str().map_or(spec.namespace, parse_name);
-    spec.node_name = Some(text(node))
-        .filter(|text| !text.is_empty())
-        .map(parse_name);
+    spec.node_name = optional_name(node);
     world.apply(&Command::CreatePod(spec)).unwrap();
 }
 
@@ -138,7 +117,7 @@ fn result_name(result: Result<(), Rule>) -> &'static str {
     }
 }
 
-pub(crate) fn read_write_once_pod(row: &Value) -> Result<(), String> {
+pub(crate) fn check_read_write_once_pod(row: &Value) -> Result<(), String> {
     let mut world = World::new(initial_state(row)).unwrap();
     for pod in array(&row["existing_pods"]) {
         create_pod(&mut world, pod, &pod["node"]);
@@ -150,25 +129,21 @@ pub(crate) fn read_write_once_pod(row: &Value) -> Result<(), String> {
     create_pod(&mut world, &row["pod"], &Value::Null);
     let pod = last_pod(&world);
     let restrictions = world.volume_restrictions(pod);
-    check_eq(
-        "result",
-        text(&row["result"]),
-        result_name(
-            restrictions
-                .clone()
-                .and_then(|restrictions| restrictions.check()),
-        ),
-    )?;
+    let result = restrictions
+        .clone()
+        .and_then(|restrictions| restrictions.check());
+    check_eq("result", text(&row["result"]), result_name(result))?;
+
     for (victim, expected) in row["after_removing"].as_object().into_iter().flatten() {
-        let without = restrictions
+        let result = restrictions
             .clone()
             .and_then(|restrictions| restrictions.without_pod(pod_named(&world, victim)).check());
-        check_eq(victim, text(expected), result_name(without))?;
+        check_eq(victim, text(expected), result_name(result))?;
     }
     Ok(())
 }
 
-pub(crate) fn zone(row: &Value) -> Result<(), String> {
+pub(crate) fn check_zone(row: &Value) -> Result<(), String> {
     let binding = |mode: &Value| match text(mode) {
         "Immediate" => VolumeBindingMode::Immediate,
         _ => VolumeBindingMode::WaitForFirstConsumer,
@@ -195,7 +170,7 @@ pub(crate) fn zone(row: &Value) -> Result<(), String> {
     check_eq("result", text(&row["result"]), actual)
 }
 
-pub(crate) fn limits(row: &Value) -> Result<(), String> {
+pub(crate) fn check_limits(row: &Value) -> Result<(), String> {
     let classes = row["classes"].as_object().unwrap().iter();
     let mut initial = initial_state(row);
     initial.classes = classes

@@ -1,15 +1,16 @@
 //! Zone disruption states and the rate at which their nodes are tainted.
 
-use super::{check_eq, text};
+use super::{array, check_eq, text};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{EvictionInterval, ZoneState, Zones};
 use tsunagu_model::place::Zone;
 use tsunagu_model::time::Millis;
 
+/// Each zone with its number of ready and not ready nodes.
 type ZoneCounts = Vec<(Option<Zone>, u32, u32)>;
 
-pub(crate) fn state(row: &Value) -> Result<(), String> {
+pub(crate) fn check_state(row: &Value) -> Result<(), String> {
     let count = |key: &str| row[key].as_u64().unwrap() as u32;
     let (ready, not_ready) = (count("ready"), count("not_ready"));
     check_eq(
@@ -28,15 +29,15 @@ pub(crate) fn state(row: &Value) -> Result<(), String> {
         if let Some(rate) = row[key].as_f64() {
             let mut zones = Zones::default();
             zones.observe(&observed);
-            check_eq(key, rate, hertz(zones.all()[0].eviction_interval))?;
+            check_eq(key, rate, eviction_rate(zones.all()[0].eviction_interval))?;
         }
     }
     Ok(())
 }
 
-pub(crate) fn steps(row: &Value) -> Result<(), String> {
+pub(crate) fn check_steps(row: &Value) -> Result<(), String> {
     let mut zones = Zones::default();
-    for (index, step) in super::array(&row["steps"]).iter().enumerate() {
+    for (index, step) in array(&row["steps"]).iter().enumerate() {
         let parse_counts = |(zone, counts): (&String, &Value)| {
             let count = |index: usize| counts[index].as_u64().unwrap() as u32;
             (Zone::new(zone).ok(), count(0), count(1))
@@ -48,32 +49,24 @@ pub(crate) fn steps(row: &Value) -> Result<(), String> {
             .map(parse_counts)
             .collect();
         zones.observe(&observed);
-        let expected: BTreeMap<&str, (&str, f64)> = step["out"]
-            .as_object()
-            .unwrap()
-            .iter()
-            .map(|(zone, out)| {
-                (
-                    zone.as_str(),
-                    (text(&out["state"]), out["rate"].as_f64().unwrap()),
-                )
-            })
-            .collect();
-        let actual = zones.all().iter().map(|status| {
+
+        let mut expected = BTreeMap::new();
+        for (zone, status) in step["out"].as_object().unwrap() {
+            let rate = status["rate"].as_f64().unwrap();
+            expected.insert(zone.as_str(), (text(&status["state"]), rate));
+        }
+        let mut actual = BTreeMap::new();
+        for status in zones.all() {
             let zone = status.zone.as_ref().map_or("", Zone::as_str);
-            (
-                zone,
-                (
-                    status.state.map_or("", ZoneState::as_str),
-                    hertz(status.eviction_interval),
-                ),
-            )
-        });
-        check_eq(&format!("step {index}"), expected, actual.collect())?;
+            let state = status.state.map_or("", ZoneState::as_str);
+            actual.insert(zone, (state, eviction_rate(status.eviction_interval)));
+        }
+        check_eq(&format!("step {index}"), expected, actual)?;
     }
     Ok(())
 }
 
-fn hertz(rate: EvictionInterval) -> f64 {
-    rate.map_or(0.0, |Millis(interval)| 1000.0 / interval as f64)
+/// Converts an eviction interval to nodes per second.
+fn eviction_rate(interval: EvictionInterval) -> f64 {
+    interval.map_or(0.0, |Millis(interval)| 1000.0 / interval as f64)
 }

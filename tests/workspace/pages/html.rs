@@ -26,17 +26,18 @@ where
     panic!("the page was not rendered within 1000 polls");
 }
 
+/// Renders a lesson from a permalink, or from its initial state if `state` is empty.
 pub(crate) fn lesson(lesson: &str, state: &str, lang: Lang, full: bool) -> String {
-    let (lesson, state) = (lesson.to_owned().into(), state.to_owned().into());
     html::<LessonView>(LessonViewProps {
-        lesson,
-        state,
+        lesson: lesson.to_owned().into(),
+        state: state.to_owned().into(),
         lang,
         full,
         on_event: Callback::noop(),
     })
 }
 
+/// Counts the elements whose `attribute` is exactly `value`.
 pub(crate) fn count(html: &str, attribute: &str, value: &str) -> usize {
     html.matches(&format!(" {attribute}=\"{value}\"")).count()
 }

@@ -35,7 +35,7 @@ fn no_lesson_has_inline_styles_handlers_or_urls() {
 }
 
 #[test]
-fn every_contract_control_is_rendered() {
+fn volumes_lesson_renders_every_control() {
     let html = lesson("volumes", "", Lang::En, true);
     for control in ["mode", "binding", "zones"] {
         assert_eq!(count(&html, "data-control", control), 1, "{control}");
@@ -69,13 +69,9 @@ fn every_contract_control_is_rendered() {
     for role in ["badge", "verdict", "log"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
-    assert_eq!(
-        (
-            count(&html, "data-node", "node-a"),
-            count(&html, "data-node", "node-b")
-        ),
-        (1, 1)
-    );
+    for node in ["node-a", "node-b"] {
+        assert_eq!(count(&html, "data-node", node), 1, "{node}");
+    }
 }
 
 #[test]

@@ -9,16 +9,16 @@ use tsunagu_model::quorum::{
 };
 
 /// Renders the lesson in English after these domains of a placement have failed.
-fn render_without(preset: Preset, names: &[&str]) -> String {
+fn render_after_failure(preset: Preset, names: &[&str]) -> String {
     let placement = preset.placement();
-    let lost = names.iter().map(|name| {
+    let commands = names.iter().map(|name| {
         Command::Fail(Domains::singleton(
-            placement.domain_named(name).expect("known"),
+            placement.domain_named(name).expect("the domain exists"),
         ))
     });
     lesson(
         "quorum",
-        &Plan::from_preset(preset).permalink(&lost.collect::<Vec<_>>()),
+        &Plan::from_preset(preset).permalink(&commands.collect::<Vec<_>>()),
         Lang::En,
         true,
     )
@@ -74,27 +74,27 @@ fn renders_each_row_of_the_article_table() {
             "Only m1 and m2 can write.",
         ),
     ];
-    for (preset, lost, expected, verdict) in rows {
-        let html = render_without(preset, &[lost]);
-        assert_eq!(member_counts(&html), expected, "{lost}");
-        assert!(html.contains(verdict), "{lost}: {html}");
+    for (preset, domain, expected, verdict) in rows {
+        let html = render_after_failure(preset, &[domain]);
+        assert_eq!(member_counts(&html), expected, "{domain}");
+        assert!(html.contains(verdict), "{domain}: {html}");
     }
 }
 
 #[test]
 fn four_members_are_no_better_than_three() {
     assert_eq!(
-        member_counts(&render_without(Preset::ThreeSites, &["site-a"])),
+        member_counts(&render_after_failure(Preset::ThreeSites, &["site-a"])),
         [2, 0, 1]
     );
-    let four = render_without(Preset::FourVoters, &["site-a"]);
+    let four = render_after_failure(Preset::FourVoters, &["site-a"]);
     assert_eq!(member_counts(&four), [0, 2, 2]);
     assert!(four.contains("2 of 4 left, 3 needed") && four.contains("stops without site-a"));
 }
 
 #[test]
 fn partitioned_members_do_not_form_a_quorum() {
-    let html = render_without(Preset::ThreeSites, &["site-a", "line-bc"]);
+    let html = render_after_failure(Preset::ThreeSites, &["site-a", "line-bc"]);
     assert_eq!(member_counts(&html), [0, 2, 1]);
     assert!(html.contains("2 running, but too few reach each other"));
 }

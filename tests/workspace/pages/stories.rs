@@ -7,19 +7,18 @@ use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::Timeline;
 use tsunagu_story::{Story, files};
 
+/// Returns the path and the script of every `volume` story.
 fn stories() -> Vec<(String, Script)> {
-    let found = files(Path::new("stories")).expect("the stories can be read");
-    let script = |file: std::path::PathBuf| {
+    let mut stories = Vec::new();
+    for file in files(Path::new("stories")).unwrap() {
         let name = file.display().to_string();
-        let bytes = std::fs::read(&file).expect("readable file");
-        let story = Story::read(&name, &bytes).unwrap_or_else(|error| panic!("{error:?}"));
-        Some((
-            name,
-            tsunagu_story::volume::script(&story)?.unwrap_or_else(|error| panic!("{error}")),
-        ))
-    };
-    let stories: Vec<_> = found.into_iter().filter_map(script).collect();
-    assert!(stories.len() > 40, "the chapter's stories exist");
+        let story = Story::read(&name, &std::fs::read(&file).unwrap()).unwrap();
+        if let Some(script) = tsunagu_story::volume::script(&story) {
+            let script = script.unwrap_or_else(|error| panic!("{name}: {error}"));
+            stories.push((name, script));
+        }
+    }
+    assert!(stories.len() > 40, "some stories are missing");
     stories
 }
 
@@ -29,7 +28,10 @@ fn every_story_renders_its_title_nodes_and_passing_expectations() {
     for (file, script) in stories() {
         for (lang, title) in [(Lang::Ja, &script.title.ja), (Lang::En, &script.title.en)] {
             let html = lesson("volumes", &script.permalink(), lang, true);
-            assert!(!html.contains("role=\"alert\""), "{file}: the link opens");
+            assert!(
+                !html.contains("role=\"alert\""),
+                "{file}: the link does not open"
+            );
             let escaped = title
                 .replace('&', "&amp;")
                 .replace('<', "&lt;")

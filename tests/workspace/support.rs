@@ -1,0 +1,22 @@
+//! Helpers that several test modules share.
+
+use std::fs;
+use std::path::Path;
+use tsunagu_model::Timeline;
+use tsunagu_model::cluster::World;
+use tsunagu_model::time::Pace;
+use tsunagu_story::{Story, cluster};
+
+/// Runs every story of the `cluster` model and returns its file stem and timeline.
+pub(crate) fn cluster_stories(pace: Pace) -> Vec<(String, Timeline<World>)> {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories");
+    let mut stories = Vec::new();
+    for file in tsunagu_story::files(&dir).unwrap() {
+        let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
+        let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
+        if let Some(timeline) = cluster::timeline(&story, pace).unwrap() {
+            stories.push((name, timeline));
+        }
+    }
+    stories
+}
