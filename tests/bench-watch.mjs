@@ -1,6 +1,6 @@
 // Benchmarks `tsunagu watch`, `what-if` and `why` on a large cluster in a real API server. No
-// controllers run, so statuses stay as written. crates/cli/benches/watch.rs runs this as `node
-// bench-watch.mjs TSUNAGU KUBECTL`, with KUBECONFIG set.
+// controllers run, so statuses stay as written. crates/cli/benches/watch.rs runs this as
+// `node bench-watch.mjs TSUNAGU KUBECTL`, with KUBECONFIG set.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,14 +9,32 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { launch } from './browser/setup.mjs';
 
-const [NODES, PODS, CLAIMS, NAMESPACES] = [200, 5000, 3000, 20];
+const NODES = 200;
+const PODS = 5000;
+const CLAIMS = 3000;
+const NAMESPACES = 20;
+
 const [tsunagu, kubectl] = process.argv.slice(2);
-const { clusters: [{ cluster }], users: [{ user }] } = JSON.parse(execFileSync(kubectl, 'config view --raw --flatten -o json'.split(' ')));
-const agent = new Agent({ keepAlive: true, maxSockets: 16, ca: Buffer.from(cluster['certificate-authority-data'], 'base64') });
+const kubeconfig = JSON.parse(
+  execFileSync(kubectl, 'config view --raw --flatten -o json'.split(' ')),
+);
+const { cluster } = kubeconfig.clusters[0];
+const { user } = kubeconfig.users[0];
+const agent = new Agent({
+  keepAlive: true,
+  maxSockets: 16,
+  ca: Buffer.from(cluster['certificate-authority-data'], 'base64'),
+});
 
 async function api(method, path, body) {
-  const headers = { authorization: `Bearer ${user.token}`, 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json' };
-  const [response] = await once(request(cluster.server + path, { method, agent, headers }).end(JSON.stringify(body)), 'response');
+  const headers = {
+    authorization: `Bearer ${user.token}`,
+    'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json',
+  };
+  const [response] = await once(
+    request(cluster.server + path, { method, agent, headers }).end(JSON.stringify(body)),
+    'response',
+  );
   const responseBody = await text(response);
   assert.ok(response.statusCode < 300 || response.statusCode === 409, `${path}: ${responseBody}`);
 }
@@ -26,83 +44,173 @@ async function create(path, metadata, spec, status) {
   if (status) await api('PATCH', `${path}/${metadata.name}/status`, { status });
 }
 
-const forEachIndex = (count, createOne) => Promise.all(Array.from({ length: count }, (_, index) => createOne(index)));
+const forEachIndex = (count, createOne) =>
+  Promise.all(Array.from({ length: count }, (_, index) => createOne(index)));
 const ZONE = 'topology.kubernetes.io/zone';
 const node = index => `node-${String(index % NODES).padStart(3, '0')}`;
 const zone = index => `zone-${1 + ((index % NODES) % 3)}`;
 const namespace = index => `team-${index % NAMESPACES}`;
 const collectionPath = (index, plural) => `/api/v1/namespaces/${namespace(index)}/${plural}`;
-const readyCondition = status => ({ conditions: [{ type: 'Ready', status, lastTransitionTime: new Date().toISOString() }] });
+const readyCondition = status => ({
+  conditions: [{ type: 'Ready', status, lastTransitionTime: new Date().toISOString() }],
+});
 
 function createPod(index, name, nodeIndex, running) {
-  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true }];
-  const containers = [{ name: 'app', image: 'app:1', resources: { requests: { cpu: '250m', memory: '512Mi' } } }];
-  const volumes = index < CLAIMS ? [{ name: 'data', persistentVolumeClaim: { claimName: `data-${index}` } }] : [];
-  const state = running ? { running: { startedAt: new Date().toISOString() } } : { waiting: { reason: 'ContainerCreating' } };
-  const status = { phase: running ? 'Running' : 'Pending', ...readyCondition(running ? 'True' : 'False'), containerStatuses: [{ name: 'app', ready: running, state }] };
-  return create(collectionPath(index, 'pods'), { name: `${name}-x2x7q`, ownerReferences }, { nodeName: node(nodeIndex), containers, volumes }, status);
+  const ownerReferences = [
+    { apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true },
+  ];
+  const containers = [
+    { name: 'app', image: 'app:1', resources: { requests: { cpu: '250m', peakMemory: '512Mi' } } },
+  ];
+  const volumes =
+    index < CLAIMS ? [{ name: 'data', persistentVolumeClaim: { claimName: `data-${index}` } }] : [];
+  const state = running
+    ? { running: { startedAt: new Date().toISOString() } }
+    : { waiting: { reason: 'ContainerCreating' } };
+  const status = {
+    phase: running ? 'Running' : 'Pending',
+    ...readyCondition(running ? 'True' : 'False'),
+    containerStatuses: [{ name: 'app', ready: running, state }],
+  };
+  return create(
+    collectionPath(index, 'pods'),
+    { name: `${name}-x2x7q`, ownerReferences },
+    { nodeName: node(nodeIndex), containers, volumes },
+    status,
+  );
 }
 
 async function createVolume(index) {
-  const [name, volume, driver, size] = [`data-${index}`, `pv-${index}`, 'disk.csi.example', { storage: '10Gi' }];
+  const name = `data-${index}`;
+  const volume = `pv-${index}`;
+  const driver = 'disk.csi.example';
+  const size = { storage: '10Gi' };
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: 'disk' };
-  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: 'In', values: [zone(index)] }] }] } };
-  const spec = { ...common, capacity: size, nodeAffinity, csi: { driver, volumeHandle: volume }, claimRef: { namespace: namespace(index), name } };
+  const nodeAffinity = {
+    required: {
+      nodeSelectorTerms: [
+        { matchExpressions: [{ key: ZONE, operator: 'In', values: [zone(index)] }] },
+      ],
+    },
+  };
+  const spec = {
+    ...common,
+    capacity: size,
+    nodeAffinity,
+    csi: { driver, volumeHandle: volume },
+    claimRef: { namespace: namespace(index), name },
+  };
   await create('/api/v1/persistentvolumes', { name: volume }, spec, { phase: 'Bound' });
-  await create(collectionPath(index, 'persistentvolumeclaims'), { name }, { ...common, volumeName: volume, resources: { requests: size } }, { phase: 'Bound', capacity: size });
-  const attachment = { attacher: driver, nodeName: node(index), source: { persistentVolumeName: volume } };
-  await create('/apis/storage.k8s.io/v1/volumeattachments', { name: `csi-${index}` }, attachment, { attached: true });
+  await create(
+    collectionPath(index, 'persistentvolumeclaims'),
+    { name },
+    { ...common, volumeName: volume, resources: { requests: size } },
+    { phase: 'Bound', capacity: size },
+  );
+  const attachment = {
+    attacher: driver,
+    nodeName: node(index),
+    source: { persistentVolumeName: volume },
+  };
+  await create('/apis/storage.k8s.io/v1/volumeattachments', { name: `csi-${index}` }, attachment, {
+    attached: true,
+  });
 }
 
-console.log(`Writing ${NODES} nodes, ${PODS} pods and ${CLAIMS} PVCs with their PVs and VolumeAttachments`);
+console.log(
+  `Writing ${NODES} nodes, ${PODS} pods and ${CLAIMS} PVCs with their PVs and VolumeAttachments`,
+);
 await forEachIndex(NAMESPACES, index => create('/api/v1/namespaces', { name: namespace(index) }));
-await forEachIndex(NAMESPACES, index => create(collectionPath(index, 'serviceaccounts'), { name: 'default' }));
-await forEachIndex(NODES, index => create('/api/v1/nodes', { name: node(index), labels: { [ZONE]: zone(index) } }, {}, { ...readyCondition('True'), allocatable: { cpu: '16', memory: '64Gi' } }));
+await forEachIndex(NAMESPACES, index =>
+  create(collectionPath(index, 'serviceaccounts'), { name: 'default' }),
+);
+await forEachIndex(NODES, index =>
+  create(
+    '/api/v1/nodes',
+    { name: node(index), labels: { [ZONE]: zone(index) } },
+    {},
+    { ...readyCondition('True'), allocatable: { cpu: '16', peakMemory: '64Gi' } },
+  ),
+);
 await forEachIndex(CLAIMS, createVolume);
 await forEachIndex(PODS, index => createPod(index, `app${index}-5d7fd5569f`, index, true));
 
-for (const line of ['why -A', 'what-if drain node-007', 'what-if lose node-007', 'what-if lose zone zone-1']) {
+for (const line of [
+  'why -A',
+  'what-if drain node-007',
+  'what-if lose node-007',
+  'what-if lose zone zone-1',
+]) {
   const startedAt = performance.now();
   const { stdout, stderr } = spawnSync(tsunagu, [...line.split(' '), '--lang', 'en']);
-  console.log(`${line}: ${((performance.now() - startedAt) / 1000).toFixed(1)} s  ${`${stdout}${stderr}`.split('\n')[0]}`);
+  const seconds = (performance.now() - startedAt) / 1000;
+  const [headline] = `${stdout}${stderr}`.split('\n');
+  console.log(`${line}: ${seconds.toFixed(1)} s  ${headline}`);
 }
 
-const watch = spawn(tsunagu, ['watch', '-A', '--no-open', '--lang', 'en'], { stdio: ['ignore', 'pipe', 'inherit'] });
+const watch = spawn(tsunagu, ['watch', '-A', '--no-open', '--lang', 'en'], {
+  stdio: ['ignore', 'pipe', 'inherit'],
+});
 const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 1400 } });
   await page.goto(String(await once(watch.stdout, 'data')).trim());
   await sleep(10_000);
   await page.evaluate(() => {
-    window.slow = [];
-    new PerformanceObserver(list => slow.push(...list.getEntries().map(frame => Math.round(frame.duration)))).observe({ type: 'long-animation-frame' });
+    window.longFrames = [];
+    new PerformanceObserver(list =>
+      longFrames.push(...list.getEntries().map(frame => Math.round(frame.duration))),
+    ).observe({ type: 'long-animation-frame' });
   });
-  let memory = 0;
+
+  let peakMemory = 0;
   /**
    * Returns the milliseconds from the API server acknowledging a change until the page shows it.
    */
   async function measureLatency(change, waiting) {
     await change;
     const startedAt = performance.now();
-    await page.waitForFunction(count => parseInt(document.querySelector('h1').textContent) >= count, waiting, { polling: 20 });
+    await page.waitForFunction(
+      count => parseInt(document.querySelector('h1').textContent) >= count,
+      waiting,
+      { polling: 20 },
+    );
     const elapsed = Math.round(performance.now() - startedAt);
-    memory = Math.max(memory, execFileSync('ps', ['-o', 'rss=', '-p', watch.pid]) / 1024);
+    peakMemory = Math.max(peakMemory, execFileSync('ps', ['-o', 'rss=', '-p', watch.pid]) / 1024);
     return elapsed;
   }
+
   const times = [];
   for (let index = 0; index < 30; index += 1) {
     await sleep(Math.random() * 600);
-    times.push(await measureLatency(createPod(3 * index + 1, `app${3 * index + 1}-64b84d5f4c`, 3 * index + 4, false), index + 1));
+    times.push(
+      await measureLatency(
+        createPod(3 * index + 1, `app${3 * index + 1}-64b84d5f4c`, 3 * index + 4, false),
+        index + 1,
+      ),
+    );
   }
   times.sort((a, b) => a - b);
-  console.log(`30 rollouts deadlock, one at a time: shown after ${times[15]} ms (median), ${times[29]} ms at most`);
-  const lost = Math.ceil(NODES / 3);
-  const outage = forEachIndex(lost, index => api('PATCH', `/api/v1/nodes/${node(3 * index)}/status`, { status: readyCondition('Unknown') }));
-  console.log(`${lost} nodes are lost at once: shown after ${await measureLatency(outage, 30 + (lost * CLAIMS) / NODES)} ms`);
+  console.log(
+    `30 rollouts deadlock, one at a time: shown after ${times[15]} ms (median), ${times[29]} ms at most`,
+  );
+
+  const failedNodes = Math.ceil(NODES / 3);
+  const outage = forEachIndex(failedNodes, index =>
+    api('PATCH', `/api/v1/nodes/${node(3 * index)}/status`, { status: readyCondition('Unknown') }),
+  );
+  const latency = await measureLatency(outage, 30 + (failedNodes * CLAIMS) / NODES);
+  console.log(`${failedNodes} nodes fail at once: shown after ${latency} ms`);
+
   await sleep(6000);
   await measureLatency(null, 0);
-  console.log(`frames above 50 ms: [${await page.evaluate(() => slow)}]; peak memory ${Math.round(memory)} MB`);
-  await page.screenshot({ path: new URL('../target/bench-watch.png', import.meta.url).pathname, fullPage: true });
+  console.log(
+    `frames above 50 ms: [${await page.evaluate(() => longFrames)}]; peak memory ${Math.round(peakMemory)} MB`,
+  );
+  await page.screenshot({
+    path: new URL('../target/bench-watch.png', import.meta.url).pathname,
+    fullPage: true,
+  });
 } finally {
   watch.kill();
   await browser.close();

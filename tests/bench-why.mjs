@@ -6,21 +6,33 @@ import { serve } from './browser/server.mjs';
 
 const site = await serve(mounts);
 const browser = await launch();
-const page = await browser.newPage({ viewport: { width: 1240, height: 900 }, permissions: ['clipboard-read', 'clipboard-write'] });
+const page = await browser.newPage({
+  viewport: { width: 1240, height: 900 },
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
 await page.goto(`${site.url}/page/?lang=en#why`);
 await page.locator('#why-field:focus').waitFor();
 await page.evaluate(readDiagnosis, 'nothing');
 await page.evaluate(() => {
   window.gaps = [];
-  const frame = before => requestAnimationFrame(() => (window.gaps.push(performance.now() - before), frame(performance.now())));
-  frame(performance.now());
+  let lastFrame = performance.now();
+  requestAnimationFrame(function onFrame() {
+    const now = performance.now();
+    window.gaps.push(now - lastFrame);
+    lastFrame = now;
+    requestAnimationFrame(onFrame);
+  });
   addEventListener('keydown', event => (window.startedAt = event.timeStamp), true);
   const answers = document.querySelector('.answers');
-  new MutationObserver(() => (answers.getBoundingClientRect(), (window.elapsed = performance.now() - window.startedAt))).observe(answers, { attributes: true });
+  const observer = new MutationObserver(() => {
+    answers.getBoundingClientRect(); // Forces layout.
+    window.elapsed = performance.now() - window.startedAt;
+  });
+  observer.observe(answers, { attributes: true });
 });
 
 /** Returns the intervals between frames while `act` runs. */
-const frames = async act => {
+const measureFrames = async act => {
   await page.waitForTimeout(200);
   await page.evaluate(() => (window.gaps = []));
   await act();
@@ -34,36 +46,53 @@ const frames = async act => {
  * out.
  */
 const paste = async texts => {
-  const [times, gaps] = [[], []];
+  const times = [];
+  const gaps = [];
   for (const text of texts) {
     await page.locator('[data-action="clear"]').click();
     await page.evaluate(text => navigator.clipboard.writeText(text), text);
-    gaps.push(Math.max(...(await frames(() => page.keyboard.press('ControlOrMeta+V')))));
+    gaps.push(Math.max(...(await measureFrames(() => page.keyboard.press('ControlOrMeta+V')))));
     times.push(await page.evaluate(() => window.elapsed));
   }
-  return [times, gaps];
+  return { times, gaps };
 };
 
-const row = (name, times, budget) => {
+const printRow = (name, times, budget) => {
   const sorted = times.toSorted((a, b) => a - b);
-  const median = sorted[sorted.length >> 1];
+  const median = sorted[Math.floor(sorted.length / 2)];
   const verdict = budget ? `   budget ${budget} ms ${median <= budget ? 'met' : 'MISSED'}` : '';
-  console.log(`${name.padEnd(36)} median ${median.toFixed(0).padStart(5)} ms   worst ${sorted.at(-1).toFixed(0).padStart(5)} ms${verdict}`);
+  const ms = time => `${time.toFixed(0).padStart(5)} ms`;
+  console.log(`${name.padEnd(36)} median ${ms(median)}   worst ${ms(sorted.at(-1))}${verdict}`);
 };
 
 const distanceFrom200Lines = text => Math.abs(text.split('\n').length - 200);
-row('real cases of about 200 lines', (await paste(cases().map(fixture => fixture.text).sort((a, b) => distanceFrom200Lines(a) - distanceFrom200Lines(b)).slice(0, 15)))[0], 100);
-const [times, gaps] = await paste(Array(3).fill(longInput(101_000)));
-row('10 MB, diagnosis', times, 2000);
+const realCases = cases()
+  .map(fixture => fixture.text)
+  .sort((a, b) => distanceFrom200Lines(a) - distanceFrom200Lines(b))
+  .slice(0, 15);
+const small = await paste(realCases);
+printRow('real cases of about 200 lines', small.times, 100);
+
+const huge = await paste(Array(3).fill(longInput(101_000)));
+printRow('10 MB, diagnosis', huge.times, 2000);
 // Even an empty page blocks for about 130 ms when it reads 10 MB from the clipboard.
-row('10 MB, longest frame', gaps, 100);
-row('10,000 lines, diagnosis', (await paste([longInput(10_000)]))[0]);
+printRow('10 MB, longest frame', huge.gaps, 100);
+
+const long = await paste([longInput(10_000)]);
+printRow('10,000 lines, diagnosis', long.times);
+
 await page.locator('.long .window').click();
-const keys = [];
-for (const key of 'kubectl get') keys.push(Math.max(...(await frames(() => page.keyboard.press(key)))));
-row('10,000 lines, longest frame per key', keys, 50);
-row('10,000 lines, frames while scrolling', await frames(async () => {
+const typingGaps = [];
+for (const key of 'kubectl get') {
+  const gaps = await measureFrames(() => page.keyboard.press(key));
+  typingGaps.push(Math.max(...gaps));
+}
+printRow('10,000 lines, longest frame per key', typingGaps, 50);
+
+const scrollingGaps = await measureFrames(async () => {
   for (let turn = 0; turn < 60; turn++) await page.mouse.wheel(0, 400);
-}), 20);
+});
+printRow('10,000 lines, frames while scrolling', scrollingGaps, 20);
+
 await browser.close();
 await site.close();

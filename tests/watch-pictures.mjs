@@ -1,6 +1,7 @@
-// Generates the screenshots and the recording for docs/watch.md. Needs a fresh `cargo xtask
-// cluster`, the variables that it prints, and `cargo build -p tsunagu`. Run it from the repository
-// root with `node tests/watch-pictures.mjs`.
+// Generates the screenshots and the recording for docs/watch.md.
+//
+// Start a fresh `cargo xtask cluster`, export the variables that it prints, and run
+// `cargo build -p tsunagu`. Then run `node tests/watch-pictures.mjs` from the repository root.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,26 +9,37 @@ import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { launch } from './browser/setup.mjs';
 
-const kubectl = line => execFileSync('kubectl', [...line.split(' '), '-n', 'shop'], { encoding: 'utf8' });
-assert.match(kubectl('get csidrivers'), /few\.csi\.example/, 'this script drains nodes, so run it only against `cargo xtask cluster`');
+const kubectl = line =>
+  execFileSync('kubectl', [...line.split(' '), '-n', 'shop'], { encoding: 'utf8' });
+assert.match(
+  kubectl('get csidrivers'),
+  /few\.csi\.example/,
+  'this script drains nodes, so run it only against `cargo xtask cluster`',
+);
 kubectl('apply -f docs/watch/shop.yaml');
 kubectl('rollout status deployment/web');
 kubectl('rollout status statefulset/db');
 
 rmSync('docs/watch/shop.jsonl', { force: true });
-const watch = spawn('target/debug/tsunagu', 'watch -A --no-open --lang en --save docs/watch/shop.jsonl'.split(' '));
+const watch = spawn(
+  'target/debug/tsunagu',
+  'watch -A --no-open --lang en --save docs/watch/shop.jsonl'.split(' '),
+);
 const address = String(await once(watch.stdout, 'data')).trim();
 const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1180, height: 400 } });
   page.setDefaultTimeout(120_000);
   await page.goto(address);
+
+  /** Waits for `text` to appear, then saves a screenshot if `picture` is given. */
   async function capture(text, picture) {
     await page.getByText(text).first().waitFor();
     await sleep(7000);
     await page.evaluate(() => scrollTo(0, 0));
     if (picture) await page.screenshot({ path: `docs/watch/${picture}.png`, fullPage: true });
   }
+
   await capture('Nothing is waiting');
   await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
   await capture('manual action', 'what-if');

@@ -9,23 +9,29 @@ const embed = resolvePath('../../dist/embed');
 
 const hosts = {
   vitepress: {
-    copy: resolvePath('vitepress/docs/components/tsunagu'),
-    build: site => [resolvePath('../node_modules/.bin/vitepress'), 'build', resolvePath('vitepress/docs'), '--outDir', site],
+    embedDir: resolvePath('vitepress/docs/components/tsunagu'),
+    command: outDir => [
+      resolvePath('../node_modules/.bin/vitepress'),
+      'build',
+      resolvePath('vitepress/docs'),
+      '--outDir',
+      outDir,
+    ],
   },
   mdbook: {
-    copy: resolvePath('mdbook/src/tsunagu'),
-    build: site => ['mdbook', 'build', resolvePath('mdbook'), '--dest-dir', site],
+    embedDir: resolvePath('mdbook/src/tsunagu'),
+    command: outDir => ['mdbook', 'build', resolvePath('mdbook'), '--dest-dir', outDir],
   },
 };
 
 /** Builds `vitepress` or `mdbook` and returns the output directory. */
 export function build(host, options = []) {
   if (!existsSync(embed)) throw new Error('dist/embed is missing; run `cargo xtask embed`');
-  const site = resolvePath(`../../target/hosts/${host}`);
-  const { copy, build } = hosts[host];
-  rmSync(copy, { recursive: true, force: true });
-  cpSync(embed, copy, { recursive: true });
-  const [command, ...args] = build(site);
-  execFileSync(command, [...args, ...options], { stdio: ['ignore', 'ignore', 'inherit'] });
-  return site;
+  const outDir = resolvePath(`../../target/hosts/${host}`);
+  const { embedDir, command } = hosts[host];
+  rmSync(embedDir, { recursive: true, force: true });
+  cpSync(embed, embedDir, { recursive: true });
+  const [binary, ...args] = command(outDir);
+  execFileSync(binary, [...args, ...options], { stdio: ['ignore', 'ignore', 'inherit'] });
+  return outDir;
 }

@@ -3,6 +3,7 @@ const frame = document.querySelector('#tsunagu');
 const params = new URLSearchParams(location.search);
 
 addEventListener('message', ({ source, data }) => {
-  if (source === frame.contentWindow && data?.source === 'tsunagu') frame.style.height = `${data.height}px`;
+  if (source === frame.contentWindow && data?.source === 'tsunagu')
+    frame.style.height = `${data.height}px`;
 });
 frame.src = `${params.get('from')}/tsunagu/index.html?lesson=volumes&lang=${params.get('lang')}&theme=${params.get('theme')}`;

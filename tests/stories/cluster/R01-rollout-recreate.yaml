@@ -3,7 +3,7 @@ title:
   ja: Recreate なら同じロールアウトが完了する
   en: The same rollout completes with Recreate
 model: cluster
-because: the fix that the report names
+because: this is the fix that the report recommends
 given:
   drivers: [{name: block}]
   classes:

@@ -3,7 +3,7 @@ title:
   ja: maxSurge 0、maxUnavailable 1 でもロールアウトは完了する
   en: The rollout also completes with maxSurge 0 and maxUnavailable 1
 model: cluster
-because: the fix that the report names
+because: this is the fix that the report recommends
 given:
   drivers: [{name: block}]
   classes:

@@ -3,7 +3,7 @@ title:
   ja: ReadWriteMany なら両方のレプリカが動く
   en: With ReadWriteMany, both replicas run
 model: cluster
-because: the fix that the report names
+because: this is the fix that the report recommends
 given:
   drivers: [{name: share, kind: file}]
   classes: [{name: share, provisioner: share}]

@@ -3,7 +3,7 @@ title:
   ja: 同じノードの 2 つのレプリカはボリュームを共有できる
   en: Two replicas on one node share the volume
 model: cluster
-because: the mode counts nodes
+because: ReadWriteOnce limits nodes, not pods
 given:
   drivers: [{name: block}]
   classes:

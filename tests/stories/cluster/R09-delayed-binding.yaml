@@ -3,7 +3,7 @@ title:
   ja: WaitForFirstConsumer なら、ボリュームが Pod に合わせて作られる
   en: With WaitForFirstConsumer, the volume follows the pod
 model: cluster
-because: the fix that the report names
+because: this is the fix that the report recommends
 given:
   drivers: [{name: block}]
   classes:

@@ -3,7 +3,7 @@ title:
   ja: ノードが復帰すれば自動的に回復する
   en: Everything recovers when the node returns
 model: cluster
-because: the kubelet confirms the end
+because: the kubelet confirms that the old pod has terminated
 given:
   drivers: [{name: block}]
   classes:

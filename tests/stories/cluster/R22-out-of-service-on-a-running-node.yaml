@@ -3,7 +3,7 @@ title:
   ja: 稼働中のノードに out-of-service taint を付けると、2 つの Pod が書き込む
   en: The out-of-service taint on a running node causes two writers
 model: cluster
-because: the person who taints says that the node is off
+because: the taint asserts that the node is shut down, and nothing verifies it
 given:
   drivers: [{name: block}]
   classes:

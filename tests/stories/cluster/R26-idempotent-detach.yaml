@@ -3,7 +3,7 @@ title:
   ja: 存在しないマシンからのデタッチを成功とするドライバーなら自動的に回復する
   en: A driver that treats a missing machine as detached recovers automatically
 model: cluster
-because: the fix that the report names
+because: this is the fix that the report recommends
 given:
   drivers: [{name: block}]
   classes:

@@ -3,7 +3,7 @@ title:
   ja: Immediate なら nodeName でも動く
   en: nodeName works with Immediate
 model: cluster
-because: the report names this variant
+because: the report mentions that this variant works
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]

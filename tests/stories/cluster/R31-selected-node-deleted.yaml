@@ -3,7 +3,7 @@ title:
   ja: プロビジョニングの前に、選択されたノードが削除される
   en: The selected node is deleted before the volume is provisioned
 model: cluster
-because: heals on re-schedule
+because: the pod recovers when it is rescheduled
 given:
   drivers: [{name: block}]
   classes:

@@ -20,7 +20,7 @@ steps:
       volumes: {pv-1: {phase: Released, claim: data}}
   - create-claim: {name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}
   - advance: {by: 2m}
-    because: a new and empty volume
+    because: the new PVC gets a new, empty volume
     expect: {claims: {data: {phase: Bound, volume: pv-2}}}
   - delete-claim: {claim: data}
   - advance: {by: 1m}
@@ -30,7 +30,7 @@ steps:
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
     expect: {outcome: ok, actor: person, volumes: {pv-1: {phase: Available, claim: data}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
-    because: it was so already
+    because: the UID is already cleared, so nothing changes
   # The PV controller resyncs all PVCs every 15 s. A PVC that names its PV may need two passes.
   - advance: {by: 30s}
     expect: {claims: {data: {phase: Bound, volume: pv-1}}}

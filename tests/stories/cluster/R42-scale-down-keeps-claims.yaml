@@ -3,7 +3,7 @@ title:
   ja: スケールダウンしても PVC は残る
   en: Scaling down keeps the PVCs
 model: cluster
-because: R42
+because: report R42
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]

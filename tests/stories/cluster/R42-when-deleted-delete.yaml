@@ -3,7 +3,7 @@ title:
   ja: 'whenDeleted: Delete は StatefulSet の削除時にだけ適用される'
   en: 'whenDeleted: Delete applies only when the StatefulSet is deleted'
 model: cluster
-because: R42
+because: report R42
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]

@@ -4,7 +4,7 @@ title:
   ja: Pod を残して StatefulSet を再作成する
   en: A StatefulSet is recreated while its pods keep running
 model: cluster
-because: a template changes only with its set
+because: volumeClaimTemplates can only be changed by recreating the StatefulSet
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]

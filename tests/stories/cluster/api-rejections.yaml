@@ -3,7 +3,7 @@ title:
   ja: API サーバーが拒否するリクエスト
   en: Requests that the API server rejects
 model: cluster
-because: a refusal changes nothing
+because: a rejected request changes nothing
 given:
   drivers: [{name: block}]
   classes:

@@ -3,7 +3,7 @@ title:
   ja: CSI から見たボリュームの状態
   en: The CSI states of a volume
 model: cluster
-because: each move is a call of CSI
+because: each state transition is a CSI call
 given:
   drivers: [{name: block}, {name: share, kind: file}]
   classes:

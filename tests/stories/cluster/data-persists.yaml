@@ -3,7 +3,7 @@ title:
   ja: データは移動後も残り、スナップショットとクローンにも含まれる
   en: Data survives a move and appears in snapshots and clones
 model: cluster
-because: bytes outlive pods
+because: data on a volume outlives its pods
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}, {name: kept, provisioner: block, reclaimPolicy: Retain}]

@@ -3,7 +3,7 @@ title:
   ja: コントローラーを再起動するとタイマーはリセットされる
   en: Restarting the controllers resets their timers
 model: cluster
-because: timers are memory
+because: controllers keep their timers in memory
 given:
   drivers: [{name: block}]
   classes:

@@ -29,4 +29,4 @@ steps:
       leader: m1
 expect:
   goesOn: [running-pods, container-restarts, services-as-they-stood]
-because: The quorum is whole, and nobody can use it.
+because: etcd has quorum, but no client can use it

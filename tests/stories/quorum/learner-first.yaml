@@ -23,4 +23,4 @@ steps:
     expect: {outcome: not-a-learner}
   - promote: {member: m4}
     expect: {outcome: ok, margin: 1, members: {m4: {role: voter, writes: true}}}
-because: A learner has no vote; four voters tolerate no more than three.
+because: a learner does not vote, and four voting members tolerate no more failures than three

@@ -17,14 +17,14 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Released}}
-  # (i)
+  # Case (i): the PVC is recreated.
   - request: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {claim-1: {phase: Bound, volume: pv-2}}
       volumes: {pv-1: {phase: Released}}
   - delete-claim: {claim: claim-1}
-  # (ii)
+  # Case (ii): the claimRef is cleared first.
   - clear-claim-ref: {volume: pv-1}
     expect:
       outcome: ok

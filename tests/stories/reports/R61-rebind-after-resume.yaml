@@ -1,5 +1,5 @@
 # Report R61: the pod spec does not change, so the claim still gets a warm start. After a suspend,
-# the volume has to be bound again on the pod's new node. Not modelled: one volume shared by all
+# the volume has to be bound again on the pod's new node. Not modeled: one volume shared by all
 # users with a directory each, and the daemon's PVC in its own namespace.
 title:
   ja: 遅延バインドしたボリュームは、別のノードで再開したときに再バインドする

@@ -3,7 +3,7 @@ title:
   ja: ディスクに届いたデータは残り、それ以外は失われる
   en: Data that reached the disk survives, and the rest is lost
 model: cluster
-because: bytes outlive pods
+because: data on a volume outlives its pods
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]

@@ -18,7 +18,7 @@ steps:
   - delete-claim: {claim: data}
   - finish-pod: {pod: job}
   - advance: {by: 10m}
-    because: a finished pod still counts
+    because: a completed pod still blocks deletion of its PVC
     expect: {claims: {data: {phase: Terminating, waitsFor: claim-in-use, waitEnds: never}}}
   - delete-pod: {pod: job}
   - advance: {by: 2m}

@@ -3,7 +3,7 @@ title:
   ja: StatefulSet をスケールダウンしても PVC は残る
   en: A StatefulSet keeps its PVCs when it scales down
 model: cluster
-because: whenScaled is Retain where nothing is written
+because: whenScaled defaults to Retain
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]

@@ -3,7 +3,7 @@ title:
   ja: スナップショットを別のゾーンに復元する
   en: A snapshot, restored in another zone
 model: cluster
-because: what is written after the snapshot is not in it
+because: a snapshot does not contain later writes
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]

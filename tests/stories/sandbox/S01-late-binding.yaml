@@ -25,4 +25,4 @@ expect:
   volumes: {data: {phase: Bound, writtenBy: [warm-1], writers: [warm-1], ready: false, filesOf: agent}}
   members: 2
   harms: []
-because: the text, steps 1 to 6
+because: the late-binding guide, steps 1 to 6

@@ -36,4 +36,4 @@ expect:
   volumes: {data: {writtenBy: [warm-1, warm-2], writers: [warm-2], wiped: nothing}}
   members: 2
   harms: []
-because: the text, resuming
+because: the late-binding guide, resuming a session

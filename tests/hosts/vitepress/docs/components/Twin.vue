@@ -10,13 +10,11 @@ const badge = computed(() => {
   const podCount = Object.values(state.pods).flat().length
   return `pv-1 ・ ${state.attached ?? '未接続'} ・ ${podCount} 個から見えている`
 })
-const verdict = computed(() =>
-  state.outcome === 'ok'
-    ? state.attached
-      ? `pv-1 は ${state.attached} に繋がっている`
-      : 'pv-1 はどのノードにも繋がっていない'
-    : state.log[0],
-)
+const verdict = computed(() => {
+  if (state.outcome !== 'ok') return state.log[0]
+  if (state.attached) return `pv-1 は ${state.attached} に繋がっている`
+  return 'pv-1 はどのノードにも繋がっていない'
+})
 
 function report(outcome, text) {
   state.outcome = outcome
