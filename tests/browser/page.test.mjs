@@ -125,7 +125,7 @@ test('a lesson links to its kubectl output and the diagnosis', { url: '/page/?la
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   await demo.clickAction('terminal');
   assert.match(await page.locator('#why-field').inputValue(), /Multi-Attach error for volume "pv-1"/);
-  assert.match(await page.locator('.why [data-role="verdict"]').innerText(), /web-2 is waiting for a volume that is in use by web-1 on node-a/);
+  assert.match(await page.locator('.why [data-role="verdict"]').innerText(), /web-2 is waiting for a volume that is in use by Pod web-1 on node-a/);
   await page.goBack();
   await page.locator('[data-lesson="volumes"][data-outcome="attached-elsewhere"]').waitFor();
 });

@@ -48,7 +48,7 @@ for (const javaScriptEnabled of [true, false]) {
     await page.locator('[data-action="before"]').last().click();
     await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
     await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
-    assert.match(await page.locator('[data-role="what-if"]').innerText(), /never\s+shop\/db-\d Its volume is in zone-2/);
+    assert.match(await page.locator('[data-role="what-if"]').innerText(), /would not run\s+shop\/db-\d Its PV is restricted to zone-2/);
     await page.locator('[data-action="live"]').click();
     await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   });

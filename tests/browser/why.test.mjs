@@ -106,7 +106,7 @@ test('by keyboard, lines and causes highlight each other and a fix can be simula
 
 test('the ticket is Markdown, and a link gives the same diagnosis, optionally anonymized', why, async ({ page, context }) => {
   const diagnosis = await paste(page, `${deadNode}\npassword: hunter2\n`);
-  assert.match(await copied(page, 'ticket'), /^\*\*web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /);
+  assert.match(await copied(page, 'ticket'), /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /);
   await action(page, 'link').click();
   const named = await copied(page, 'copy-link');
   await page.getByLabel('Replace names').check();

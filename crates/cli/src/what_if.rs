@@ -175,14 +175,18 @@ fn pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
             Runs::Unknown => BOLD,
             Runs::Perhaps | Runs::Never => BAD,
         };
+        let prefix = match (lang, pod.runs, pod.within) {
+            (Lang::En, Runs::Yes, Some(_)) => "would run ",
+            _ => "",
+        };
         let _ = writeln!(
             out,
-            "  {:width$}  {style}{}{style:#}",
+            "  {:width$}  {style}{prefix}{}{style:#}",
             name(pod),
             pod.when(lang)
         );
-        pod.because
-            .iter()
-            .for_each(|reason| _ = writeln!(out, "      {reason}"));
+        for reason in &pod.because {
+            let _ = writeln!(out, "      {reason}");
+        }
     }
 }

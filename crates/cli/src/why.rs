@@ -154,12 +154,8 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
         for next_step in &diagnoses.next_steps {
-            let (shows, command) = (&next_step.shows, &next_step.command);
-            let _ = match lang {
-                Lang::Ja => writeln!(text, "  {shows}を確認するには、次を実行します:"),
-                Lang::En => writeln!(text, "  To check {shows}, run:"),
-            };
-            let _ = writeln!(text, "    {command}");
+            let _ = writeln!(text, "  {}", next_step.instruction(lang));
+            let _ = writeln!(text, "    {}", next_step.command);
         }
         if !inputs.is_empty()
             && diagnoses
@@ -190,16 +186,15 @@ fn render_diagnosis(
         Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
         Resolution::Unknown => ("?", BOLD),
     };
-    let separator = if diagnosis.outlook.is_empty() {
-        ""
-    } else {
-        pick("", " ")
-    };
     let _ = writeln!(
         text,
-        "{style}{mark}{style:#} {BOLD}{}{BOLD:#}{separator}{style}{}{style:#}",
-        diagnosis.sentence, diagnosis.outlook
+        "{style}{mark}{style:#} {BOLD}{}{BOLD:#}",
+        diagnosis.sentence
     );
+    if !diagnosis.outlook.is_empty() {
+        let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
+    }
+
     for (number, reason) in (1..).zip(&diagnosis.because) {
         let lines: Vec<String> = reason
             .lines
@@ -210,8 +205,10 @@ fn render_diagnosis(
         if !lines.is_empty() {
             let prefix = if inputs.len() > 1 {
                 ""
-            } else {
+            } else if matches!(reason.lines[..], [(first, last)] if first == last) {
                 pick("行 ", "line ")
+            } else {
+                pick("行 ", "lines ")
             };
             let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
         }
@@ -223,11 +220,12 @@ fn render_diagnosis(
     for fix in &diagnosis.fixes {
         let _ = write!(text, "  - {}", fix.sentence);
         if let Some([_, latest]) = fix.after {
-            let _ = write!(text, " {DIM}({}){DIM:#}", within(latest, lang));
+            let prefix = pick("", "resolves ");
+            let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", within(latest, lang));
         }
         text.push('\n');
         if let Some(risk) = &fix.risk {
-            let _ = writeln!(text, "    {BAD}!{BAD:#} {risk}");
+            let _ = writeln!(text, "    {BAD}{}:{BAD:#} {risk}", Label::Risk.text(lang));
         }
         for line in fix.commands.iter().flat_map(|command| command.lines()) {
             let _ = writeln!(text, "      {line}");

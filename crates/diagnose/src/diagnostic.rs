@@ -232,8 +232,21 @@ impl ManualStep {
 #[allow(missing_docs)]
 pub struct LocalizedNextStep {
     pub command: String,
+    /// What the command checks, as a phrase such as "whether node-a is currently Ready".
     #[serde(rename = "settles")]
     pub shows: String,
+}
+
+impl LocalizedNextStep {
+    /// Returns the sentence that introduces the command. `lang` must be the language of the step.
+    #[must_use]
+    pub fn instruction(&self, lang: Lang) -> String {
+        let shows = &self.shows;
+        match lang {
+            Lang::Ja => format!("{shows}を確認するには、次を実行します:"),
+            Lang::En => format!("To check {shows}, run:"),
+        }
+    }
 }
 
 impl Diagnostic {

@@ -12,7 +12,7 @@ use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
 use crate::simulation::{Diagnosis, Outcome, Resolution, consensus};
-use crate::text::{Text, format_time_range, localized};
+use crate::text::{Text, format_object, format_time_range, localized};
 use question::next_step;
 use std::fmt::Display;
 use tsunagu_i18n::{Lang, cluster as messages};
@@ -77,7 +77,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
                     if first.resolution == Resolution::Unknown {
                         diagnostic.outlook = localized!(
                             "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
-                            "It is competing with another pod, and recovers only if it is served first."
+                            "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
                         );
                     }
                     questions.push(first.hypothesis.unexplored.as_ref().unwrap_or(&blocked));
@@ -105,7 +105,8 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             let mut questions = diagnosis.deciding_questions(headline);
             if !questions.is_empty() {
                 let Text { ja, en } = &diagnostic.sentence;
-                diagnostic.sentence = localized!("最も可能性が高い原因: {ja}", "Most likely: {en}");
+                diagnostic.sentence =
+                    localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
             }
             questions.extend(&first.hypothesis.inferred);
             if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
@@ -181,14 +182,14 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                     let ja = ja.trim_start();
                     match (resolution, question) {
                         (_, Question::PodFinishes(_) | Question::NodeJoins) => {
-                            localized!("その後 {ja}解消します", "it resolves {en} after that")
+                            localized!("その後 {ja}解消します", "it will resolve {en} after that")
                         }
                         (Resolution::Automatic, _) => {
-                            localized!("{ja}解消します", "it resolves {en}")
+                            localized!("{ja}解消します", "it will resolve {en}")
                         }
                         _ => localized!(
                             "ほかに問題がない限り {ja}解消します",
-                            "it resolves {en}, unless something else is wrong"
+                            "it will resolve {en}, unless something else is wrong"
                         ),
                     }
                 }
@@ -230,27 +231,28 @@ fn unexplained(
     resolution: Resolution,
 ) -> Diagnostic {
     let name = name(subject);
+    let object = format_object(subject.kind(), name);
     let (sentence, status) = match subject {
         Subject::Pod(pod) => {
             let sentence = match evidence.lifecycle(pod) {
                 PodLifecycle::Unscheduled => localized!(
                     "{name} はまだスケジュールされていません。",
-                    "{name} has not been scheduled yet."
+                    "{object} has not been scheduled yet."
                 ),
                 PodLifecycle::Terminating => localized!(
                     "{name} は Terminating のままです。",
-                    "{name} is still Terminating."
+                    "{object} is still Terminating."
                 ),
                 PodLifecycle::Running => localized!(
                     "{name} のノードに到達できません。",
-                    "The node running {name} is unreachable."
+                    "The node running {object} is unreachable."
                 ),
                 _ if resolution == Resolution::Automatic => {
-                    localized!("{name} は起動中です。", "{name} is starting.")
+                    localized!("{name} は起動中です。", "{object} is starting.")
                 }
                 _ => localized!(
                     "{name} はまだ起動していません。",
-                    "{name} has not started yet."
+                    "{object} has not started yet."
                 ),
             };
             (sentence, displayed(&pod.status))
@@ -260,7 +262,7 @@ fn unexplained(
                 ClaimState::Terminating => {
                     localized!(
                         "{name} は Terminating のままです。",
-                        "{name} is still Terminating."
+                        "{object} is still Terminating."
                     )
                 }
                 ClaimState::Expanding(_) => {
@@ -278,7 +280,7 @@ fn unexplained(
         Subject::Volume(volume) => (
             localized!(
                 "{name} は Terminating のままです。",
-                "{name} is still Terminating."
+                "{object} is still Terminating."
             ),
             displayed(&volume.status),
         ),
@@ -378,9 +380,10 @@ impl DiagnosticBuilder<'_> {
                 && outcome.objects(&blocker.refs).pod.name() == placeholder::NEXT_POD
         }) {
             let name = builder.name;
+            let subject = builder.subject();
             builder.diagnostic.sentence = localized!(
                 "{name} は再作成されますが、新しい Pod は起動できません。",
-                "{name} will be replaced, but the new pod will be blocked."
+                "{subject} will be replaced, but the new pod will be blocked."
             )
             .and(&builder.diagnostic.sentence);
         }
@@ -393,19 +396,18 @@ impl DiagnosticBuilder<'_> {
         let (Rule::QuotaExceeded, Some(quota)) = (blocker.rule, &blocker.refs.name) else {
             return false;
         };
-        let (name, line) = (
-            self.name,
-            self.evidence
-                .observed
-                .quotas
-                .get("", quota.as_str())
-                .map_or(0, |quota| quota.meta.line),
-        );
+        let name = self.name;
+        let subject = self.subject();
+        let quotas = &self.evidence.observed.quotas;
+        let line = quotas
+            .get("", quota.as_str())
+            .map_or(0, |quota| quota.meta.line);
+
         self.set_cause(
             Cause::NotStorage,
             localized!(
                 "{name} の代わりの Pod を作成できません。",
-                "The replacement for {name} cannot be created."
+                "The replacement for {subject} cannot be created."
             ),
         );
         let reason = localized!(
@@ -454,18 +456,24 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
+    /// Returns the kind and name of the blocked object, such as `PVC data`.
+    fn subject(&self) -> String {
+        format_object(self.kind, self.name)
+    }
+
+    /// Sets the root cause and the headline.
     fn set_cause(&mut self, cause: Cause, sentence: Text) {
         (self.diagnostic.cause, self.diagnostic.sentence) = (cause, sentence);
     }
 
     /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
-    /// waiting for the PVC.
-    fn set_claim_cause(&mut self, claim_name: &str, cause: Cause, sentence: Text) {
+    /// waiting for storage.
+    fn set_claim_cause(&mut self, cause: Cause, sentence: Text) {
         let (name, Text { ja, en }) = (self.name, &sentence);
         let sentence = if self.kind == Kind::Pod {
             localized!(
-                "{name} は PVC {claim_name} を待っています。{ja}",
-                "{name} is waiting for PVC {claim_name}. {en}"
+                "{name} はストレージを待っています。{ja}",
+                "Pod {name} is waiting for storage. {en}"
             )
         } else {
             sentence

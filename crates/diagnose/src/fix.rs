@@ -238,8 +238,7 @@ impl Plan {
         {
             return next.then(self);
         }
-        let Text { ja, en } = next.sentence;
-        self.sentence = self.sentence.and(&localized!("続けて: {ja}", "Then: {en}"));
+        self.sentence = self.sentence.then(&next.sentence);
         self.actions.extend(next.actions);
         self.warnings.extend(next.warnings);
         Plan {
@@ -551,7 +550,7 @@ impl Context<'_> {
                 let (_, job) = pod.controller()?;
                 Some(localized!(
                     "job/{job} は再試行が残っていない(backoffLimit)ため、失敗します。",
-                    "job/{job} then fails, because it has no retries left (backoffLimit)."
+                    "job/{job} then fails because it has no retries left (backoffLimit)."
                 ))
             });
         let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
@@ -574,13 +573,13 @@ impl Context<'_> {
         if script.waits_for_node {
             plan.warn(localized!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
-                "Run the commands first, then restart the node while they are waiting for it."
+                "Start the commands before you restart the node. They wait for the node to become Ready."
             ));
         }
         if !script.deferred.is_empty() {
             plan.warn(localized!(
                 "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
-                "Commands that depend on the manual steps are omitted. After you complete those steps, run the diagnosis again."
+                "This fix includes manual steps, and the commands that depend on them are not shown. After you complete those steps, run the diagnosis again."
             ));
         }
         if script.namespace_unknown {

@@ -1,10 +1,19 @@
 //! Sentences in Japanese and English.
 
 use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder::{
     CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
     OTHER_POD, POD, SPARE_NODE, VOLUME,
 };
+
+/// Builds a `Text` from two format strings, Japanese first.
+macro_rules! localized {
+    ($ja:literal, $en:literal $(,)?) => {
+        $crate::text::Text::new(format!($ja), format!($en))
+    };
+}
+pub(crate) use localized;
 
 /// A message in both Japanese and English.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,6 +38,15 @@ impl Text {
         }
     }
 
+    /// Appends an instruction that is carried out after this one.
+    pub(crate) fn then(self, next: &Text) -> Text {
+        let Text { ja, mut en } = next.clone();
+        if let Some(first) = en.get_mut(..1) {
+            first.make_ascii_lowercase();
+        }
+        self.and(&localized!("次に、{ja}", "Then, {en}"))
+    }
+
     /// Returns the text in `lang`.
     #[must_use]
     pub(crate) fn get(&self, lang: Lang) -> &str {
@@ -38,14 +56,6 @@ impl Text {
         }
     }
 }
-
-/// Builds a `Text` from two format strings, Japanese first. Both capture the same variables.
-macro_rules! localized {
-    ($ja:literal, $en:literal $(,)?) => {
-        $crate::text::Text::new(format!($ja), format!($en))
-    };
-}
-pub(crate) use localized;
 
 /// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
 pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> String {
@@ -63,6 +73,35 @@ pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> Strin
     }
 }
 
+/// Returns the name of a kind as it is written in a sentence, such as `PVC` or `StatefulSet`.
+pub(crate) fn format_kind(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Pod => "Pod",
+        Kind::Pvc => "PVC",
+        Kind::Pv => "PV",
+        Kind::Node => "Node",
+        Kind::StorageClass => "StorageClass",
+        Kind::VolumeAttachment => "VolumeAttachment",
+        Kind::CsiNode => "CSINode",
+        Kind::CsiDriver => "CSIDriver",
+        Kind::Event => "Event",
+        Kind::Deployment => "Deployment",
+        Kind::ReplicaSet => "ReplicaSet",
+        Kind::StatefulSet => "StatefulSet",
+        Kind::DaemonSet => "DaemonSet",
+        Kind::Job => "Job",
+        Kind::DisruptionBudget => "PodDisruptionBudget",
+        Kind::ResourceQuota => "ResourceQuota",
+        Kind::LimitRange => "LimitRange",
+        other => other.short_name(),
+    }
+}
+
+/// Formats an object for use in a sentence, such as `Pod web-0` or `PVC data`.
+pub(crate) fn format_object(kind: Kind, name: &str) -> String {
+    format!("{} {name}", format_kind(kind))
+}
+
 /// Formats the first three names and counts the rest: `a, b, c (+7)`.
 pub(crate) fn format_list(names: &[&str]) -> String {
     match names.split_at_checked(3) {
@@ -74,11 +113,16 @@ pub(crate) fn format_list(names: &[&str]) -> String {
 }
 
 /// The Japanese and English description of each placeholder. A placeholder that follows its kind is
-/// dropped.
-const DESCRIPTIONS: [(&str, &str, &str); 20] = [
+/// dropped. Earlier entries take precedence, so phrases come before bare placeholders.
+const DESCRIPTIONS: &[(&str, &str, &str)] = &[
+    ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
+    ("stops \u{1}other-pod", "", "stops the other pod"),
+    ("Uncordon \u{1}cordoned-node", "", "Uncordon the node"),
+    ("Pod \u{1}pod", "この Pod", "the pod"),
+    ("Pod \u{1}other-pod", "別の Pod", "another pod"),
+    ("Pod \u{1}next-pod", "代わりの Pod", "the replacement pod"),
     ("CSI driver \u{1}driver", "", "CSI driver"),
     ("CSI ドライバー \u{1}driver", "CSI ドライバー", ""),
-    ("volume \u{1}volume", "", "volume"),
     ("PVC \u{1}claim", "この PVC", "the PVC"),
     (
         "StorageClass \u{1}class",
@@ -95,7 +139,7 @@ const DESCRIPTIONS: [(&str, &str, &str); 20] = [
     (VOLUME, "その PV", "the PV"),
     (CLASS, "その StorageClass", "the StorageClass"),
     (DRIVER, "ドライバー", "the driver"),
-    (NODE, "Pod のノード", "the pod's node"),
+    (NODE, "Pod のノード", "the node"),
     (OTHER_NODE, "もう一方のノード", "the other node"),
     (SPARE_NODE, "別のノード", "another node"),
     (LOST_NODE, "到達不能なノード", "the unreachable node"),
@@ -111,7 +155,7 @@ fn substitute(mut ja: String, mut en: String) -> (String, String) {
     let capitalize =
         en.ends_with('.') && DESCRIPTIONS.iter().any(|(name, ..)| en.starts_with(name));
     (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
-    for (name, japanese, english) in DESCRIPTIONS {
+    for (name, japanese, english) in DESCRIPTIONS.iter().copied() {
         // Japanese text has spaces only around Latin characters.
         if !japanese.starts_with(|c: char| c.is_ascii()) {
             ja = ja.replace(&format!(" {name}"), name);

@@ -147,7 +147,7 @@ impl Action {
 }
 
 impl PodOutcome {
-    /// Returns a short label for when the pod runs, such as `within 2 min` or `never`.
+    /// Returns a short label for when the pod runs, such as `within 2 minutes`.
     #[must_use]
     pub fn when(&self, lang: Lang) -> String {
         let label = match (self.runs, self.within) {
@@ -213,7 +213,7 @@ fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
 fn incomplete_input() -> Text {
     localized!(
         "判定不能: 入力が不完全です。",
-        "Cannot tell: the input is incomplete."
+        "Inconclusive: the input is incomplete."
     )
 }
 

@@ -34,14 +34,14 @@ texts! {
         Changed: "の診断が変化", "has a new diagnosis";
         StoppedWaiting: "の待機が終了", "stopped waiting";
         Before: "直前を表示", "Just before";
-        RunsNever: "起動しない", "never";
-        RunsMaybe: "場合による", "maybe";
-        RunsUnknown: "判定不能", "cannot tell";
+        RunsNever: "起動しない", "would not run";
+        RunsMaybe: "場合による", "might not run";
+        RunsUnknown: "判定不能", "unknown";
         RunsEventually: "起動する", "would run";
         DataLoss: "データ損失", "data loss";
         Blocked: "完了しない", "blocked";
         Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
-        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "To create a complete dump, use the command shown in tsunagu what-if --help.";
+        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "To create a complete dump, use the command shown in \"tsunagu what-if --help\".";
         NotChecked: "判定できない点", "What could not be checked";
         Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "Pods that keep running, but might not be rescheduled if they stop";
         Assumes: "前提", "Assumptions";

@@ -79,8 +79,9 @@ pub fn within(seconds: u64, lang: Lang) -> String {
         (Lang::En, 0) => "immediately".into(),
         (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
         (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
-        (Lang::En, 1..=90) => format!("within {seconds} s"),
-        (Lang::En, _) => format!("within {} min", seconds.div_ceil(60)),
+        (Lang::En, 1) => "within 1 second".into(),
+        (Lang::En, 2..=90) => format!("within {seconds} seconds"),
+        (Lang::En, _) => format!("within {} minutes", seconds.div_ceil(60)),
     }
 }
 

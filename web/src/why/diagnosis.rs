@@ -97,7 +97,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             if !ask.is_empty() {
                 <h3>{ Label::NextStep.text(lang) }</h3>
                 <ul class="asks">
-                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.shows }<Command {lang} line={ask.command.clone()} /></li> }) }
+                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ ask.instruction(lang) }<Command {lang} line={ask.command.clone()} /></li> }) }
                 </ul>
                 <p>{ Label::PasteNext.text(lang) }</p>
             }

@@ -37,7 +37,7 @@ pub(super) fn markdown(
         let _ = writeln!(text, "\n{}:\n", Label::NextStep.text(lang));
     }
     for ask in ask {
-        let _ = writeln!(text, "- {} `{}`", ask.shows, ask.command);
+        let _ = writeln!(text, "- {} `{}`", ask.instruction(lang), ask.command);
     }
     text
 }

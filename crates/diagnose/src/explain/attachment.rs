@@ -13,6 +13,7 @@ use tsunagu_model::cluster::{Blocker, Rule};
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.
     pub(super) fn attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let subject = self.subject();
         let (name, other, node, volume) = (
             self.name,
             objects.pod.name(),
@@ -35,22 +36,22 @@ impl DiagnosticBuilder<'_> {
                 let sentence = match placeholder::is_placeholder(node) {
                     true => localized!(
                         "{name} は、{other} が使用中のボリュームを待っています。",
-                        "{name} is waiting for a volume that is in use by {other}."
+                        "{subject} is waiting for a volume that is in use by Pod {other}."
                     ),
                     false => localized!(
                         "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
-                        "{name} is waiting for a volume that is in use by {other} on {node}."
+                        "{subject} is waiting for a volume that is in use by Pod {other} on {node}."
                     ),
                 };
                 self.set_cause(Cause::HeldByRunningPod, sentence);
                 let reason = match objects.pod.running {
                     Some(true) => localized!(
                         "{other} が実行中のため、ボリュームはアタッチされたままです。",
-                        "{other} is still running, so the volume stays attached."
+                        "Pod {other} is still running, so the volume stays attached."
                     ),
                     _ => localized!(
                         "{other} は実行中ではありませんが、存在する間はボリュームがアタッチされたままです。",
-                        "{other} is not running, but the volume stays attached as long as that pod exists."
+                        "Pod {other} is not running, but the volume stays attached as long as that pod exists."
                     ),
                 };
                 self.add_reason(reason, &involved, &[objects.pod.lines()]);
@@ -75,7 +76,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::SlowButNormal,
                     localized!(
                         "{name} は、ボリュームが {node} からデタッチされるのを待っています。",
-                        "{name} is waiting for its volume to be detached from {node}."
+                        "{subject} is waiting for its volume to be detached from {node}."
                     ),
                 );
                 self.add_reason(
@@ -93,14 +94,14 @@ impl DiagnosticBuilder<'_> {
                         Cause::SlowButNormal,
                         localized!(
                             "{name} は {node} で終了処理中です。",
-                            "{name} is terminating on {node}."
+                            "{subject} is terminating on {node}."
                         ),
                     );
                 }
                 self.add_reason(
                     localized!(
                         "{other} は削除され、{node} で終了処理中です。",
-                        "{other} was deleted and is terminating on {node}."
+                        "Pod {other} was deleted and is terminating on {node}."
                     ),
                     &involved,
                     &[objects.pod.lines()],
@@ -116,7 +117,7 @@ impl DiagnosticBuilder<'_> {
                         Cause::SlowButNormal,
                         localized!(
                             "{name} のボリュームを {node} にアタッチしています。",
-                            "The volume for {name} is being attached to {node}."
+                            "The volume for {subject} is being attached to {node}."
                         ),
                     );
                 }
@@ -138,7 +139,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::ZoneConflict,
                     localized!(
                         "{name} の PV は、ノードアフィニティが競合するため {node} からは利用できません。",
-                        "{name} has a volume node affinity conflict: its PV is not accessible from {node}."
+                        "{subject} has a volume node affinity conflict: its PV is not accessible from {node}."
                     ),
                 );
                 let source_lines = [
@@ -149,7 +150,7 @@ impl DiagnosticBuilder<'_> {
                 self.add_reason(
                     localized!(
                         "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
-                        "{name} was assigned to a node outside the zone or node that its PV requires."
+                        "{subject} was assigned to a node that does not match the node affinity of its PV."
                     ),
                     &[involved[1], (Kind::Pv, volume)],
                     &source_lines,
@@ -160,7 +161,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::AttachFailed,
                     localized!(
                         "{name} が使う {volume} は削除中のため、アタッチできません。",
-                        "The volume {volume} used by {name} is marked for deletion, so it can no longer be attached."
+                        "PV {volume}, which {subject} uses, is marked for deletion, so it can no longer be attached."
                     ),
                 );
                 self.add_reason(
@@ -180,7 +181,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::InUseProtection,
                     localized!(
                         "{name} は、{node} からデタッチされるまで削除されません。",
-                        "{name} cannot be deleted until it is detached from {node}."
+                        "{subject} cannot be deleted until it is detached from {node}."
                     ),
                 );
                 self.add_reason(
@@ -219,6 +220,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     fn attached_elsewhere(&mut self, blocker: &Blocker, objects: &Objects) {
+        let subject = self.subject();
         let (name, node) = (self.name, objects.node.meta.name.as_str());
         let attached_node = blocker
             .refs
@@ -243,7 +245,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::HeldByRunningPod,
                     localized!(
                         "{name} は、{other} が使用中のボリュームを待っています。",
-                        "{name} is waiting for a volume that is in use by {other}."
+                        "{subject} is waiting for a volume that is in use by Pod {other}."
                     ),
                 )
             }
@@ -251,21 +253,21 @@ impl DiagnosticBuilder<'_> {
                 Cause::HeldByRunningPod,
                 localized!(
                     "{name} は、{holder} が使用していたボリュームを待っています。",
-                    "{name} is waiting for a volume that was in use by {holder}."
+                    "{subject} is waiting for a volume that was in use by Pod {holder}."
                 ),
             ),
             Some((MessageKind::UsedByOthers, _)) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
                     "{name} は、別の Namespace の Pod が使用していたボリュームを待っています。",
-                    "{name} is waiting for a volume that was in use by a pod in another namespace."
+                    "{subject} is waiting for a volume that was in use by a pod in another namespace."
                 ),
             ),
             _ => self.set_cause(
                 Cause::ForceDetachWait,
                 localized!(
                     "{name} は、別のノードにアタッチされたままのボリュームを待っています。",
-                    "{name} is waiting for a volume that is still attached to another node."
+                    "{subject} is waiting for a volume that is still attached to another node."
                 ),
             ),
         }
@@ -287,11 +289,11 @@ impl DiagnosticBuilder<'_> {
             }
             (false, true) => localized!(
                 "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
-                "{name} is scheduled on {node}, but its volume is attached to another node."
+                "{subject} is scheduled on {node}, but its volume is attached to another node."
             ),
             (false, false) => localized!(
                 "{name} は {node} にスケジュールされていますが、ボリュームは {attached_node} にアタッチされています。",
-                "{name} is scheduled on {node}, but its volume is attached to {attached_node}."
+                "{subject} is scheduled on {node}, but its volume is attached to {attached_node}."
             ),
         };
         let node_lines = self
@@ -324,7 +326,7 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(
             localized!(
                 "{other} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
-                "{other} is still Terminating, so Kubernetes considers its volume to be in use."
+                "Pod {other} is still Terminating, so Kubernetes considers its volume to be in use."
             ),
             &[(Kind::Pod, other)],
             &[objects.pod.lines()],
@@ -337,6 +339,8 @@ impl DiagnosticBuilder<'_> {
         if self.outcome.unavailable_node(blocker).is_none() {
             return false;
         }
+
+        let subject = self.subject();
         let (name, other, node) = (
             self.name,
             objects.pod.name(),
@@ -356,7 +360,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::NodeUnreachable,
                 localized!(
                     "{name} は、{node} から削除されるのを待っています。",
-                    "{name} is waiting to be removed from {node}."
+                    "{subject} is waiting to be removed from {node}."
                 ),
             );
         } else if self.diagnostic.resolution == Resolution::Automatic
@@ -366,7 +370,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::ForceDetachWait,
                 localized!(
                     "{name} は、ボリュームが {node} から強制デタッチされるのを待っています。",
-                    "{name} is waiting for its volume to be force-detached from {node}."
+                    "{subject} is waiting for its volume to be force-detached from {node}."
                 ),
             );
         } else if self.kind == Kind::Pod {
@@ -379,19 +383,19 @@ impl DiagnosticBuilder<'_> {
             let sentence = match (is_subject, terminating) {
                 (true, _) if objects.node.status.is_none() => localized!(
                     "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
-                    "{name} was on {node}, which no longer exists, and no controller will recreate the pod."
+                    "{subject} was on {node}, which no longer exists, and no controller will recreate the pod."
                 ),
                 (true, true) => localized!(
                     "{name} は、{ja_state} {node} で Terminating のままになっています。",
-                    "{name} is stuck Terminating on {node}, which is {en_state}."
+                    "{subject} is stuck Terminating on {node}, which is {en_state}."
                 ),
                 (true, false) => localized!(
                     "{name} は、{ja_state} {node} 上にあります。",
-                    "{name} is on {node}, which is {en_state}."
+                    "{subject} is on {node}, which is {en_state}."
                 ),
                 (false, _) => localized!(
                     "{name} は、{ja_state} {node} にアタッチされたままのボリュームを待っています。",
-                    "{name} is waiting for a volume that is still attached to {node}, which is {en_state}."
+                    "{subject} is waiting for a volume that is still attached to {node}, which is {en_state}."
                 ),
             };
             self.set_cause(Cause::NodeUnreachable, sentence);
@@ -436,7 +440,7 @@ impl DiagnosticBuilder<'_> {
             _ => self.add_reason(
                 localized!(
                     "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
-                    "{node} is unreachable, so its kubelet cannot confirm that {other} has terminated."
+                    "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
                 ),
                 &involved,
                 &[status],
@@ -452,7 +456,7 @@ impl DiagnosticBuilder<'_> {
         {
             self.set_stuck_outlook(localized!(
                 "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
-                "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."
+                "This pod remains until {node} comes back, but does not prevent other pods from using its volumes. Once it is evicted, Deployment {owner} creates a replacement."
             ));
         }
         true

@@ -34,11 +34,10 @@ impl DiagnosticBuilder<'_> {
             Rule::VolumeLost => {
                 let wanted = text(&claim.volume).unwrap_or_default();
                 self.set_claim_cause(
-                    name,
                     Cause::NoMatchingVolume,
                     localized!(
                         "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
-                        "PVC {name} requests PV {wanted} in volumeName, but that PV does not exist."
+                        "PVC {name} requests PV {wanted} in spec.volumeName, but that PV does not exist."
                     ),
                 );
                 self.add_reason(
@@ -52,7 +51,6 @@ impl DiagnosticBuilder<'_> {
             }
             Rule::VolumesPending => {
                 self.set_claim_cause(
-                    name,
                     Cause::SlowButNormal,
                     localized!(
                         "PVC {name} のボリュームはプロビジョニング中です。",
@@ -70,7 +68,6 @@ impl DiagnosticBuilder<'_> {
             }
             Rule::SelectorUnsupported => {
                 self.set_claim_cause(
-                    name,
                     Cause::ProvisioningFailed,
                     localized!(
                         "PVC {name} のボリュームのプロビジョニングに失敗しています。",
@@ -163,7 +160,6 @@ impl DiagnosticBuilder<'_> {
         match rule {
             Rule::StorageClassNotFound => {
                 self.set_claim_cause(
-                    name,
                     Cause::StorageClassNotFound,
                     localized!(
                         "PVC {name} が指定している StorageClass {class} は存在しません。",
@@ -201,7 +197,7 @@ impl DiagnosticBuilder<'_> {
                     self.add_reason(
                         localized!(
                             "同じ理由で Pending の PVC: {names}",
-                            "Other PVCs are Pending for the same reason: {names}"
+                            "Other PVCs are Pending for the same reason: {names}."
                         ),
                         &[],
                         &source_lines,
@@ -223,7 +219,7 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} has no storageClassName, and there is no default StorageClass."
                     ),
                 };
-                self.set_claim_cause(name, Cause::NoStorageClass, sentence);
+                self.set_claim_cause(Cause::NoStorageClass, sentence);
                 self.add_reason(
                     localized!(
                         "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
@@ -236,7 +232,6 @@ impl DiagnosticBuilder<'_> {
             _ => {
                 let class_name = class;
                 self.set_claim_cause(
-                    name,
                     Cause::NoMatchingVolume,
                     localized!(
                         "PVC {name} に一致する PV がありません。",
@@ -297,7 +292,7 @@ impl DiagnosticBuilder<'_> {
                 Some((actual, requested)) => {
                     localized!(
                         "{ja}(PV は {actual}、PVC は {requested})",
-                        "{en} (the PV has {actual}, the PVC requests {requested})"
+                        "{en} (PV: {actual}, PVC: {requested})"
                     )
                 }
                 None => Text { ja, en },
@@ -362,15 +357,14 @@ impl DiagnosticBuilder<'_> {
         let sentence = match non_empty(&claim.volume) {
             Some(wanted) => localized!(
                 "PVC {name} が volumeName で指定している PV {wanted} は、{ja}。",
-                "PV {wanted}, which PVC {name} requests in volumeName, {en}."
+                "PVC {name} requests PV {wanted} in spec.volumeName, but that PV {en}."
             ),
             None => localized!(
                 "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
-                "No available PV matches PVC {name}. The closest match, {other}, {en}."
+                "No available PV matches PVC {name}. The closest match, PV {other}, {en}."
             ),
         };
         self.set_claim_cause(
-            name,
             if released {
                 Cause::ReleasedPv
             } else {
@@ -426,13 +420,13 @@ impl DiagnosticBuilder<'_> {
                 Cause::NodeNameSet,
                 localized!(
                     "{name} は PVC {claim_name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
-                    "{name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
+                    "Pod {name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
                 ),
             );
             self.add_reason(
                 localized!(
                     "{name} は nodeName で {node} を指定しているため、スケジューラーを経由しません。",
-                    "{name} sets nodeName to {node}, so the scheduler never sees it."
+                    "Pod {name} is assigned to {node} by spec.nodeName, so it bypasses the scheduler."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.node), event_lines],
@@ -455,7 +449,7 @@ impl DiagnosticBuilder<'_> {
         } else {
             localized!(
                 "PVC {name} は、{pod} がスケジュールされるのを待っています。",
-                "PVC {name} is waiting for {pod} to be scheduled."
+                "PVC {name} is waiting for Pod {pod} to be scheduled."
             )
         };
         self.set_cause(Cause::WaitsForFirstConsumer, sentence);
@@ -481,7 +475,7 @@ impl DiagnosticBuilder<'_> {
                     .diagnostic
                     .sentence
                     .clone()
-                    .and(&localized!("問題はありません。", "Nothing is wrong."));
+                    .and(&localized!("これは正常な動作です。", "This is expected."));
             }
         }
     }
@@ -492,11 +486,10 @@ impl DiagnosticBuilder<'_> {
             text(&claim.volume).unwrap_or(placeholder::VOLUME),
         );
         self.set_claim_cause(
-            name,
             Cause::ClaimLost,
             localized!(
                 "PVC {name} にバインドされていた {volume} が存在しません。",
-                "The volume {volume} that was bound to PVC {name} no longer exists."
+                "PVC {name} has lost its volume: PV {volume} no longer exists."
             ),
         );
         self.add_reason(
@@ -548,7 +541,7 @@ impl DiagnosticBuilder<'_> {
             self.add_reason(
                 localized!(
                     "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
-                    "{finished_name} has terminated, but a terminated pod still counts as using the PVC."
+                    "Pod {finished_name} has terminated, but a terminated pod still counts as using the PVC."
                 ),
                 &[],
                 &[source_lines],

@@ -5,7 +5,7 @@ use super::DiagnosticBuilder;
 use crate::diagnostic::Cause;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
-use crate::text::{Text, localized};
+use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
@@ -34,9 +34,9 @@ impl DiagnosticBuilder<'_> {
                 self.error(operation, message, *source_lines, objects)
             }
             (_, Operation::Schedule(_)) => self.not_scheduled(&objects.pod),
-            (_, Operation::FinalizePod(_)) => self.finalizer(&objects.pod.meta),
-            (_, Operation::FinalizeClaim(_)) => self.finalizer(&objects.claim.meta),
-            (_, Operation::FinalizeVolume(_)) => self.finalizer(&objects.volume.meta),
+            (_, Operation::FinalizePod(_)) => self.finalizer(Kind::Pod, &objects.pod.meta),
+            (_, Operation::FinalizeClaim(_)) => self.finalizer(Kind::Pvc, &objects.claim.meta),
+            (_, Operation::FinalizeVolume(_)) => self.finalizer(Kind::Pv, &objects.volume.meta),
             (_, Operation::Start(_)) => self.container_failure(&objects.pod),
             (_, Operation::Unmount(_))
                 if self.kind == Kind::Pod && objects.pod.name() == self.name =>
@@ -81,7 +81,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::NotStorage,
                 localized!(
                     "ストレージの問題ではありません。",
-                    "Storage is not the problem."
+                    "This is not a storage issue."
                 ),
             )
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
@@ -113,7 +113,7 @@ impl DiagnosticBuilder<'_> {
             cause,
             localized!(
                 "{name} のコンテナが失敗しています({status})。",
-                "A container of {name} is failing ({status})."
+                "A container in Pod {name} is failing ({status})."
             )
             .and(&verdict),
         );
@@ -125,7 +125,7 @@ impl DiagnosticBuilder<'_> {
             Cause::DetachFailed,
             localized!(
                 "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
-                "{name} is stuck Terminating, likely because {node} cannot unmount its volume."
+                "Pod {name} is stuck Terminating, likely because {node} cannot unmount its volume."
             ),
         );
         self.add_reason(
@@ -180,6 +180,7 @@ impl DiagnosticBuilder<'_> {
         source_lines: Lines,
         objects: &Objects,
     ) {
+        let subject = self.subject();
         let (name, node, volume, error) = (
             self.name,
             objects.node.meta.name.as_str(),
@@ -207,7 +208,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::NotStorage,
                     localized!(
                         "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
-                        "{name} is waiting for {kind} {object_name}. Storage is not the problem."
+                        "{subject} is waiting for {kind} {object_name}. This is not a storage issue."
                     ),
                     kubelet_error,
                 )
@@ -216,7 +217,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::InUseProtection,
                 localized!(
                     "{name} は、削除中の PVC {claim} を参照しています。",
-                    "{name} references PVC {claim}, which is being deleted."
+                    "{subject} references PVC {claim}, which is being deleted."
                 ),
                 kubelet_error,
             ),
@@ -224,7 +225,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::ClaimMissing,
                 localized!(
                     "{name} は、存在しない PVC {claim} を参照しています。",
-                    "{name} references PVC {claim}, which does not exist."
+                    "{subject} references PVC {claim}, which does not exist."
                 ),
                 kubelet_error,
             ),
@@ -232,7 +233,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::NotStorage,
                 localized!(
                     "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
-                    "The pod sandbox for {name}, which includes its network, cannot be created. Storage is not the problem."
+                    "The kubelet cannot create the sandbox for {subject}, which includes setting up its network. This is not a storage issue."
                 ),
                 kubelet_error,
             ),
@@ -242,7 +243,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::NotStorage,
                     localized!(
                         "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
-                        "{name} is waiting for image {image}. Storage is not the problem."
+                        "{subject} is waiting for image {image}. This is not a storage issue."
                     ),
                     localized!("イメージを取得できません。", "The image cannot be pulled."),
                 )
@@ -251,7 +252,7 @@ impl DiagnosticBuilder<'_> {
                 self.scale_up_cause(&objects.pod),
                 localized!(
                     "{name} は、オートスケーラーがノードを追加するのを待っています。",
-                    "{name} is waiting for an autoscaler to add a node."
+                    "{subject} is waiting for an autoscaler to add a node."
                 ),
                 localized!(
                     "クラスターのスケールアップが開始されました。",
@@ -267,7 +268,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::SlowButNormal,
                     localized!(
                         "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
-                        "The kubelet is recursively changing file ownership on a volume of {name}."
+                        "The kubelet is recursively changing file ownership on a volume used by {subject}."
                     ),
                     localized!(
                         "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
@@ -290,7 +291,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::DriverMissing,
                     localized!(
                         "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
-                        "{name} is waiting for the CSI driver {driver} to register on {node}."
+                        "{subject} is waiting for the CSI driver {driver} to register on {node}."
                     ),
                     localized!(
                         "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
@@ -302,7 +303,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::TooManyVolumes,
                 localized!(
                     "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
-                    "The volume for {name} cannot be attached because {node} has reached its volume attachment limit."
+                    "The volume for {subject} cannot be attached because {node} has reached its volume attachment limit."
                 ),
                 localized!(
                     "クラウドプロバイダーのエラー: {error}",
@@ -313,7 +314,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::AttachFailed,
                 localized!(
                     "{name} のボリュームを {node} にアタッチできません。",
-                    "The volume for {name} failed to attach to {node}."
+                    "The volume for {subject} failed to attach to {node}."
                 ),
                 driver_error,
             ),
@@ -326,7 +327,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::DetachFailed,
                     localized!(
                         "{name} は、デタッチが完了しない {volume} を待っています。",
-                        "{name} is waiting for the volume {volume}, which is stuck detaching."
+                        "{subject} is waiting for PV {volume}, which is stuck detaching."
                     ),
                     localized!(
                         "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
@@ -338,7 +339,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::DetachFailed,
                 localized!(
                     "{volume} を {node} からデタッチできません。",
-                    "{volume} failed to detach from {node}."
+                    "PV {volume} failed to detach from {node}."
                 ),
                 driver_error,
             ),
@@ -346,7 +347,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::DetachFailed,
                 localized!(
                     "{name} のボリュームを {node} からデタッチできません。",
-                    "The volume for {name} failed to detach from {node}."
+                    "The volume for {subject} failed to detach from {node}."
                 ),
                 driver_error,
             ),
@@ -354,7 +355,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::DetachFailed,
                 localized!(
                     "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
-                    "{name} is stuck Terminating because {node} cannot unmount its volume."
+                    "{subject} is stuck Terminating because {node} cannot unmount its volume."
                 ),
                 kubelet_error,
             ),
@@ -362,7 +363,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::DetachFailed,
                 localized!(
                     "{name} は、{node} でアンマウントできないボリュームを待っています。",
-                    "{name} is waiting for a volume that {node} cannot unmount."
+                    "{subject} is waiting for a volume that {node} cannot unmount."
                 ),
                 kubelet_error,
             ),
@@ -378,7 +379,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::Finalizer,
                 localized!(
                     "{name} の削除が完了していません。",
-                    "Deletion of {name} has not completed."
+                    "Deletion of {subject} has not completed."
                 ),
                 driver_error,
             ),
@@ -386,7 +387,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::MountFailed,
                 localized!(
                     "{name} のボリュームを {node} でマウントできません。",
-                    "A volume for {name} failed to mount on {node}."
+                    "A volume for {subject} failed to mount on {node}."
                 ),
                 kubelet_error,
             ),
@@ -403,7 +404,7 @@ impl DiagnosticBuilder<'_> {
         self.set_cause(cause, sentence);
         self.set_stuck_outlook(localized!(
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
-            "The operation is retried, but this will not recover until the cause is fixed."
+            "Kubernetes retries the operation, but this will not recover until the cause is fixed."
         ));
         self.add_reason(
             reason,
@@ -448,7 +449,7 @@ impl DiagnosticBuilder<'_> {
                     Cause::ProvisionerUnresponsive,
                     localized!(
                         "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
-                        "PVC {name} is waiting for {provisioner} to provision its volume, but the external provisioner is not responding."
+                        "PVC {name} is Pending because the external provisioner for {provisioner} is not responding."
                     ),
                     localized!(
                         "プロビジョニングは要求済みですが、{provisioner} からのイベントがありません。",
@@ -460,7 +461,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::ProvisionerUnresponsive,
                 localized!(
                     "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
-                    "PVC {name} is waiting for {provisioner} to provision its volume."
+                    "PVC {name} is Pending until {provisioner} provisions its volume."
                 ),
                 localized!(
                     "{provisioner} からのイベントはまだありません。",
@@ -487,7 +488,7 @@ impl DiagnosticBuilder<'_> {
                 )
             }
         };
-        self.set_claim_cause(name, cause, sentence);
+        self.set_claim_cause(cause, sentence);
         self.add_reason(
             reason,
             &[(
@@ -510,21 +511,21 @@ impl DiagnosticBuilder<'_> {
                 Cause::DriverMissing,
                 localized!(
                     "{name} は、必要な CSI ドライバーがインストールされたノードを待っています。",
-                    "{name} is waiting for a node with its CSI driver installed."
+                    "Pod {name} is waiting for a node with its CSI driver installed."
                 ),
             ),
             Some(FilterReason::NotOwner) => self.set_cause(
                 Cause::ClaimMissing,
                 localized!(
                     "{name} の汎用エフェメラルボリュームに必要な名前を、別の PVC が使用しています。",
-                    "The PVC name required by the generic ephemeral volume of {name} is already taken by another PVC."
+                    "The PVC name required by the generic ephemeral volume of Pod {name} is already taken by another PVC."
                 ),
             ),
             _ => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
                     "{name} は、ほかの Pod が使用中のボリュームを待っています。",
-                    "{name} is waiting for a volume that is in use by other pods."
+                    "Pod {name} is waiting for a volume that is in use by other pods."
                 ),
             ),
         }
@@ -545,13 +546,13 @@ impl DiagnosticBuilder<'_> {
                 Cause::SlowButNormal,
                 localized!(
                     "{name} は、{node} で優先度の低い Pod がプリエンプトされるのを待っています。",
-                    "{name} is waiting for lower-priority pods to be preempted from {node}."
+                    "Pod {name} is waiting for lower-priority pods to be preempted from {node}."
                 ),
             );
             return self.add_reason(
                 localized!(
                     "{node} が {name} の候補ノード(nominatedNodeName)です。",
-                    "{node} is the nominated node for {name}."
+                    "{node} is the nominated node for Pod {name}."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.nominated)],
@@ -560,7 +561,7 @@ impl DiagnosticBuilder<'_> {
             (
                 localized!(
                     "{name} は、スケジューリングゲート {gate} が削除されるのを待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for scheduling gate {gate} to be removed. Storage is not the problem."
+                    "Pod {name} is waiting for scheduling gate {gate} to be removed. This is not a storage issue."
                 ),
                 localized!(
                     "スケジューリングゲートがある間、スケジューラーはこの Pod を処理しません。",
@@ -579,7 +580,7 @@ impl DiagnosticBuilder<'_> {
             (
                 localized!(
                     "{name} は、スケジューリングゲートが削除されるのを待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for a scheduling gate to be removed. Storage is not the problem."
+                    "Pod {name} is waiting for a scheduling gate to be removed. This is not a storage issue."
                 ),
                 localized!(
                     "ステータスは SchedulingGated です。",
@@ -591,11 +592,11 @@ impl DiagnosticBuilder<'_> {
             (
                 localized!(
                     "{name} は、スケジューラー {scheduler} を待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for scheduler {scheduler}. Storage is not the problem."
+                    "Pod {name} is waiting for scheduler {scheduler}. This is not a storage issue."
                 ),
                 localized!(
                     "{scheduler} はこの Pod をまだ処理していません。実行されていないようです。",
-                    "{scheduler} has not processed this pod and does not appear to be running."
+                    "Scheduler {scheduler} has not processed this pod and does not appear to be running."
                 ),
                 lines(&pod.scheduler),
             )
@@ -610,7 +611,7 @@ impl DiagnosticBuilder<'_> {
             (
                 localized!(
                     "{name} はどのスケジューラーにも処理されていません。ストレージの問題ではありません。",
-                    "No scheduler has processed {name}. Storage is not the problem."
+                    "No scheduler has processed Pod {name}. This is not a storage issue."
                 ),
                 localized!(
                     "PodScheduled の Condition も、スケジューラーのイベントもありません。",
@@ -623,16 +624,17 @@ impl DiagnosticBuilder<'_> {
         self.add_reason(reason, &[], &[source_lines]);
     }
 
-    fn finalizer(&mut self, meta: &Meta) {
+    fn finalizer(&mut self, kind: Kind, meta: &Meta) {
         let name = &meta.name;
+        let subject = format_object(kind, name);
         let sentence = match meta.foreign_finalizers() {
             Some(finalizers) => localized!(
                 "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
-                "Deletion of {name} is blocked by finalizer {finalizers}."
+                "Deletion of {subject} is blocked by finalizer {finalizers}."
             ),
             None => localized!(
                 "{name} の削除が完了していません。",
-                "Deletion of {name} has not completed."
+                "Deletion of {subject} has not completed."
             ),
         };
         self.set_cause(Cause::Finalizer, sentence);
@@ -648,6 +650,7 @@ impl DiagnosticBuilder<'_> {
 
     /// Explains a volume that has stayed attached to a reachable node for too long.
     fn detach_overdue(&mut self, objects: &Objects) {
+        let subject = self.subject();
         let (name, node) = (self.name, objects.node.meta.name.as_str());
         self.set_next_step(
             "kubectl describe volumeattachment".into(),
@@ -670,7 +673,7 @@ impl DiagnosticBuilder<'_> {
                 Cause::DetachFailed,
                 localized!(
                     "{name} は別のノードで使用されていますが、{node} からデタッチされていません。",
-                    "{name} is in use on another node, but has not been detached from {node}."
+                    "{subject} is in use on another node, but has not been detached from {node}."
                 ),
             );
             return self.add_reason(
@@ -686,7 +689,7 @@ impl DiagnosticBuilder<'_> {
             Cause::DetachFailed,
             localized!(
                 "{name} は、{node} からデタッチされないボリュームを待っています。",
-                "{name} is waiting for a volume that is stuck detaching from {node}."
+                "{subject} is waiting for a volume that is stuck detaching from {node}."
             ),
         );
         self.set_stuck_outlook(localized!(
@@ -701,7 +704,7 @@ impl DiagnosticBuilder<'_> {
             self.add_reason(
                 localized!(
                     "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
-                    "{other} has had enough time to terminate, but the volume is still attached."
+                    "Pod {other} has had enough time to terminate, but the volume is still attached."
                 ),
                 &[(Kind::Pod, other)],
                 &[last.lines()],

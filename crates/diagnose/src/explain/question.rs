@@ -3,7 +3,7 @@
 use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
 use crate::shell::{in_namespace, is_safe};
-use crate::text::{Text, localized};
+use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder;
 
@@ -27,22 +27,22 @@ impl Question {
                 "whether a new node joins the cluster"
             ),
             Self::PodRuns(pod) => {
-                localized!("{pod} がまだ実行中か", "whether {pod} is still running")
+                localized!("{pod} がまだ実行中か", "whether Pod {pod} is still running")
             }
             Self::PodFinishes(pod) => localized!(
                 "{pod} の処理が完了するか",
-                "whether {pod} runs to completion"
+                "whether Pod {pod} runs to completion"
             ),
             Self::PodOnNode(pod, node) => {
                 localized!(
                     "{pod} が実際に {node} 上にあるか",
-                    "whether {pod} is actually on {node}"
+                    "whether Pod {pod} is actually on {node}"
                 )
             }
             Self::FreesCapacity(pod) => {
                 localized!(
                     "Terminating の {pod} が終了して空きができるか",
-                    "whether enough capacity is freed when {pod} terminates"
+                    "whether enough capacity is freed when Pod {pod} terminates"
                 )
             }
             Self::AttachedElsewhere => {
@@ -87,22 +87,23 @@ impl Question {
             ),
             Self::UnmountFails(pod) => localized!(
                 "{pod} のボリュームのアンマウントが失敗しているか",
-                "whether a volume used by {pod} is failing to unmount"
+                "whether a volume used by Pod {pod} is failing to unmount"
             ),
             Self::ClassProvisions(class) => localized!(
                 "StorageClass {class} が動的プロビジョニングを行うか",
                 "whether StorageClass {class} provisions volumes dynamically"
             ),
             Self::VolumeReleased(volume) => {
-                localized!("{volume} が Released か", "whether {volume} is Released")
+                localized!("{volume} が Released か", "whether PV {volume} is Released")
             }
             Self::KeepsFailing(..) => {
                 localized!("このエラーが続いているか", "whether the error persists")
             }
-            Self::Blocked(_, name) => {
+            Self::Blocked(kind, name) => {
+                let subject = format_object(*kind, name);
                 localized!(
                     "{name} をブロックしているものがあるか",
-                    "whether anything is blocking {name}"
+                    "whether anything is blocking {subject}"
                 )
             }
         }

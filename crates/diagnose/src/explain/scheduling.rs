@@ -37,13 +37,13 @@ impl<'a> DiagnosticBuilder<'a> {
                 let claim_name = claim.name();
                 self.diagnostic.sentence = localized!(
                     "{name} は、PVC {claim_name} がバインドされるのを待っています。",
-                    "{name} is waiting for PVC {claim_name}, which is not bound yet."
+                    "Pod {name} is waiting for PVC {claim_name}, which is not bound yet."
                 );
                 if blocker.rule != Rule::ClaimUnbound {
                     self.add_reason(
                         localized!(
                             "PVC {claim_name} がバインドされていないため、{name} はスケジュールできません。",
-                            "{name} cannot be scheduled because PVC {claim_name} is unbound."
+                            "Pod {name} cannot be scheduled because PVC {claim_name} is unbound."
                         ),
                         &[(Kind::Pvc, claim_name)],
                         &[source_lines, lines(&claim.status), pod.lines()],
@@ -58,7 +58,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::InUseProtection,
                     localized!(
                         "{name} は、削除中の PVC {claim} を参照しています。",
-                        "{name} references PVC {claim}, which is being deleted."
+                        "Pod {name} references PVC {claim}, which is being deleted."
                     ),
                 );
                 self.add_reason(
@@ -86,7 +86,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::ReadWriteOncePodInUse,
                     localized!(
                         "{name} は、別の Pod が使用中の ReadWriteOncePod の PVC を待っています。",
-                        "{name} is waiting for a ReadWriteOncePod PVC that is in use by another pod."
+                        "Pod {name} is waiting for a ReadWriteOncePod PVC that is in use by another pod."
                     ),
                 );
                 let claim =
@@ -108,7 +108,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::TooManyVolumes,
                     localized!(
                         "{name} は、アタッチ数の上限に達していないノードを待っています。",
-                        "{name} is waiting for a node that has not reached its volume attachment limit."
+                        "Pod {name} is waiting for a node that has not reached its volume attachment limit."
                     ),
                 );
                 self.add_reason(
@@ -132,7 +132,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     self.add_reason(
                         localized!(
                             "{node} には {count} 個のボリュームがアタッチされています。",
-                            "The number of volumes attached to {node} is {count}."
+                            "{node} has {count} volume(s) attached."
                         ),
                         &[(Kind::Node, node)],
                         &[source_lines],
@@ -239,7 +239,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 Cause::Unknown,
                 localized!(
                     "{name} をスケジュールできるノードがありません。ストレージが関係している可能性があります。",
-                    "{name} cannot be scheduled on any node. Storage may be involved."
+                    "Pod {name} cannot be scheduled on any node. Storage may be involved."
                 ),
             );
         } else {
@@ -247,7 +247,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 Cause::NotStorage,
                 localized!(
                     "{name} をスケジュールできるノードがありません。ストレージの問題ではありません。",
-                    "{name} cannot be scheduled on any node. Storage is not the problem."
+                    "Pod {name} cannot be scheduled on any node. This is not a storage issue."
                 ),
             );
         }
@@ -262,14 +262,14 @@ impl<'a> DiagnosticBuilder<'a> {
                 Cause::NodeUnreachable,
                 localized!(
                     "{name} の PV は、到達不能なノードからしか利用できません。",
-                    "The PV used by {name} is accessible only from a node that is unreachable."
+                    "The PV used by Pod {name} is accessible only from a node that is unreachable."
                 ),
             ),
             Some((placeholder::CORDONED_NODE, ..)) => self.set_cause(
                 Cause::ZoneConflict,
                 localized!(
                     "{name} の PV は、cordon されたノードからしか利用できません。",
-                    "The PV used by {name} is accessible only from a node that is cordoned."
+                    "The PV used by Pod {name} is accessible only from a node that is cordoned."
                 ),
             ),
             Some((node, true, source_lines)) => {
@@ -277,7 +277,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::NodeUnreachable,
                     localized!(
                         "{name} の PV は {node} からしか利用できませんが、そのノードは NotReady です。",
-                        "The PV used by {name} is accessible only from {node}, which is NotReady."
+                        "The PV used by Pod {name} is accessible only from {node}, which is NotReady."
                     ),
                 );
                 self.set_stuck_outlook(localized!(
@@ -295,7 +295,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     Cause::ZoneConflict,
                     localized!(
                         "{name} の PV は {node_name} から利用できますが、そのノードはスケジュール不可です。",
-                        "The PV used by {name} is accessible from {node_name}, but that node is unschedulable."
+                        "The PV used by Pod {name} is accessible from {node_name}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(
@@ -318,7 +318,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     self.add_reason(
                         localized!(
                             "{name} の nodeSelector は、ラベル {label} を持つノードを要求しています。",
-                            "The nodeSelector of {name} requires a node with the label {label}."
+                            "The nodeSelector of Pod {name} requires a node with the label {label}."
                         ),
                         &[],
                         &[(entry.line, entry.line)],
@@ -349,7 +349,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     self.add_reason(
                         localized!(
                             "PVC {claim} の PV は、ノードアフィニティにより {topology} に限定されています。",
-                            "The PV bound to PVC {claim} has node affinity for {topology}."
+                            "The PV bound to PVC {claim} is restricted to {topology} by its node affinity."
                         ),
                         &[(Kind::Pvc, claim)],
                         &[(affinity.line, affinity.line)],
@@ -370,15 +370,15 @@ impl<'a> DiagnosticBuilder<'a> {
         let sentence = match &topologies[..] {
             [] => localized!(
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
-                "{name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
+                "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
             ),
             [topology] => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {topology} にありますが、Pod はそこでは実行できません。",
-                "{name} has a volume node affinity conflict: its PV is in {topology}, where the pod cannot run."
+                "Pod {name} has a volume node affinity conflict: its PV is restricted to {topology}, where the pod cannot run."
             ),
             [first, other, ..] => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {first} と {other} にあり、両方を利用できて Pod を実行できるノードがありません。",
-                "{name} has a volume node affinity conflict: its PVs are in {first} and {other}, and no eligible node can access both."
+                "Pod {name} has a volume node affinity conflict: its PVs are restricted to {first} and {other}, and no eligible node can access both."
             ),
         };
         self.set_cause(Cause::ZoneConflict, sentence);
@@ -423,7 +423,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 Cause::NoMatchingVolume,
                 localized!(
                     "{name} は、PVC {claim_name} に一致する PV を待っています。",
-                    "{name} is waiting for an available PV that matches PVC {claim_name}."
+                    "Pod {name} is waiting for an available PV that matches PVC {claim_name}."
                 ),
             );
             return self.add_reason(
@@ -439,7 +439,7 @@ impl<'a> DiagnosticBuilder<'a> {
             Cause::ZoneConflict,
             localized!(
                 "StorageClass {class_name} は、{name} を実行できるどのノードのトポロジーにもボリュームをプロビジョニングできません。",
-                "StorageClass {class_name} cannot provision a volume in the topology of any node where {name} can run."
+                "StorageClass {class_name} cannot provision a volume in the topology of any node where Pod {name} can run."
             ),
         );
         match self
@@ -472,6 +472,7 @@ impl<'a> DiagnosticBuilder<'a> {
 
     /// Names the pod that is using a ReadWriteOncePod PVC.
     pub(super) fn single_pod(&mut self, holder: &Objects) {
+        let subject = self.subject();
         let (name, other, namespace_flag) = (self.name, holder.pod.name(), &self.namespace_flag);
         if placeholder::is_placeholder(other) {
             return self.set_next_step(
@@ -490,11 +491,11 @@ impl<'a> DiagnosticBuilder<'a> {
             Cause::ReadWriteOncePodInUse,
             localized!(
                 "{name} は、{other} が使用中の PVC {claim} (ReadWriteOncePod) を待っています。",
-                "{name} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by {other}."
+                "{subject} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by Pod {other}."
             ),
         );
         self.add_reason(
-            localized!("{other} が使用しています。", "It is in use by {other}."),
+            localized!("{other} が使用しています。", "It is in use by Pod {other}."),
             &[(Kind::Pod, other)],
             &[holder.pod.lines()],
         );
@@ -522,13 +523,13 @@ impl<'a> DiagnosticBuilder<'a> {
             Cause::ClaimMissing,
             localized!(
                 "{name} は、存在しない PVC {claim} を参照しています。",
-                "{name} references PVC {claim}, which does not exist."
+                "Pod {name} references PVC {claim}, which does not exist."
             ),
         );
         self.add_reason(
             localized!(
                 "{name} の Namespace に PVC {claim} が見つかりません。",
-                "PVC {claim} was not found in the namespace of {name}."
+                "PVC {claim} was not found in the namespace of Pod {name}."
             ),
             &[(Kind::Pvc, claim)],
             &[

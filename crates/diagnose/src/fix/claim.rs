@@ -66,7 +66,7 @@ impl<'a> Context<'a> {
                 plans.extend(self.reprovision(
                     claim,
                     best,
-                    localized!("storageClassName", "a storageClassName"),
+                    localized!("storageClassName", "storageClassName set"),
                 ));
                 plans.extend(
                     best.filter(|_| self.input.default_class().is_none() && !claim.classless)
@@ -93,7 +93,7 @@ impl<'a> Context<'a> {
             Rule::SelectorUnsupported => plans.extend(self.reprovision(
                 claim,
                 None,
-                localized!("空の selector", "no selector"),
+                localized!("空の selector", "its selector removed"),
             )),
             Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
                 plans.extend(match self.consumers(claim).next() {
@@ -354,8 +354,11 @@ impl<'a> Context<'a> {
             sentence,
             ..create_volume(spec)?
         });
-        let mut plan =
-            self.reprovision(claim, None, localized!("空の volumeName", "no volumeName"))?;
+        let mut plan = self.reprovision(
+            claim,
+            None,
+            localized!("空の volumeName", "volumeName unset"),
+        )?;
         let holders = self
             .consumers(claim)
             .filter(|pod| pod.node_name().is_some());
@@ -508,8 +511,8 @@ impl<'a> Context<'a> {
         let volume = volume.meta.name.clone();
         if deleting {
             let sentence = localized!(
-                "PV {volume} は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。再クレームポリシーを Retain にして、再バインドする。",
-                "PV {volume} is being deleted, but may still have the data of PVC {missing}. Set its reclaim policy to Retain, then rebind it."
+                "PV {volume} の再クレームポリシーを Retain にして、再バインドする。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
+                "Set the reclaim policy of PV {volume} to Retain, and then rebind it. The PV is being deleted, but may still hold the data from PVC {missing}."
             );
             let retain = Action::RetainVolume(VolumeRef {
                 name: volume,
@@ -560,7 +563,7 @@ impl<'a> Context<'a> {
         if observed_volume.status.is(VolumeStatus::Released) {
             let sentence = localized!(
                 "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
-                "Update the stale claimRef of PV {name} to refer to this PVC. Its data is kept."
+                "Update the stale claimRef of PV {name} to refer to this PVC. The data on the PV is preserved."
             );
             let assign = Action::AssignReleased(VolumeRef {
                 name: name.clone(),

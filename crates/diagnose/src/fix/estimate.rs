@@ -19,7 +19,7 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     };
     let caveat = localized!(
         "Pod が起動するかどうかは確認できていません。",
-        "The simulation cannot confirm that the pod then starts."
+        "It was not possible to verify that the pod will start after this fix."
     );
     fix.after = None;
     fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));

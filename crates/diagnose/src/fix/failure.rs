@@ -44,7 +44,7 @@ impl Context<'_> {
         let sentence = match (operation, message.kind, message.fault) {
             _ if let Some((kind, object_name)) = message.missing_object() => localized!(
                 "Pod と同じ Namespace に {kind} {object_name} を作成するか、内容を修正する。その後、Pod は自動的に起動します。",
-                "Create or correct {kind} {object_name} in the pod's namespace. The pod then starts automatically."
+                "Create {kind} {object_name} in the pod's namespace, or fix its contents. The pod then starts automatically."
             ),
             (_, MessageKind::ImageFailed, _) => localized!(
                 "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
@@ -73,7 +73,7 @@ impl Context<'_> {
             }
             (Operation::Schedule(_), ..) => localized!(
                 "そのスケジューラーを起動するか、schedulerName を削除して Pod を再作成する。",
-                "Start that scheduler, or recreate the pod without schedulerName."
+                "Start the scheduler that is named in spec.schedulerName, or recreate the pod without that field."
             ),
             _ if let Some(provisioner) = message.get("provisioner") => localized!(
                 "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
@@ -96,7 +96,7 @@ impl Context<'_> {
             (Operation::Attach(..), _, Fault::TooMany) => {
                 localized!(
                     "{node} から不要なボリュームをデタッチする。",
-                    "Detach a volume that {node} does not need."
+                    "Detach a volume that is no longer needed from {node}."
                 )
             }
             _ if let Some(path) = message.get("path") => localized!(
@@ -131,7 +131,7 @@ impl Context<'_> {
             ),
             _ => localized!(
                 "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
-                "Fix the cause of the error. The operation is retried automatically."
+                "Fix the cause of the error shown above. Kubernetes retries the operation automatically."
             ),
         };
         // One fix resolves all failures of the same kind.

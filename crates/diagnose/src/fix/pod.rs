@@ -90,13 +90,13 @@ impl Context<'_> {
             ];
             return Some(match self.input_owner(pod) {
                 Some(None) => (
-                    localized!("{name} を再作成して", "Recreate {name}"),
+                    localized!("{name} を再作成して", "Recreate Pod {name}"),
                     actions.into(),
                 ),
                 _ => (
                     localized!(
                         "{name} (コントローラーがあればそのテンプレート) を変更して",
-                        "Change {name} (or its controller's pod template)"
+                        "Change Pod {name} (or its controller's pod template)"
                     ),
                     actions.map(Action::without_command).into(),
                 ),
@@ -114,7 +114,7 @@ impl Context<'_> {
                 ),
                 _ => localized!(
                     "{name} のコントローラーの Pod テンプレートを変更して",
-                    "Change the pod template in the controller that manages {name}"
+                    "Change the pod template in the controller that manages Pod {name}"
                 ),
             };
             return Some((
@@ -187,7 +187,7 @@ impl Context<'_> {
         Some(Plan::new(
             localized!(
                 "{name} にはコントローラーがないため、削除されたら再作成する。",
-                "Recreate {name} after it has been deleted, because it has no controller to do so."
+                "Recreate Pod {name} after it has been deleted, because it has no controller to do so."
             ),
             [Action::Create(manifest).without_command()],
         ))
@@ -216,7 +216,7 @@ impl Context<'_> {
         Some(Plan::new(
             localized!(
                 "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
-                "Roll {name} back to the revision that {pod} is running. This reverts all later template changes."
+                "Roll back {name} to the revision that Pod {pod} is running. This reverts all later template changes."
             ),
             self.roll_out(
                 waiting,
@@ -232,7 +232,7 @@ impl Context<'_> {
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let sentence = localized!(
             "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
-            "Add the out-of-service taint to {node}, which evicts all its pods (Kubernetes 1.26 and later). Remove the taint when the node recovers."
+            "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later). Remove the taint when the node recovers."
         );
         let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
         taint.warn(fencing(node));
@@ -283,7 +283,7 @@ impl Context<'_> {
         plans.extend(self.recover_node(node));
         let pod = self.pod(blocker.refs.pod.filter(|_| self.outcome.within.is_none())?)?;
         let name = pod.name();
-        let mut sentence = localized!("{name} を強制削除する。", "Force delete {name}.");
+        let mut sentence = localized!("{name} を強制削除する。", "Force delete Pod {name}.");
         let world = &self.outcome.world;
         let volumes = world.pod(blocker.refs.pod?)?.volumes.iter().flatten();
         let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
@@ -348,7 +348,7 @@ impl Context<'_> {
         let (object, name) = (ObjectRef::from_object(holder), holder.name());
         let sentence = localized!(
             "{name} を削除して、ボリュームを解放する。",
-            "Delete {name} to release the volume."
+            "Delete Pod {name} to release the volume."
         );
         let mut plan = Plan::new(sentence, [Action::DeletePod(object.clone())]);
         if holder.controller().is_none() {
@@ -358,7 +358,7 @@ impl Context<'_> {
             if !placeholder::is_placeholder(name) {
                 plan.warn(localized!(
                     "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
-                    "Once the volume is no longer in use, recreate the pod by running kubectl create -f {file}."
+                    "Once the volume is no longer in use, recreate the pod by running \"kubectl create -f {file}\"."
                 ));
             }
         }
@@ -460,7 +460,7 @@ impl Context<'_> {
         let mut plan = Plan::new(
             localized!(
                 "{ja}、{other} と同じ {node} で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
-                "{en} to run on {node}, the same node as {other}. Pods on one node can share a ReadWriteOnce volume."
+                "{en} to run on {node} alongside Pod {other}. Pods on the same node can share a ReadWriteOnce volume."
             ),
             actions,
         );
@@ -730,13 +730,13 @@ impl Context<'_> {
             if relaxed.is_none() && !local {
                 let sentence = localized!(
                     "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
-                    "Add a node that meets the pod's requirements in the zone of its volume."
+                    "In the same zone as the volume, add a node that meets the pod's requirements."
                 );
                 plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
             }
             let sentence = localized!(
                 "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
-                "Provide a node that has capacity and can access the volume, and make sure that the pod's nodeSelector and affinity allow that node."
+                "Make sure that a node with free capacity can access the volume, and that the pod's nodeSelector and affinity allow that node."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
             plans.push(Plan::new(
@@ -774,7 +774,7 @@ fn restart(node: &str) -> Plan {
 fn fencing(node: &str) -> Text {
     localized!(
         "先に {node} の電源が切れていることを確認してください。",
-        "First make sure that {node} is powered off."
+        "Make sure that {node} is powered off before you do this."
     )
 }
 

@@ -104,7 +104,7 @@ impl Context<'_> {
         let mut plan = Plan::new(
             localized!(
                 "データを残すため、{ja} の再クレームポリシーを Retain にする。",
-                "Set the reclaim policy of {en} to Retain to keep the data."
+                "To keep the data, set the reclaim policy of {en} to Retain."
             ),
             volumes.iter().map(retain),
         );
@@ -222,7 +222,7 @@ impl Context<'_> {
         let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
         Some(localized!(
             "先に Terminating の PVC や PV がないか確認してください({command})。Pod が停止すると、そのデータは失われるおそれがあります。",
-            "Check beforehand for Terminating PVCs and PVs ({command}): their data can be lost once the pod that uses them stops."
+            "Run \"{command}\" first to check for Terminating PVCs and PVs, whose data can be lost when the pod that uses them stops."
         ))
     }
 
@@ -307,7 +307,7 @@ impl Context<'_> {
             {
                 plan.warnings.push(localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
-                    "deployment/{name} is paused. Review its pending changes, then resume it (rollout resume)."
+                    "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
                 ));
                 *action = action.clone().without_command();
             }
@@ -397,11 +397,11 @@ impl Context<'_> {
                     Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
                     Some(_) => localized!(
                         "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
+                        "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
                     ),
                     None => localized!(
                         "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
+                        "The input does not show the whenScaled retention policy of StatefulSet {name}, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
                     ),
                 },
             );
@@ -466,15 +466,19 @@ impl Context<'_> {
                     ));
                 }
                 plan.actions.push(Action::AwaitClaim(object));
-                plan.describe(localized!(
-                    "先に claimRef.uid を削除しておくと、StatefulSet が再作成する PVC {name} は同じ PV に再バインドされます。",
-                    "Clear the PV's claimRef.uid first, so that the PV is bound again when the StatefulSet recreates PVC {name}."
+                plan.prepend_instruction(localized!(
+                    "StatefulSet が再作成する PVC {name} が同じ PV にバインドされるよう、その PV の spec.claimRef.uid を削除する。",
+                    "Remove spec.claimRef.uid from the PV so that PVC {name} binds to it again when the StatefulSet recreates the PVC."
                 ));
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
-                plan.describe(localized!(
-                    "事前に PVC {name} をファイルに保存して PV の claimRef.uid を削除し、最後に PVC を再作成して再バインドする。",
-                    "Before you start, save PVC {name} to a file and clear the PV's claimRef.uid. Afterwards, recreate the PVC, which rebinds the PV."
+                plan.prepend_instruction(localized!(
+                    "PVC {name} をファイルに保存し、その PV の spec.claimRef.uid を削除する。",
+                    "Save PVC {name} to a file and remove spec.claimRef.uid from its PV."
+                ));
+                plan.append_instruction(localized!(
+                    "その後、ファイルから PVC {name} を再作成して、同じ PV にバインドする。",
+                    "After that, recreate PVC {name} from the file so that it binds to the same PV."
                 ));
             }
         }
@@ -519,9 +523,9 @@ impl Context<'_> {
         }
         if !names.is_empty() {
             let names = format_list(&names);
-            plan.describe(localized!(
+            plan.append_instruction(localized!(
                 "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
-                "For pods that have no controller ({names}), save their manifests beforehand and recreate them afterwards."
+                "Because no controller will recreate {names}, save each manifest first and create the pod from it afterwards."
             ));
         }
     }
@@ -563,8 +567,12 @@ impl Plan {
             .any(|existing| existing.inner() == action)
     }
 
-    fn describe(&mut self, sentence: Text) {
-        self.sentence = std::mem::take(&mut self.sentence).and(&sentence);
+    fn prepend_instruction(&mut self, instruction: Text) {
+        self.sentence = instruction.then(&self.sentence);
+    }
+
+    fn append_instruction(&mut self, instruction: Text) {
+        self.sentence = std::mem::take(&mut self.sentence).and(&instruction);
     }
 
     fn recreate(&mut self, manifest: Manifest) {

@@ -15,7 +15,7 @@ use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Gap {
-    /// The input has no complete list of this kind.
+    /// The input does not include a complete list of this kind.
     MissingKind(Kind),
     /// The input refers to this object but does not contain it.
     MissingObject(String),
@@ -98,10 +98,10 @@ impl Gap {
     pub(crate) fn sentence(&self) -> Text {
         match self {
             Gap::MissingKind(kind) => {
-                let kind = kind.short_name();
+                let kind = crate::text::format_kind(*kind);
                 localized!(
                     "入力に {kind} の完全な一覧がありません。",
-                    "The input has no complete list of {kind} objects."
+                    "The input does not include a complete list of {kind} objects."
                 )
             }
             Gap::MissingObject(object) => {
@@ -112,7 +112,7 @@ impl Gap {
             }
             Gap::LimitedScope(name) => localized!(
                 "入力には Namespace {name} しか含まれていません。ほかの Namespace の Pod も同じノードを使うため、-A を付けて取得してください。",
-                "The input covers only namespace {name}. Pods in other namespaces share the same nodes, so run kubectl get with -A."
+                "The input covers only namespace {name}. Pods in other namespaces share the same nodes, so use \"kubectl get -A\"."
             ),
             Gap::Truncated => localized!(
                 "入力の YAML または JSON が途中で切れているか、不正な形式です。",
@@ -120,11 +120,11 @@ impl Gap {
             ),
             Gap::NoManifests => localized!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
-                "The pod spec is not in tables or kubectl describe output; use kubectl get -o yaml."
+                "The input does not include the pod spec. To include it, use \"kubectl get -o yaml\"."
             ),
             Gap::Inconsistent(object) => localized!(
                 "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",
-                "The state of {object} cannot be simulated. Run tsunagu why first."
+                "The state of {object} cannot be simulated. Run \"tsunagu why\" first."
             ),
             Gap::Field { object, path } => localized!(
                 "{object}: {path} はシミュレーションの対象外です。",
@@ -148,7 +148,7 @@ impl Gap {
             ),
             Gap::Unhealthy(object) => localized!(
                 "{object} は現在正常ではなく、回復するかどうかは予測できません。tsunagu why で確認してください。",
-                "{object} is currently unhealthy, and the simulation cannot predict whether it will recover. Run tsunagu why for details."
+                "{object} is currently unhealthy, and the simulation cannot predict whether it will recover. Run \"tsunagu why\" for details."
             ),
             Gap::LimitRange { range, pod } => localized!(
                 "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",

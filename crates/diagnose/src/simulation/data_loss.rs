@@ -68,7 +68,7 @@ impl Loss {
             ),
             LossKind::ConcurrentWriters => localized!(
                 "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
-                "If the old pod is still running, two pods write to {en} at the same time and can corrupt it."
+                "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."
             ),
         };
         self.assumptions()
@@ -80,7 +80,7 @@ impl Loss {
         let Text { ja, en } = self.subject();
         let headline = localized!(
             "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
-            "Data will be lost: {en} will be deleted as soon as the PVC is gone."
+            "Data will be lost: {en} will be deleted as soon as its PVC is removed."
         );
         self.assumptions()
             .fold(headline, |all, next| all.and(&next))
@@ -93,7 +93,7 @@ impl Loss {
             placeholder::observed_name(&self.claim),
         ) {
             ("", "") => localized!("この PV", "the PV"),
-            ("", claim) => localized!("PVC {claim} の PV", "the PV of PVC {claim}"),
+            ("", claim) => localized!("PVC {claim} の PV", "the PV bound to PVC {claim}"),
             (volume, "") => localized!("PV {volume}", "PV {volume}"),
             (volume, claim) => localized!("PV {volume} (PVC {claim})", "PV {volume} (PVC {claim})"),
         }
@@ -104,13 +104,13 @@ impl Loss {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
                 "再クレームポリシーが入力にないため、Delete と仮定しています。",
-                "The reclaim policy is not in the input, so Delete is assumed."
+                "The input does not show the reclaim policy, so Delete is assumed."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
                 "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、Delete と仮定しています。",
-                "The StatefulSet's persistentVolumeClaimRetentionPolicy is not in the input, so Delete is assumed."
+                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so Delete is assumed."
             )
         });
         reclaim

@@ -81,7 +81,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
                 .advice(
                     localized!(
                         "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
-                        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run member remove and member add against the correct cluster, then start that member with --initial-cluster-state existing."
+                        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state existing."
                     ),
                     &[
                         "etcdctl member list".into(),
@@ -240,7 +240,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             return vec![diagnostic.advice(
                 localized!(
                     "停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。",
-                    "Start the members that are down as soon as possible. To replace a member whose data is lost, run member remove first, then member add."
+                    "Start the members that are down as soon as possible. To replace a member whose data is lost, run \"etcdctl member remove\" before \"etcdctl member add\"."
                 ),
                 &["etcdctl member list".into()],
                 None,
@@ -461,7 +461,7 @@ fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
         .advice(
             localized!(
                 "member remove で {name} を削除する(ID は member list の最初の列)。",
-                "Remove {name} with etcdctl member remove. Its ID is in the first column of the member list output."
+                "Remove {name} with \"etcdctl member remove\". Its ID is in the first column of the member list."
             ),
             &["etcdctl member list".into()],
             None,

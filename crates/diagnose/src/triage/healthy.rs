@@ -167,7 +167,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     if evidence.lifecycle(pod) != PodLifecycle::Running {
         let sentence = localized!(
             "{name} の状態は、入力からは判断できません。",
-            "The state of {name} cannot be determined from the input."
+            "The state of Pod {name} cannot be determined from the input."
         );
         let command = format!(
             "kubectl describe pod {name}{}",
@@ -175,7 +175,10 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
-            .next_steps(command, localized!("最新のイベント", "its latest events"));
+            .next_steps(
+                command,
+                localized!("最新のイベント", "the pod's latest events"),
+            );
     }
     let warning = evidence.newest(pod, |event| {
         use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
@@ -195,7 +198,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     if let Some(event) =
         moved.filter(|event| !event.message.get("volume").is_some_and(has_attachments))
     {
-        let sentence = localized!("{name} は実行中です。", "{name} is running.");
+        let sentence = localized!("{name} は実行中です。", "Pod {name} is running.");
         return Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, sentence)
             .outlook(localized!(
                 "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
@@ -227,7 +230,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         let (source_lines, node) = (lines(&node.status), &node.meta.name);
         let sentence = localized!(
             "{name} は Running と表示されていますが、{node} は NotReady です。",
-            "{name} is shown as Running, but {node} is NotReady."
+            "Pod {name} is shown as Running, but {node} is NotReady."
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
@@ -257,7 +260,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     if !confirmed {
         let sentence = localized!(
             "{name} は実行中のようです。",
-            "{name} appears to be running."
+            "Pod {name} appears to be running."
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(localized!(
@@ -265,7 +268,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 "The input is incomplete."
             ))
             .because(
-                localized!("{name} は起動済みです。", "{name} has started."),
+                localized!("{name} は起動済みです。", "Pod {name} has started."),
                 &[],
                 &[(line, line)],
             )
@@ -274,16 +277,19 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                     "kubectl get pod {name}{} -o wide",
                     in_namespace(&pod.meta.namespace)
                 ),
-                localized!("{name} が現在も実行中か", "whether {name} is still running"),
+                localized!(
+                    "{name} が現在も実行中か",
+                    "whether Pod {name} is still running"
+                ),
             );
     }
     let sentence = localized!(
         "{name} は実行中で、ボリュームを待っていません。",
-        "{name} is running and is not waiting for a volume."
+        "Pod {name} is running and is not waiting for a volume."
     );
     let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, sentence)
         .because(
-            localized!("{name} は Running です。", "{name} is Running."),
+            localized!("{name} は Running です。", "Pod {name} is Running."),
             &[],
             &[(line, line)],
         );

@@ -168,7 +168,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
             ) =>
         {
             diagnostic(
-                localized!("{name} は異常終了しました。", "{name} has failed."),
+                localized!("{name} は異常終了しました。", "Pod {name} has failed."),
                 has_status(),
                 pod.lines(),
             )
@@ -183,11 +183,11 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
             let mut found = diagnostic(
                 localized!(
                     "{name} は Completed ですが、削除が止まっている可能性があります。",
-                    "{name} is Completed, but may be stuck Terminating."
+                    "Pod {name} is Completed, but may be stuck Terminating."
                 ),
                 localized!(
                     "{owner} の Pod が終了するのは、削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",
-                    "A pod of {owner} completes only when it is deleted or evicted. A finalizer or a failed unmount can then block its removal."
+                    "A pod that is managed by {owner} completes only when it is deleted or evicted. A finalizer or a failed unmount can then block its removal."
                 ),
                 pod.lines(),
             )?;
@@ -199,7 +199,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 ),
                 localized!(
                     "deletionTimestamp と finalizers",
-                    "its deletionTimestamp and finalizers"
+                    "the pod's deletionTimestamp and finalizers"
                 ),
             ))
         }
@@ -208,7 +208,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
             diagnostic(
                 localized!(
                     "{name} は実行中ですが、ボリュームに障害がある可能性があります。",
-                    "{name} is running, but a volume may be failing."
+                    "Pod {name} is running, but a volume may be failing."
                 ),
                 localized!(
                     "ログに I/O エラーがあります: {error}",
@@ -222,7 +222,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
             diagnostic(
                 localized!(
                     "{name} は実行中ですが、Ready ではありません。",
-                    "{name} is running but not Ready."
+                    "Pod {name} is running but not Ready."
                 ),
                 localized!(
                     "Ready でないコンテナがあります。",
@@ -353,6 +353,9 @@ fn inconclusive(
     .because(reason, &[], &[source_lines])
     .next_steps(
         command,
-        localized!("現在の状態とイベント", "its current status and events"),
+        localized!(
+            "現在の状態とイベント",
+            "the object's current status and events"
+        ),
     )
 }

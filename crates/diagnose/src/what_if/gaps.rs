@@ -1,4 +1,4 @@
-//! Decides when the verdict has to be "cannot tell".
+//! Decides when the verdict has to be "inconclusive".
 
 use super::Action;
 use super::simulation::{Simulation, covering_budgets};

@@ -10,7 +10,7 @@ use crate::simulation::data_loss::Loss;
 use crate::text::{Text, format_list, format_time_range, localized};
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Kind, Pod};
+use tsunagu_kubectl::observed::Pod;
 use tsunagu_model::cluster::{
     Blocker, DrainBlocker, Eta, Impact, LossKind, Operator, PodImpact, Resolution, Rule,
     WorkloadKind, World,
@@ -74,7 +74,7 @@ impl Report<'_, '_> {
                 Verdict::Unknown,
                 localized!(
                     "判定不能: シミュレートできない要因があります。",
-                    "Cannot tell: the result depends on something that is not simulated."
+                    "Inconclusive: the result depends on something that is not simulated."
                 ),
             ),
         };
@@ -339,7 +339,7 @@ impl Report<'_, '_> {
                     .filter(|topology| !topology.is_empty())?;
                 localized!(
                     "ボリュームは {topology} にあり、そこにスケジュールできるノードがありません。",
-                    "Its volume is in {topology}, where no node can run the pod."
+                    "Its PV is restricted to {topology}, where no node can run the pod."
                 )
             }
             _ => return None,
@@ -358,7 +358,7 @@ impl Report<'_, '_> {
             .map(|pods| {
                 localized!(
                     "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
-                    "kubectl refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
+                    "kubectl drain refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
                 )
             });
         let local = self
@@ -367,7 +367,7 @@ impl Report<'_, '_> {
             .map(|pods| {
                 localized!(
                     "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
-                    "kubectl refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
+                    "kubectl drain refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
                 )
             });
         unmanaged.into_iter().chain(local).collect()
@@ -535,7 +535,7 @@ impl Report<'_, '_> {
             let kinds = Vec::from_iter(
                 gaps::unlisted_policies(observed, self.action)
                     .into_iter()
-                    .map(Kind::short_name),
+                    .map(crate::text::format_kind),
             )
             .join(", ");
             if !observed.request_known && !kinds.is_empty() {

@@ -139,7 +139,9 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
             "taint nodes node-a",
         ],
     );
-    assert!(warns(taint, "two pods write") && !warns(&diagnostic.fixes[0], "two pods write"));
+    assert!(
+        warns(taint, "two pods will write") && !warns(&diagnostic.fixes[0], "two pods will write")
+    );
 }
 
 #[test]
@@ -697,7 +699,8 @@ QoS Class:    BestEffort
     let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
-        lines(fix)[0].contains(RETAIN) && warns(fix, "This deletes the PV of PVC db-0-scratch"),
+        lines(fix)[0].contains(RETAIN)
+            && warns(fix, "This deletes the PV bound to PVC db-0-scratch"),
         "{fix:#?}"
     );
 }

@@ -78,7 +78,12 @@ impl Display for Report {
             write_diagnostic(f, diagnostic)?;
         }
         for step in next_steps {
-            writeln!(f, "next step: {}\n  $ {}", step.shows, step.command)?;
+            writeln!(
+                f,
+                "next step: {}\n  $ {}",
+                step.instruction(Lang::En),
+                step.command
+            )?;
         }
         if !unparsed_lines.is_empty() {
             writeln!(f, "not parsed:{}", line_numbers(unparsed_lines))?;

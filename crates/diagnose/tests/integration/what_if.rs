@@ -442,11 +442,12 @@ fn a_missing_kind_is_named() {
         let mut items = objects(|_| ());
         items.retain(|item| item["kind"] != kind);
         let found = what_if(&read(&dump(&items)), &drain_of("a"), Lang::En).unwrap();
-        assert_verdict(
-            found,
-            Verdict::Unknown,
-            &format!("list of {} objects", Kind::from_name(kind).short_name()),
-        );
+        let name = match kind {
+            "PersistentVolumeClaim" => "PVC",
+            "PersistentVolume" => "PV",
+            other => other,
+        };
+        assert_verdict(found, Verdict::Unknown, &format!("list of {name} objects"));
     }
     let requested = format!(
         "$ kubectl get po,no,quota,limits -A -o json\n{}",
@@ -455,7 +456,7 @@ fn a_missing_kind_is_named() {
     assert_verdict(
         what_if(&read(&requested), &drain_of("a"), Lang::En).unwrap(),
         Verdict::Unknown,
-        "list of pdb objects",
+        "list of PodDisruptionBudget objects",
     );
     let one_namespace =
         drain(|items| items.retain(|item| item["metadata"]["namespace"] != "other"));
@@ -931,12 +932,12 @@ fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
     assert_verdict(
         without("PersistentVolume"),
         Verdict::Unknown,
-        "list of pv objects",
+        "list of PV objects",
     );
     assert_verdict(
         without("PersistentVolumeClaim"),
         Verdict::Unknown,
-        "list of pvc objects",
+        "list of PVC objects",
     );
 }
 
@@ -973,7 +974,7 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
     for (tail, reason) in [
         (
             "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
-            "list of pdb objects",
+            "list of PodDisruptionBudget objects",
         ),
         (
             "apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n",

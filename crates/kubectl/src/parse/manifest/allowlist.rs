@@ -1,7 +1,7 @@
 //! The manifest fields that the simulator either models or can safely ignore.
 //!
 //! Any other field may affect scheduling, admission or eviction, so a prediction that involves its
-//! object is "cannot tell". That includes fields added by future Kubernetes versions.
+//! object is "inconclusive". That includes fields added by future Kubernetes versions.
 
 use crate::observed::Kind;
 use crate::syntax::tree::{Node, Value};
