@@ -45,8 +45,9 @@ impl HypothesisBuilder<'_> {
             reasons.retain(|reason| reason.is_unmodeled());
         }
         // The message is outdated: the cordoned node has since been uncordoned.
+        // An incomplete list shows that too, if it has as many nodes as the message counts.
         if reasons.contains(&FilterReason::Cordoned)
-            && self.observed.lists(Kind::Node)
+            && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
             && !self.observed.nodes.iter().any(Node::cordoned)
             && counted
                 .iter()

@@ -139,7 +139,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ),
         ));
     }
-    if observed.has_incomplete_list {
+    if observed.has_incomplete_document {
         let healthy = diagnostics
             .iter_mut()
             .filter(|diagnostic| diagnostic.resolution == Resolution::Healthy);
@@ -147,8 +147,8 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             diagnostic.resolution = Resolution::Unknown;
             diagnostic.cause = Cause::Unknown;
             diagnostic.outlook = localized!(
-                "ただし、入力のリストが途中で切れているか壊れているため、問題を見落としている可能性があります。",
-                "However, a list in the input is truncated or malformed, so a problem may have been missed."
+                "ただし、入力の YAML または JSON が途中で切れているか壊れているため、問題を見落としている可能性があります。",
+                "However, YAML or JSON in the input is truncated or malformed, so a problem may have been missed."
             );
         }
     }

@@ -1,6 +1,6 @@
 //! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
 
-use crate::support::{Verdict, all_cases, cases, grade, is_full_run};
+use crate::support::{Verdict, all_cases, case, cases, grade, is_full_run};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
 use tsunagu_i18n::Lang;
@@ -84,6 +84,29 @@ fn truncation_never_makes_a_diagnostic_wrong() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn an_ellipsis_in_a_list_does_not_make_an_outdated_message_conclusive() {
+    let case = case("regressions/node-uncordoned-after-event");
+    let list = case.section("paste").unwrap();
+    let text = list.replace("\"items\": [\n", "\"items\": [\n  ...\n");
+    assert_ne!(text, list);
+    let diagnostics = diagnose_all(&read(&text), Lang::En).items;
+    assert_eq!(diagnostics[0].resolution, Resolution::Unknown);
+}
+
+#[test]
+fn an_object_with_omitted_fields_is_not_healthy() {
+    let resolution = |last_line: &str| {
+        let text = format!(
+            "kind: PersistentVolumeClaim\nmetadata:\n  name: data\n{last_line}\
+             spec:\n  volumeName: pv-1\nstatus:\n  phase: Bound\n"
+        );
+        diagnose_all(&read(&text), Lang::En).items[0].resolution
+    };
+    assert_eq!(resolution(""), Resolution::Healthy);
+    assert_eq!(resolution("  ...\n"), Resolution::Unknown);
 }
 
 #[test]

@@ -987,6 +987,13 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
         ("  spec:\n    minAvailable: 1\nkind: List\n", "truncated"),
         ("kind: List\nitems:\n- *budget\n", "malformed"),
         (
+            "kind: List\nitems:\n  kind: PodDisruptionBudget\n",
+            "malformed",
+        ),
+        ("{\n    \"apiVer", "truncated"),
+        ("apiVer", "truncated"),
+        ("...\n", "truncated"),
+        (
             "kind: PodDisruptionBudget\nmetadata: {name: db}\nspec:\n  selector: {\n",
             "malformed",
         ),

@@ -57,8 +57,6 @@ pub struct ObservedState {
     pub forbidden: Vec<Kind>,
     /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
     pub has_incomplete_document: bool,
-    /// Whether such a document is a List, so that whole objects may be missing.
-    pub has_incomplete_list: bool,
     /// When the last pod that used a PV left a node, keyed by PV and node name. No object records
     /// this, so it is known only from a watch.
     pub released: HashMap<(String, String), When>,

@@ -34,7 +34,7 @@ static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ER
 #[must_use]
 pub fn read(text: &str) -> ObservedState {
     let lines = clean(text);
-    let unterminated = !text.ends_with('\n');
+    let unterminated = !text.ends_with(['\n', '\r']);
     let mut reader = Reader {
         lines: &lines,
         unterminated,
@@ -59,12 +59,10 @@ pub fn read(text: &str) -> ObservedState {
         .last()
         .is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
     observed.truncated = unterminated && (partial_event || unparsed.last() == Some(&last));
-    // What is left of a manifest that was too damaged to be recognized as a document.
-    let is_manifest_remnant = |number: &u32| {
-        let index = lines.binary_search_by_key(number, |line| line.number);
-        index.is_ok_and(|index| lines[index].text.contains("apiVersion"))
-    };
-    observed.has_incomplete_document |= unparsed.iter().any(is_manifest_remnant);
+    observed.has_incomplete_document |= unparsed
+        .iter()
+        .filter_map(|&number| lines.get((number as usize).checked_sub(1)?))
+        .any(document::is_remnant);
     observed.unparsed_lines = ranges(unparsed);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
     observed
@@ -147,7 +145,6 @@ impl<'t> Reader<'t> {
         self.unparsed.extend(&document.skipped_lines);
         if !document.is_complete() {
             self.observed.has_incomplete_document = true;
-            self.observed.has_incomplete_list |= document.has_items();
         } else if document.is_list() && !self.filtered {
             // Only a complete, unfiltered List proves that no other objects of its kinds exist.
             kinds.extend(&self.requested_kinds);

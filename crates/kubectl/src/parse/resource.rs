@@ -6,7 +6,7 @@ use crate::observed::{
     Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation,
     ObservedState, Pod, ResourceQuota, StorageClass, Volume, VolumeStatus, When, Workload, text,
 };
-use crate::syntax::yaml::parse_json;
+use crate::syntax::yaml::{parse_json, replace_unsupported};
 
 /// One parsed object. A watcher keeps these so that it only has to parse what has changed.
 #[derive(Clone, Debug)]
@@ -33,13 +33,8 @@ impl Resource {
     /// Parses an object from JSON. Returns `None` if it is irrelevant to any diagnostic.
     #[must_use]
     pub fn from_json(json: &str) -> Option<Resource> {
-        // JSON strings may contain a few characters that YAML forbids. This also joins all lines
-        // into one.
-        let json = json.replace(
-            |next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'),
-            " ",
-        );
-        // Line 0 means no line, because there is no input text to refer to.
+        // Puts every value on line 0, which means that there is no input text to refer to.
+        let json = replace_unsupported(json).replace(char::is_control, " ");
         let node = parse_json(&json, 0).ok()?;
         let mut observed = ObservedState::default();
         Some(Resource(
@@ -172,7 +167,7 @@ mod tests {
 
     #[test]
     fn an_object_with_unprintable_characters_is_not_dropped() {
-        let note = "\u{7f}\u{85}\u{9f}\u{2028}\u{feff}\u{ffff}\\u0000";
+        let note = "\u{7f}\u{85}\u{9f}\u{2028}\u{feff}\u{ffff}\\u0000\\ud83d";
         let json = format!(
             r#"{{"kind":"Pod","metadata":{{"name":"a","annotations":{{"note":"{note}"}}}}}}"#
         );

@@ -8,12 +8,15 @@ mod recovery;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use boundary::starts_document;
+pub(crate) use boundary::{is_remnant, starts_document};
 
 use crate::syntax::lines::Line;
 use crate::syntax::tree::{Node, Value};
-use crate::syntax::yaml::Loader;
+use crate::syntax::yaml::{Loader, replace_unsupported};
 use boundary::{Extent, Style};
+
+/// The longest `kind` or `apiVersion` that is copied to the items of a list, in bytes.
+const MAX_TYPE_LENGTH: usize = 320;
 
 /// One parsed document.
 pub(crate) struct Document<'t> {
@@ -25,6 +28,15 @@ pub(crate) struct Document<'t> {
 }
 
 impl<'t> Document<'t> {
+    fn new(mut root: Node<'t>, truncated: bool, skipped_lines: Vec<u32>) -> Self {
+        set_item_types(&mut root);
+        Document {
+            root,
+            truncated,
+            skipped_lines,
+        }
+    }
+
     /// The items of a List or of a bare sequence, or else the document itself.
     pub(crate) fn objects(&self) -> &[Node<'t>] {
         let list = self.root.at(&["items"]).unwrap_or(&self.root);
@@ -41,41 +53,58 @@ impl<'t> Document<'t> {
             .is_some_and(|kind| kind.ends_with("List"))
     }
 
-    /// Whether the document has `items`, which a List has even if its `kind` was cut off.
-    pub(crate) fn has_items(&self) -> bool {
-        self.root.at(&["items"]).is_some()
-    }
-
     /// Whether there is no sign that any part of the document is missing.
     pub(crate) fn is_complete(&self) -> bool {
-        let has = |key| self.root.at(&[key]).is_some();
-        // kubectl prints the kind of a List after its items, so losing either end separates the
-        // two.
-        let is_fragment = if has("kind") {
-            self.is_list() && !has("items")
-        } else {
-            ["items", "metadata", "spec"].into_iter().any(has)
-        };
-        let is_object = |item: &Node<'_>| {
-            let has_text = |path: &[&str]| item.text_at(path).is_some();
-            let has_elided_spec = has_text(&["spec"]);
-            has_text(&["kind"]) && has_text(&["metadata", "name"]) && !has_elided_spec
-        };
-        let has_unusable_item = match self.root.at(&["items"]).map(|items| &items.value) {
-            Some(Value::List(items)) => !items.iter().all(is_object),
-            None if has("apiVersion") => !is_object(&self.root),
-            _ => self.objects().iter().any(|object| object.text().is_some()),
-        };
         // The API server sets `continue` on every page of a list except the last.
-        let has_more_pages = self
-            .root
-            .text_at(&["metadata", "continue"])
-            .is_some_and(|token| !token.is_empty());
+        let has_more_pages = self.root.text_at(&["metadata", "continue"]).is_some();
         !self.truncated
             && self.skipped_lines.is_empty()
-            && !is_fragment
-            && !has_unusable_item
             && !has_more_pages
+            && self.has_only_whole_objects()
+    }
+
+    fn has_only_whole_objects(&self) -> bool {
+        let has = |key| self.root.at(&[key]).is_some();
+        if let Some(items) = self.root.at(&["items"]) {
+            // kubectl prints the kind of a List after its items, so losing either end separates
+            // the two.
+            let is_sequence = matches!(items.value, Value::List(_));
+            return has("kind") && is_sequence && items.list().iter().all(is_object);
+        }
+        match &self.root.value {
+            Value::List(items) => items.iter().all(is_object),
+            Value::Text(_) => false,
+            _ if self.is_list() => false,
+            _ if has("apiVersion") => is_object(&self.root),
+            _ => has("kind") || !(has("metadata") || has("spec")),
+        }
+    }
+}
+
+/// Whether a node has a kind and a name, and its `spec` was not replaced with an ellipsis.
+fn is_object(node: &Node<'_>) -> bool {
+    let has_text = |path: &[&str]| node.text_at(path).is_some();
+    has_text(&["kind"]) && has_text(&["metadata", "name"]) && !has_text(&["spec"])
+}
+
+/// Copies the type of a list such as `PodList` to its items, from which the API server omits it.
+fn set_item_types(list: &mut Node<'_>) {
+    let type_field = |key| {
+        list.text_at(&[key])
+            .filter(|text| text.len() <= MAX_TYPE_LENGTH)
+    };
+    let kind = match type_field("kind").and_then(|kind| kind.strip_suffix("List")) {
+        None | Some("") => return,
+        Some(kind) => kind.to_owned(),
+    };
+    let api_version = type_field("apiVersion").unwrap_or_default().to_owned();
+
+    let Some(Value::List(items)) = list.get_mut("items").map(|items| &mut items.value) else {
+        return;
+    };
+    for item in items {
+        item.insert_if_missing("kind", &kind);
+        item.insert_if_missing("apiVersion", &api_version);
     }
 }
 
@@ -101,7 +130,8 @@ pub(crate) fn read_stream(
                 .last()
                 .is_some_and(|line| !boundary::has_complete_value(&line.text));
         extent.end -= usize::from(may_be_truncated);
-        read_document(rest, &extent, may_be_truncated, loader, &mut visit);
+        let truncated = may_be_truncated || extent.is_followed_by_ellipsis(rest);
+        read_document(rest, &extent, truncated, loader, &mut visit);
         position += extent.end;
         if may_be_truncated {
             return position;
@@ -111,6 +141,7 @@ pub(crate) fn read_stream(
     position + boundary::count_separators(&lines[position..])
 }
 
+/// Parses the lines of `extent`, and falls back to [`recovery`] if they are malformed.
 fn read_document(
     lines: &[Line<'_>],
     extent: &Extent,
@@ -122,42 +153,77 @@ fn read_document(
     let lines = &lines[extent.start..extent.end];
     let first_line = lines.first().map_or(0, |line| line.number);
     let (text, edited_lines) = recovery::undo_edits(lines, extent.style);
-    let mut try_parse = |text: &str, truncated: bool| {
-        let mut parsed = loader.parse(text, first_line);
-        if parsed.error_line.is_none() {
-            parsed.skipped_lines.extend(&edited_lines);
-            visit(&Document {
-                root: parsed.root,
-                truncated,
-                skipped_lines: parsed.skipped_lines,
-            });
-        }
-        parsed.error_line.is_none()
+    let mut reader = DocumentReader {
+        loader,
+        visit,
+        edited_lines,
     };
 
-    if try_parse(&text, truncated) {
+    if reader.try_parse(&replace_unsupported(&text), first_line, truncated) {
         return;
     }
     // Cleaning replaces typographic quotes, which breaks a string that really contains them.
-    if edited_lines.is_empty() && lines.iter().any(|line| line.raw != line.text) {
+    if reader.edited_lines.is_empty() && lines.iter().any(|line| line.raw != line.text) {
         let raw: String = lines.iter().flat_map(|line| [line.raw, "\n"]).collect();
-        if try_parse(&raw, truncated) {
+        if reader.try_parse(&replace_unsupported(&raw), first_line, truncated) {
             return;
         }
     }
-    if extent.style == Style::Flow
-        && let Some(closed) = recovery::close_brackets(&text)
-        && try_parse(&closed, true)
-    {
-        return;
-    }
+
     let (text, _) = recovery::undo_edits(body, extent.style);
-    let (root, mut skipped_lines) =
-        recovery::salvage(&text, body.first().map_or(0, |line| line.number), loader);
-    skipped_lines.extend(edited_lines);
-    visit(&Document {
-        root,
-        truncated: true,
-        skipped_lines,
-    });
+    let text = replace_unsupported(&text);
+    let first_line = body.first().map_or(0, |line| line.number);
+    match extent.style {
+        Style::Block => reader.salvage(&text, first_line),
+        Style::Flow => reader.read_json_stream(&text, first_line, truncated),
+    }
+}
+
+/// Passes the documents of one [`Extent`] to a visitor.
+struct DocumentReader<'a, V> {
+    loader: &'a mut Loader,
+    visit: &'a mut V,
+    /// The lines that [`recovery::undo_edits`] changed, until they are reported.
+    edited_lines: Vec<u32>,
+}
+
+impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
+    /// Visits the document and returns `true` if it is well-formed.
+    fn try_parse(&mut self, text: &str, first_line: u32, truncated: bool) -> bool {
+        let parsed = self.loader.parse(text, first_line);
+        if parsed.error_line.is_some() {
+            return false;
+        }
+        self.emit(Document::new(parsed.root, truncated, parsed.skipped_lines));
+        true
+    }
+
+    /// Reads JSON values that are not separated by line breaks, such as `{…}{…}`. The last one may
+    /// be cut off.
+    fn read_json_stream(&mut self, text: &str, first_line: u32, truncated: bool) {
+        // Only the first document reports the edited lines, but they may belong to any.
+        let truncated = truncated || !self.edited_lines.is_empty();
+        let values = boundary::split_concatenated(text);
+        let mut line = first_line;
+        for value in &values {
+            // A single value has already failed to parse.
+            let is_parsed = (values.len() > 1 && self.try_parse(value, line, truncated))
+                || recovery::close_brackets(value)
+                    .is_some_and(|closed| self.try_parse(&closed, line, true));
+            if !is_parsed {
+                self.salvage(value, line);
+            }
+            line += value.matches('\n').count() as u32;
+        }
+    }
+
+    fn salvage(&mut self, text: &str, first_line: u32) {
+        let (root, skipped_lines) = recovery::salvage(text, first_line, self.loader);
+        self.emit(Document::new(root, true, skipped_lines));
+    }
+
+    fn emit(&mut self, mut document: Document<'_>) {
+        document.skipped_lines.append(&mut self.edited_lines);
+        (self.visit)(&document);
+    }
 }

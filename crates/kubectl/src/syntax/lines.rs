@@ -34,7 +34,7 @@ impl Line<'_> {
 pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines: Vec<Line<'_>> = (1..)
-        .zip(text.split('\n'))
+        .zip(text.split(line_terminators(text)))
         .map(|(number, line)| Line {
             number,
             text: normalize(line),
@@ -54,6 +54,17 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
         }
     }
     lines
+}
+
+/// Returns the characters that end a line. A carriage return does so only if most lines end with
+/// one alone, since terminals also use it to redraw a line.
+fn line_terminators(text: &str) -> &'static [char] {
+    // A terminal behind `ssh -t` ends each line with `\r\r\n`.
+    if text.matches('\r').count() > 2 * text.matches('\n').count() {
+        &['\r', '\n']
+    } else {
+        &['\n']
+    }
 }
 
 /// Removes colors, block quote markers and code fences from a line, and normalizes its spaces and
@@ -223,6 +234,13 @@ mod tests {
             texts("```yaml\r\n> a\u{a0}b\r\n\u{1b}[31mred\u{1b}[0m  \n“x”\ta"),
             ["", "a b", "red", "\"x\"  a"]
         );
+    }
+
+    #[test]
+    fn carriage_returns_end_lines_only_if_line_feeds_do_not() {
+        assert_eq!(texts("a\r  b\rc\r"), ["a", "  b", "c", ""]);
+        assert_eq!(texts("a\r\r\nb\r\r\n"), ["a", "b", ""]);
+        assert_eq!(texts("$ ls\r\n\u{1b}[?2004l\ra\r\n"), ["$ ls", "a", ""]);
     }
 
     #[test]

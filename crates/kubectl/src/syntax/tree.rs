@@ -42,6 +42,25 @@ impl<'t> Node<'t> {
         })
     }
 
+    /// The value of a key of this mapping, for modification.
+    pub(crate) fn get_mut(&mut self, key: &str) -> Option<&mut Node<'t>> {
+        let Value::Map(entries) = &mut self.value else {
+            return None;
+        };
+        let (_, value) = entries.iter_mut().find(|(other, _)| other == key)?;
+        Some(value)
+    }
+
+    /// Adds a scalar to this mapping, unless it already has the key.
+    pub(crate) fn insert_if_missing(&mut self, key: &'static str, text: &str) {
+        if self.at(&[key]).is_none()
+            && let Value::Map(entries) = &mut self.value
+        {
+            let value = Value::Text(text.to_owned().into());
+            entries.push((key.into(), Node::new(self.line, value)));
+        }
+    }
+
     /// The text of a non-empty scalar.
     pub(crate) fn text(&self) -> Option<&str> {
         match &self.value {

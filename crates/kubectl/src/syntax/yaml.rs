@@ -1,5 +1,5 @@
-//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is a subset of YAML
-//! and takes the same path.
+//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON takes the same path,
+//! since it is a subset of YAML apart from long keys and what [`replace_unsupported`] replaces.
 //!
 //! Aliases and merge keys are resolved, and tags are ignored.
 
@@ -13,6 +13,12 @@ const MAX_DEPTH: usize = 64;
 
 /// The memory that anchors and aliases may copy, which stops a "billion laughs" attack.
 const MAX_ALIAS_BYTES: usize = 4 << 20;
+
+/// The longest key that YAML allows without a `?` indicator, in characters.
+const MAX_YAML_KEY_LENGTH: usize = 1024;
+
+/// The longest key that is accepted in JSON. The parser buffers this much text.
+const MAX_JSON_KEY_LENGTH: usize = 256 << 10;
 
 /// The result of parsing a document.
 pub(crate) struct Parsed<'t> {
@@ -34,7 +40,26 @@ pub(crate) struct Loader {
 impl Loader {
     /// Parses `text`, which starts on line `first_line` of the input.
     pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
+        let parsed = self.parse_with_key_limit(text, first_line, MAX_YAML_KEY_LENGTH);
+        // The higher limit is only a fallback, because a syntax error discards the buffered text.
+        if parsed.error_line.is_some() && text.lines().any(|line| line.len() > MAX_YAML_KEY_LENGTH)
+        {
+            let retried = self.parse_with_key_limit(text, first_line, MAX_JSON_KEY_LENGTH);
+            if retried.error_line.is_none() {
+                return retried;
+            }
+        }
+        parsed
+    }
+
+    fn parse_with_key_limit<'t>(
+        &mut self,
+        text: &'t str,
+        first_line: u32,
+        max_key_length: usize,
+    ) -> Parsed<'t> {
         let options = granit_parser::options! {
+            simple_key_max_lookahead: max_key_length,
             emit_comments: false,
             emit_unresolved_aliases: true,
             flow_nesting_limit: MAX_DEPTH,
@@ -67,6 +92,40 @@ pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
         .error_line
         .or(parsed.skipped_lines.first().copied())
         .map_or(Ok(parsed.root), Err)
+}
+
+/// Replaces what a JSON string may contain but YAML forbids. Unprintable characters become spaces,
+/// and the escape of an unpaired surrogate becomes U+FFFD, as in Go's `encoding/json`.
+pub(crate) fn replace_unsupported(text: &str) -> Cow<'_, str> {
+    const ESCAPE_LENGTH: usize = r"\u0000".len();
+
+    let is_unprintable = |c| matches!(c, '\u{7f}'..='\u{9f}' | '\u{fffe}' | '\u{ffff}');
+    let mut text = Cow::Borrowed(text);
+    if text.contains(is_unprintable) {
+        text = text.replace(is_unprintable, " ").into();
+    }
+
+    let mut position = 0;
+    while let Some(offset) = text[position..].find('\\') {
+        let start = position + offset;
+        let end = start + ESCAPE_LENGTH;
+        let code_unit = |start: usize| {
+            let digits = text
+                .get(start..start + ESCAPE_LENGTH)?
+                .strip_prefix(r"\u")?;
+            u16::from_str_radix(digits, 16).ok()
+        };
+        position = match (code_unit(start), code_unit(end)) {
+            (Some(0xd800..=0xdbff), Some(0xdc00..=0xdfff)) => end + ESCAPE_LENGTH,
+            (Some(0xd800..=0xdfff), _) => {
+                text.to_mut().replace_range(start..end, r"\ufffd");
+                end
+            }
+            // Skips the escaped character, which may be another backslash.
+            _ => text.ceil_char_boundary(start + 2),
+        };
+    }
+    text
 }
 
 struct TreeBuilder<'l, 't> {

@@ -14,6 +14,9 @@ const MAX_LOOKAHEAD_LINES: usize = 64;
 /// The narrowest terminal or chat window whose line wrapping is recognized, in columns.
 const MIN_WRAP_WIDTH: usize = 72;
 
+/// The StorageClass fields that kubectl prints before `apiVersion`, because it sorts keys.
+const LEADING_CLASS_KEYS: [&str; 2] = ["allowVolumeExpansion", "allowedTopologies"];
+
 /// How the root of a document is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
@@ -61,6 +64,20 @@ impl Extent {
             style,
         })
     }
+
+    /// Whether an ellipsis after the document shows that the rest of the output was omitted.
+    ///
+    /// `...` is also YAML's end marker, but kubectl never prints one and only a stream with
+    /// directives needs it.
+    pub(super) fn is_followed_by_ellipsis(&self, lines: &[Line<'_>]) -> bool {
+        let has_directives = self.start < self.body;
+        let next = lines[self.end..].iter().find(|line| !line.text.is_empty());
+        next.is_some_and(|line| {
+            let is_end_marker = has_directives && line.text == "...";
+            let text = line.trimmed().trim_start_matches(['[', '(', '<', '#', ' ']);
+            !is_end_marker && (text.starts_with("...") || text.starts_with('…'))
+        })
+    }
 }
 
 /// Whether a Kubernetes object in YAML or JSON starts at the first of `lines`.
@@ -69,6 +86,13 @@ pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
     let rest = &lines[separators..];
     lines.first().is_some_and(|line| !line.text.is_empty())
         && (starts_block(rest) || starts_flow(rest))
+}
+
+/// Whether an unparsed line is what is left of a document that is too damaged to be recognized.
+pub(crate) fn is_remnant(line: &Line<'_>) -> bool {
+    let text = line.trimmed();
+    let is_unclosed = text == "[" || (text.starts_with('{') && !text.contains('}'));
+    is_unclosed || text.contains("apiVersion") || "apiVersion".starts_with(text)
 }
 
 /// The number of leading lines that are blank, comments, directives or document markers.
@@ -92,32 +116,38 @@ pub(super) fn has_complete_value(text: &str) -> bool {
 }
 
 fn starts_block(lines: &[Line<'_>]) -> bool {
-    let Some(first) = lines.first() else {
+    let Some((first, rest)) = lines.split_first() else {
         return false;
     };
-    if is_identifying(
-        first
-            .trimmed()
-            .strip_prefix("- ")
-            .unwrap_or(first.trimmed()),
-    ) {
+    let item = first.trimmed().strip_prefix("- ").map(str::trim_start);
+    let text = item.unwrap_or(first.trimmed());
+    if is_identifying(text) || item.is_some_and(|item| is_flow_object(item, rest)) {
         return true;
     }
+
     // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A
     // value of several words is more likely a log line, such as `mount: permission denied`.
     let is_terse = |value: &str| {
         !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\''])
     };
-    if first.indent() > 0 || !field(first).is_some_and(|(_, value)| is_terse(value)) {
+    let Some((first_key, value)) = top_level_field(text) else {
+        return false;
+    };
+    if first.indent() > 0 || !is_terse(value) {
         return false;
     }
-    let top_level = lines
+    let key_indent = first.text.len() - text.len();
+    let other_keys = rest
         .iter()
-        .filter(|line| line.indent() == 0 && !is_blank(&line.text));
-    let mut keys = top_level
-        .take_while(|line| is_item(&line.text) || field(line).is_some())
-        .take(MAX_LEADING_KEYS);
-    keys.any(|line| field(line).is_some_and(|(key, _)| key == "apiVersion" || key == "kind"))
+        .filter(|line| line.indent() <= key_indent && !is_blank(line.trimmed()))
+        .take_while(|line| {
+            line.indent() == key_indent && (is_item(line.trimmed()) || field(line).is_some())
+        })
+        .take(MAX_LEADING_KEYS)
+        .filter_map(|line| Some(field(line)?.0));
+    std::iter::once(first_key)
+        .chain(other_keys)
+        .any(|key| matches!(key, "apiVersion" | "kind"))
 }
 
 /// Whether a line is one of the top-level fields that Kubernetes objects share.
@@ -133,22 +163,26 @@ fn is_identifying(text: &str) -> bool {
 }
 
 fn starts_flow(lines: &[Line<'_>]) -> bool {
-    let is_bracket = |c| matches!(c, '{' | '[' | ' ');
-    let Some(first) = lines
-        .first()
-        .map(|line| content(line.trimmed()))
-        .filter(|text| text.starts_with(['{', '[']))
-    else {
+    lines
+        .split_first()
+        .is_some_and(|(first, rest)| is_flow_object(first.trimmed(), rest))
+}
+
+/// Whether `first`, which the lines `rest` follow, opens a flow collection with a Kubernetes object.
+fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
+    let first = content(first);
+    if !first.starts_with(['{', '[']) {
         return false;
-    };
+    }
+    let is_bracket = |c| matches!(c, '{' | '[' | ' ');
     let starts_with_known_key = |text: &str| {
         let text = text
             .trim_start_matches(is_bracket)
             .trim_start_matches(['"', '\'']);
-        let mut rests = ["apiVersion", "kind", "items", "metadata"]
+        ["apiVersion", "kind", "items", "metadata"]
             .into_iter()
-            .filter_map(|key| text.strip_prefix(key));
-        rests.any(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
+            .filter_map(|key| text.strip_prefix(key))
+            .any(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
     };
     // A structured log line is a whole object on one line, and may mention a kind as well.
     if first.ends_with(['}', ']']) {
@@ -158,7 +192,7 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
         return starts_with_known_key(first)
             || (!is_log && first.contains("apiVersion") && first.contains("metadata"));
     }
-    let inner = lines[1..]
+    let inner = rest
         .iter()
         .take(MAX_LOOKAHEAD_LINES)
         // After anything but a lone bracket, a blank line more likely separates two outputs.
@@ -176,6 +210,8 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     let mut expects_items = is_sequence;
     let mut keys = HashSet::new();
     let mut length = 1;
+    // The length without the `LEADING_CLASS_KEYS` that the document ends with so far.
+    let mut length_before_class_keys = None;
     for (index, line) in lines.iter().enumerate() {
         let text = line.trimmed();
         let belongs = if line.indent() > indent
@@ -192,7 +228,17 @@ fn block_length(lines: &[Line<'_>]) -> usize {
             expects_items
         } else if let Some((key, value)) = field(line) {
             expects_items = is_blank(value);
-            !is_sequence && keys.insert(key)
+            if !keys.insert(key) {
+                return length_before_class_keys
+                    .filter(|&length| !may_continue_class(lines, length))
+                    .unwrap_or(length);
+            }
+            if keys.contains("kind") && LEADING_CLASS_KEYS.contains(&key) {
+                length_before_class_keys.get_or_insert(length);
+            } else {
+                length_before_class_keys = None;
+            }
+            !is_sequence
         } else {
             text.starts_with("? ") || text.starts_with(": ")
         };
@@ -202,6 +248,21 @@ fn block_length(lines: &[Line<'_>]) -> usize {
         length = index + 1;
     }
     length
+}
+
+/// Whether the StorageClass fields at `lines[length]` may belong to the object before them. It has
+/// to be a handwritten StorageClass, because kubectl would have printed them first.
+fn may_continue_class(lines: &[Line<'_>], length: usize) -> bool {
+    let (object, indent) = (&lines[..length], lines[0].indent());
+    let is_class = object.iter().any(|line| {
+        line.indent() == indent
+            && field(line)
+                .is_some_and(|(key, value)| key == "kind" && value.contains("StorageClass"))
+    });
+    let is_from_api_server = object
+        .iter()
+        .any(|line| matches!(field(line), Some(("creationTimestamp" | "uid", _))));
+    is_class && !is_from_api_server
 }
 
 /// Whether `lines[index]` is the rest of a long line of a block document that was hard-wrapped: it
@@ -263,56 +324,96 @@ fn flow_length(lines: &[Line<'_>]) -> usize {
     lines.len()
 }
 
+/// Splits text such as `{…}{…}` into its top-level collections.
+pub(super) fn split_concatenated(text: &str) -> Vec<&str> {
+    let mut values = Vec::new();
+    let mut start = 0;
+    for next_start in Brackets::scan(text).root_starts.into_iter().skip(1) {
+        values.push(&text[start..next_start]);
+        start = next_start;
+    }
+    values.push(&text[start..]);
+    values
+}
+
 /// Tracks the open brackets of a flow collection, ignoring those in strings and comments.
 #[derive(Default)]
 pub(super) struct Brackets {
     /// The brackets that would close the open collections, outermost first.
     pub(super) closers: Vec<char>,
+    /// The offset after the last bracket, comma or string, where the text can be cut safely.
+    pub(super) safe_end: usize,
+    /// The offsets of the opening brackets that are not inside a collection.
+    root_starts: Vec<usize>,
+    /// The offset of the next line.
+    line_start: usize,
     quote: Option<char>,
     /// Whether the scan is within an unquoted scalar, where a quote is an ordinary character.
     in_plain_scalar: bool,
 }
 
 impl Brackets {
-    /// Scans one line. Returns the offset after its last bracket, comma or string, where it can be
-    /// cut safely.
-    pub(super) fn scan_line(&mut self, text: &str) -> Option<usize> {
-        let mut safe_end = None;
+    pub(super) fn scan(text: &str) -> Brackets {
+        let mut brackets = Brackets::default();
+        for line in text.split('\n') {
+            brackets.scan_line(line);
+        }
+        brackets
+    }
+
+    fn scan_line(&mut self, text: &str) {
         let mut chars = text.char_indices();
-        while let Some((offset, next)) = chars.next() {
-            match (self.quote, next) {
-                (Some('"'), '\\') => _ = chars.next(),
-                (Some(quote), _) if quote == next => self.quote = None,
+        while let Some((offset, c)) = chars.next() {
+            match (self.quote, c) {
+                (Some('"'), '\\') => {
+                    chars.next();
+                }
+                (Some(quote), _) if quote == c => self.quote = None,
                 (Some(_), _) | (None, ' ') => continue,
                 (None, '#') if offset == 0 || text[..offset].ends_with(' ') => break,
-                (None, '"' | '\'') if !self.in_plain_scalar => self.quote = Some(next),
-                (None, '{') => self.closers.push('}'),
-                (None, '[') => self.closers.push(']'),
-                (None, '}' | ']') => _ = self.closers.pop(),
+                (None, '"' | '\'') if !self.in_plain_scalar => self.quote = Some(c),
+                (None, '{' | '[') => {
+                    if self.closers.is_empty() {
+                        self.root_starts.push(self.line_start + offset);
+                    }
+                    self.closers.push(if c == '{' { '}' } else { ']' });
+                }
+                (None, '}' | ']') => {
+                    self.closers.pop();
+                }
                 (None, _) => {}
             }
             let ends_token =
-                self.quote.is_none() && matches!(next, '{' | '[' | '}' | ']' | ',' | '"' | '\'');
-            self.in_plain_scalar = !ends_token && next != ':';
+                self.quote.is_none() && matches!(c, '{' | '[' | '}' | ']' | ',' | '"' | '\'');
+            self.in_plain_scalar = !ends_token && c != ':';
             if ends_token {
-                safe_end = Some(offset + 1);
+                self.safe_end = self.line_start + offset + 1;
             }
         }
-        safe_end
+        self.line_start += text.len() + 1;
     }
 }
 
-/// The key and value of a line that can be a field of an object. The keys of `kubectl describe` are
-/// capitalized, and `error:` is the prefix of kubectl's own messages.
+/// The key and value of a line that can be a field of an object.
 fn field<'l>(line: &'l Line<'_>) -> Option<(&'l str, &'l str)> {
-    let (key, value) = key_value(line.trimmed())?;
+    if line.indent() > 0 {
+        key_value(&line.text)
+    } else {
+        top_level_field(&line.text)
+    }
+}
+
+/// Like [`key_value`], but rejects the capitalized keys of `kubectl describe`, and the `error:`
+/// prefix of kubectl's own messages.
+fn top_level_field(text: &str) -> Option<(&str, &str)> {
+    let (key, value) = key_value(text)?;
     let is_name = key
         .starts_with(|first: char| first.is_ascii_lowercase() || matches!(first, '.' | '_'))
         && key
             .bytes()
             .skip(1)
             .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
-    (line.indent() > 0 || key == "<<" || (is_name && key != "error")).then_some((key, value))
+    (key == "<<" || (is_name && key != "error")).then_some((key, value))
 }
 
 /// Splits `key: value`, dropping anchors, tags and the quotes around the key.

@@ -41,17 +41,13 @@ pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>)
 /// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if
 /// none is open.
 pub(super) fn close_brackets(text: &str) -> Option<String> {
-    let mut brackets = Brackets::default();
-    let mut line_start = 0;
-    let mut safe_end = 0;
-    for line in text.split('\n') {
-        if let Some(offset) = brackets.scan_line(line) {
-            safe_end = line_start + offset;
-        }
-        line_start += line.len() + 1;
+    let brackets = Brackets::scan(text);
+    if brackets.closers.is_empty() {
+        return None;
     }
-    let closers = String::from_iter(brackets.closers.iter().rev());
-    (!closers.is_empty()).then(|| [&text[..safe_end], &closers].concat())
+    let mut closed = text[..brackets.safe_end].to_owned();
+    closed.extend(brackets.closers.iter().rev());
+    Some(closed)
 }
 
 /// Splits a document into entries by indentation and parses each separately, subdividing those that

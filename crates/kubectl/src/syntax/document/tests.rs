@@ -118,6 +118,9 @@ fn documents_are_found_between_other_output() {
         "data:\n  x: |\n    kind: Pod\n    `code`\n    metadata:\n      name: ghost\nkind: ConfigMap\nmetadata: {name: a}",
         "kind: Pod\nnote: 'it’s'\nmetadata:\n  name: a",
         "- kind: Pod\n  metadata:\n    name: a",
+        "- data: 1\n  kind: Pod\n  metadata:\n    name: a",
+        "- {kind: Pod, metadata: {name: a}}",
+        "- {\n    \"kind\": \"Pod\",\n    \"metadata\": {\"name\": \"a\"}\n  }",
         "--- {kind: Pod, note: it's, metadata: {name: a}}",
         "{ # it's a pod\n  kind: Pod,\n  metadata: {name: a},\n}",
         "{\n\"kind\": \"Pod\",\n\"metadata\": {\"name\": \"a\"}\n}",
@@ -146,6 +149,71 @@ fn concatenated_documents_need_no_separator() {
             complete(&["a", "b", "a", "b"]),
             "{list}"
         );
+    }
+}
+
+#[test]
+fn concatenated_json_needs_no_line_break() {
+    for list in [JSON_LIST.trim_end(), &JSON_LIST.replace('\n', "")] {
+        for gap in ["", " ", "\n"] {
+            let text = format!("{list}{gap}{list}\n");
+            assert_eq!(summarize(&text), complete(&["a", "b", "a", "b"]), "{text}");
+        }
+        let summary = summarize(&format!("{list}{{\"apiVer"));
+        assert!(summary.incomplete && summary.names == ["a", "b"]);
+    }
+
+    let mut lines = Vec::new();
+    visit_all(&JSON_LIST.trim_end().repeat(2), |document| {
+        lines.push(document.objects()[0].line);
+    });
+    assert_eq!(lines, [4, 16]);
+}
+
+#[test]
+fn leading_keys_of_a_storage_class_stay_with_it() {
+    let class = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n  name: a\n";
+    let stored_class = format!("{class}  uid: 5c9041d8\n");
+    let keys = "allowVolumeExpansion: true\nallowedTopologies:\n- matchLabelExpressions: []\n";
+    for (previous, expected) in [
+        (YAML_LIST, [false, true]),
+        (&stored_class, [false, true]),
+        // People write these keys last.
+        (class, [true, false]),
+    ] {
+        let mut has_keys = Vec::new();
+        visit_all(&format!("{previous}{keys}{class}"), |document| {
+            let has = |key| document.root.at(&[key]).is_some();
+            assert_eq!(has("allowVolumeExpansion"), has("allowedTopologies"));
+            has_keys.push(has("allowVolumeExpansion"));
+        });
+        assert_eq!(has_keys, expected, "{previous}");
+    }
+}
+
+#[test]
+fn items_of_a_typed_list_inherit_its_type() {
+    let text = r#"{"kind":"NodeList","apiVersion":"v1","items":[{"metadata":{"name":"a"}}]}"#;
+    assert_eq!(summarize(text), complete(&["a"]));
+    visit_all(text, |document| {
+        let item = &document.objects()[0];
+        assert_eq!(item.text_at(&["kind"]), Some("Node"));
+        assert_eq!(item.text_at(&["apiVersion"]), Some("v1"));
+    });
+}
+
+#[test]
+fn json_that_is_not_valid_yaml_is_read() {
+    let long_key = format!(r#""{}":"x""#, "k".repeat(5000));
+    for entry in [
+        r#""note":"\ud83d""#,
+        r#""note":"\ude00\ud83d\ud83d\ude00\\ud83d""#,
+        "\"note\":\"\u{7f}\u{85}\u{ffff}\"",
+        "\"note\":\"“x” \u{7f}\"",
+        &long_key,
+    ] {
+        let text = format!(r#"{{"kind":"Pod",{entry},"metadata":{{"name":"a"}}}}"#);
+        assert_eq!(summarize(&text), complete(&["a"]), "{text}");
     }
 }
 
@@ -300,5 +368,23 @@ fn a_list_with_an_unusable_item_is_incomplete() {
     ] {
         let text = format!("apiVersion: v1\nitems:\n- {item}\nkind: List\n");
         assert!(summarize(&text).incomplete, "{item}");
+    }
+}
+
+#[test]
+fn a_list_whose_items_are_not_a_sequence_is_incomplete() {
+    for items in ["", "omitted", "{kind: Pod, metadata: {name: a}}"] {
+        let text = format!("apiVersion: v1\nkind: List\nitems: {items}\n");
+        assert!(summarize(&text).incomplete, "{items}");
+    }
+}
+
+#[test]
+fn a_document_that_is_followed_by_an_ellipsis_is_incomplete() {
+    let list = "kind: List\nitems:\n- kind: Pod\n  metadata:\n    name: a\n";
+    assert_eq!(summarize(list), complete(&["a"]));
+    for ellipsis in ["...", "\n…", "[...]", "# ...", "... 20 more"] {
+        let summary = summarize(&format!("{list}{ellipsis}\n"));
+        assert!(summary.incomplete && summary.names == ["a"], "{ellipsis}");
     }
 }
