@@ -36,8 +36,8 @@ pub fn permalink(bytes: &[u8]) {
     check_quorum(text);
 }
 
-/// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
-/// violating an invariant and round-trip through its link.
+/// Treats `body` as the settings and actions of the `volumes` lesson. If it parses, it must replay
+/// without violating an invariant and round-trip through its link.
 fn check_demo(body: &str) {
     let Ok((settings, actions)) = Settings::parse_permalink(body) else {
         return;
@@ -51,16 +51,12 @@ fn check_demo(body: &str) {
         );
         assert_eq!(decoded, body, "each state has one link");
     }
-    assert_eq!(
-        UserAction::replay(settings, actions)
-            .now()
-            .violated_invariant(),
-        None,
-        "{link}"
-    );
+    let timeline = UserAction::replay(settings, actions);
+    assert_eq!(timeline.now().violated_invariant(), None, "{link}");
 }
 
-/// Treats `body` as a story.
+/// Treats `body` as an encoded story. If it parses, it must round-trip and replay without violating
+/// an invariant.
 fn check_script(body: &str) {
     let Ok(script) = Script::parse_permalink(body) else {
         return;
@@ -78,11 +74,8 @@ fn check_quorum(body: &str) {
     let Ok((plan, commands)) = Plan::parse_permalink(body) else {
         return;
     };
-    assert_eq!(
-        plan.replay(commands).now().violated_invariant(),
-        None,
-        "{body}"
-    );
+    let timeline = plan.replay(commands);
+    assert_eq!(timeline.now().violated_invariant(), None, "{body}");
 }
 
 fn assert_round_trip(script: &Script) {

@@ -1,10 +1,8 @@
 //! Writes to the API server. Objects are plain JSON, so that the code reads like a manifest.
 
 use k8s_openapi::api::{
-    apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage,
-};
-use k8s_openapi::api::{
-    batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass,
+    apps::v1 as apps, batch::v1::Job, coordination::v1::Lease, core::v1 as core,
+    policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass, storage::v1 as storage,
 };
 use k8s_openapi::jiff::Timestamp;
 use kube::api::{
@@ -13,6 +11,7 @@ use kube::api::{
 use kube::{Client, ResourceExt};
 use serde_json::{Value, json};
 
+/// The kinds of object that the lab reads or writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Kind {
     Namespace,
@@ -114,7 +113,8 @@ impl Api {
         let ApiResource {
             api_version, kind, ..
         } = key.kind.resource();
-        (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
+        body["apiVersion"] = api_version.into();
+        body["kind"] = kind.into();
         body["metadata"]["name"] = key.name.as_str().into();
         let object = serde_json::from_value(body).map_err(kube::Error::SerdeError)?;
         self.api_for(key)
@@ -171,7 +171,7 @@ impl Api {
             .api_for(&kind.namespaced(namespace, ""))
             .list(&ListParams::default())
             .await?;
-        let item = |mut object: DynamicObject| {
+        let to_item = |mut object: DynamicObject| {
             let ApiResource {
                 api_version, kind, ..
             } = kind.resource();
@@ -179,7 +179,7 @@ impl Api {
             object.metadata.managed_fields = None;
             json!(object)
         };
-        Ok(objects.into_iter().map(item).collect())
+        Ok(objects.into_iter().map(to_item).collect())
     }
 
     pub(crate) async fn add_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {

@@ -53,15 +53,16 @@ impl Binaries {
                 VERSIONS[0]
             )));
         }
-        let existing = Binaries::on_path().filter(|binaries| binaries.version == version);
-        existing
-            .map_or_else(|| install(version), Ok)
-            .map_err(|reason| {
-                let required = REQUIRED.join(", ");
-                MissingBinaries(format!(
-                    "Kubernetes {version} is not available ({reason}): install micromamba, or put {required} on the PATH"
-                ))
-            })
+        if let Some(binaries) = Binaries::on_path().filter(|binaries| binaries.version == version) {
+            return Ok(binaries);
+        }
+        install(version).map_err(|reason| {
+            let required = REQUIRED.join(", ");
+            MissingBinaries(format!(
+                "Kubernetes {version} is not available ({reason}): \
+                 install micromamba, or put {required} on the PATH"
+            ))
+        })
     }
 
     /// Returns the version that the binaries report, without the `v` prefix.
@@ -78,31 +79,28 @@ impl Binaries {
         Binaries::in_dirs(env::split_paths(&env::var_os("PATH")?).collect())
     }
 
+    /// Returns `None` unless `dirs` contain every required binary and the versions match.
     fn in_dirs(dirs: Vec<PathBuf>) -> Option<Binaries> {
-        REQUIRED
+        if REQUIRED
             .iter()
-            .try_for_each(|binary| lookup(&dirs, binary).map(drop))?;
-        let version_of = |binary| {
-            let stdout = Command::new(lookup(&dirs, binary)?)
-                .arg("--version")
-                .output()
-                .ok()?
-                .stdout;
-            let stdout = String::from_utf8(stdout).ok()?;
-            Some(
-                stdout
-                    .trim()
-                    .strip_prefix("Kubernetes v")?
-                    .split(['-', '+'])
-                    .next()?
-                    .to_owned(),
-            )
-        };
+            .any(|binary| lookup(&dirs, binary).is_none())
+        {
+            return None;
+        }
+        let version_of = |binary| reported_version(&lookup(&dirs, binary)?);
         let version = version_of("kube-apiserver")?;
-        let same = version_of("kube-controller-manager")? == version
+        let versions_match = version_of("kube-controller-manager")? == version
             && version_of("kube-scheduler")? == version;
-        same.then_some(Binaries { dirs, version })
+        versions_match.then_some(Binaries { dirs, version })
     }
+}
+
+/// Runs `binary --version` and returns the version without its pre-release or build suffix.
+fn reported_version(binary: &Path) -> Option<String> {
+    let output = Command::new(binary).arg("--version").output().ok()?;
+    let stdout = String::from_utf8(output.stdout).ok()?;
+    let version = stdout.trim().strip_prefix("Kubernetes v")?;
+    version.split(['-', '+']).next().map(str::to_owned)
 }
 
 fn lookup(dirs: &[PathBuf], binary: &str) -> Option<PathBuf> {
@@ -125,6 +123,7 @@ fn install(version: &str) -> Result<Binaries, String> {
     if let Some(binaries) = installed() {
         return Ok(binaries);
     }
+
     Command::new("micromamba")
         .arg("--version")
         .output()
@@ -144,22 +143,17 @@ fn install(version: &str) -> Result<Binaries, String> {
             "--prefix",
         ])
         .arg(&prefix)
-        .args(
-            ["kubernetes-server", "kubernetes-client"]
-                .map(|package| format!("{package}={version}")),
-        )
+        .arg(format!("kubernetes-server={version}"))
+        .arg(format!("kubernetes-client={version}"))
         .arg(format!("etcd={ETCD_VERSION}"))
         .output()
         .map_err(|error| format!("micromamba: {error}"))?;
     let stderr = String::from_utf8_lossy(&output.stderr);
     installed().ok_or_else(|| {
+        let last_line = stderr.trim().lines().last();
         format!(
             "micromamba: {}",
-            stderr
-                .trim()
-                .lines()
-                .last()
-                .unwrap_or("nothing was installed")
+            last_line.unwrap_or("nothing was installed")
         )
     })
 }

@@ -27,6 +27,7 @@ const WATCHED: [Kind; 12] = [
     Kind::Event,
 ];
 
+/// A cached API object of any kind.
 pub(crate) struct Object {
     pub(crate) key: Key,
     pub(crate) uid: String,
@@ -45,7 +46,7 @@ impl Object {
         &self.key.name
     }
 
-    pub(crate) fn terminating(&self) -> bool {
+    pub(crate) fn is_terminating(&self) -> bool {
         self.metadata.deletion_timestamp.is_some()
     }
 
@@ -82,12 +83,12 @@ impl Object {
     }
 
     /// Whether a pod is in a terminal phase.
-    pub(crate) fn finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         matches!(self.status["phase"].text(), "Succeeded" | "Failed")
     }
 
     /// Whether an owner reference is of this kind.
-    pub(crate) fn owned_by(&self, kind: &str) -> bool {
+    pub(crate) fn is_owned_by(&self, kind: &str) -> bool {
         self.metadata
             .owner_references
             .iter()
@@ -110,24 +111,27 @@ type Objects = BTreeMap<Key, Arc<Object>>;
 
 /// A cache of the watched objects. Unlike a reflector store, it is sorted and holds all kinds.
 #[derive(Clone)]
-pub(crate) struct Cache(watch::Receiver<Objects>, Speed);
+pub(crate) struct Cache {
+    objects: watch::Receiver<Objects>,
+    speed: Speed,
+}
 
 impl Cache {
     /// Starts the watches, which run until the current runtime shuts down.
     pub(crate) fn start(api: &Api, speed: Speed) -> Cache {
-        let (objects, cache) = watch::channel(Objects::new());
+        let (sender, objects) = watch::channel(Objects::new());
         for kind in WATCHED {
-            tokio::spawn(watch_kind(api.clone(), kind, objects.clone()));
+            tokio::spawn(watch_kind(api.clone(), kind, sender.clone()));
         }
-        Cache(cache, speed)
+        Cache { objects, speed }
     }
 
     pub(crate) fn get(&self, key: &Key) -> Option<Arc<Object>> {
-        self.0.borrow().get(key).cloned()
+        self.objects.borrow().get(key).cloned()
     }
 
     pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = Arc<Object>> + use<> {
-        let objects = self.0.borrow();
+        let objects = self.objects.borrow();
         let of_kind = objects
             .range(kind.named("")..)
             .take_while(|(key, _)| key.kind == kind);
@@ -148,13 +152,9 @@ impl Cache {
     /// Waits until the next reconciliation is due: one second, or less if an object changes.
     /// Returns whether anything changed.
     pub(crate) async fn tick(&mut self) -> bool {
-        sleep(self.1.limit(Duration::from_millis(250), 100)).await;
-        timeout(
-            self.1.limit(Duration::from_millis(750), 200),
-            self.0.changed(),
-        )
-        .await
-        .is_ok()
+        sleep(self.speed.limit(Duration::from_millis(250), 100)).await;
+        let max_wait = self.speed.limit(Duration::from_millis(750), 200);
+        timeout(max_wait, self.objects.changed()).await.is_ok()
     }
 }
 
@@ -179,7 +179,9 @@ async fn watch_kind(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
             }
             Ok(Event::Apply(object)) => objects.send_modify(|all| insert_object(all, kind, object)),
             Ok(Event::Delete(object)) => {
-                objects.send_modify(|all| drop(all.remove(&kind.key_of(&object))))
+                objects.send_modify(|all| {
+                    all.remove(&kind.key_of(&object));
+                });
             }
             Err(_) => sleep(Duration::from_secs(1)).await,
         }
@@ -198,17 +200,14 @@ fn insert_object(all: &mut Objects, kind: Kind, object: DynamicObject) {
         .get(&key)
         .filter(|old| old.uid == uid)
         .map_or_else(Instant::now, |old| old.first_seen);
-    let (spec, status) = (rest["spec"].take(), rest["status"].take());
-    all.insert(
-        key.clone(),
-        Arc::new(Object {
-            key,
-            uid,
-            metadata,
-            spec,
-            status,
-            other_fields: rest,
-            first_seen,
-        }),
-    );
+    let object = Object {
+        key: key.clone(),
+        uid,
+        metadata,
+        spec: rest["spec"].take(),
+        status: rest["status"].take(),
+        other_fields: rest,
+        first_seen,
+    };
+    all.insert(key, Arc::new(object));
 }

@@ -74,8 +74,9 @@ impl Speed {
             (_, CONTROLLER_MANAGER) => {
                 "--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=1s
                 --node-monitor-period=500ms --node-monitor-grace-period=10s --node-eviction-rate=100
-                --controllers=deployment,replicaset,statefulset,daemonset,job,disruption,resourcequota
-                --controllers=garbagecollector,podgc,nodelifecycle,taint-eviction-controller,attachdetach
+                --controllers=deployment,replicaset,statefulset,daemonset,job,disruption
+                --controllers=resourcequota,garbagecollector,podgc,nodelifecycle
+                --controllers=taint-eviction-controller,attachdetach
                 --controllers=persistentvolume-binder,pv-protection,pvc-protection"
             }
             _ => "--config=scheduler.yaml",
@@ -109,12 +110,10 @@ impl ControlPlane {
             .mode(0o700)
             .create(&dir)
             .with_context(|| dir.display().to_string())?;
-        let mut cleanup = Command::new("sh");
-        cleanup
+        let cleanup = Command::new("sh")
             .args(["-c", CLEANUP_SCRIPT])
             .arg(&dir)
-            .process_group(0);
-        let cleanup = cleanup
+            .process_group(0)
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
@@ -128,21 +127,14 @@ impl ControlPlane {
             cleanup,
         };
 
+        let dir = &control_plane.dir;
         let keys = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
-        fs::write(control_plane.dir.join("tls.crt"), keys.cert.pem())?;
-        fs::write(
-            control_plane.dir.join("tls.key"),
-            keys.signing_key.serialize_pem(),
-        )?;
-        fs::write(
-            control_plane.dir.join("scheduler.yaml"),
-            ACCELERATED_SCHEDULER,
-        )?;
+        fs::write(dir.join("tls.crt"), keys.cert.pem())?;
+        fs::write(dir.join("tls.key"), keys.signing_key.serialize_pem())?;
+        fs::write(dir.join("scheduler.yaml"), ACCELERATED_SCHEDULER)?;
         let token = random_hex::<16>()?;
-        fs::write(
-            control_plane.dir.join("tokens.csv"),
-            format!("{token},admin,admin,system:masters\n"),
-        )?;
+        let token_entry = format!("{token},admin,admin,system:masters\n");
+        fs::write(dir.join("tokens.csv"), token_entry)?;
         control_plane.write_kubeconfig("admin", &token, "default")?;
         Ok(control_plane)
     }
@@ -156,12 +148,13 @@ impl ControlPlane {
         let server = format!("https://127.0.0.1:{}", self.port);
         let cluster =
             json!({"server": server, "certificate-authority": self.dir.join("tls.crt").to_str()});
+        let context = json!({"cluster": "lab", "user": user, "namespace": namespace});
         let config = json!({
             "apiVersion": "v1",
             "kind": "Config",
             "clusters": [{"name": "lab", "cluster": cluster}],
             "users": [{"name": user, "user": {"token": token}}],
-            "contexts": [{"name": "lab", "context": {"cluster": "lab", "user": user, "namespace": namespace}}],
+            "contexts": [{"name": "lab", "context": context}],
             "current-context": "lab",
         });
         let path = self.dir.join(format!("{user}.kubeconfig"));
@@ -185,17 +178,20 @@ impl ControlPlane {
                 --listen-peer-urls=unix://peer:0"
                 .to_owned(),
             API_SERVER => format!(
-                "--etcd-servers=unix://client:0 --bind-address=127.0.0.1 --advertise-address=127.0.0.1
+                "--etcd-servers=unix://client:0
+                --bind-address=127.0.0.1 --advertise-address=127.0.0.1
                 --secure-port={} --tls-cert-file=tls.crt --tls-private-key-file=tls.key
                 --token-auth-file=tokens.csv --authorization-mode=RBAC
-                --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=tls.crt
-                --service-account-signing-key-file=tls.key --disable-admission-plugins=ServiceAccount
+                --service-account-issuer=https://kubernetes.default.svc
+                --service-account-key-file=tls.crt --service-account-signing-key-file=tls.key
+                --disable-admission-plugins=ServiceAccount
                 --service-cluster-ip-range=10.96.0.0/16 --endpoint-reconciler-type=none",
                 self.port
             ),
             CONTROLLER_MANAGER => {
                 format!(
-                    "{client} --disable-force-detach-on-timeout={disable_force_detach} --flex-volume-plugin-dir=flex"
+                    "{client} --disable-force-detach-on-timeout={disable_force_detach}
+                    --flex-volume-plugin-dir=flex"
                 )
             }
             _ => client,
@@ -204,11 +200,13 @@ impl ControlPlane {
 
     /// Starts a binary, first killing it if it is already running.
     pub(crate) fn start(&mut self, binary: &'static str) -> Result<()> {
-        self.running.remove(binary).into_iter().for_each(kill);
+        if let Some(child) = self.running.remove(binary) {
+            kill(child);
+        }
         let log = File::options()
             .create(true)
             .append(true)
-            .open(self.log(binary))?;
+            .open(self.log_path(binary))?;
         let child = Command::new(self.binaries.path(binary))
             .args(self.arguments(binary).split_whitespace())
             .args(self.flags.speed.arguments(binary).split_whitespace())
@@ -237,7 +235,7 @@ impl ControlPlane {
         let Some(binary) = self.exited_process() else {
             return Ok(());
         };
-        let log = fs::read_to_string(self.log(binary))?;
+        let log = fs::read_to_string(self.log_path(binary))?;
         bail!(
             "{binary} exited: {}",
             log.trim().lines().last().unwrap_or("no log output")
@@ -247,15 +245,18 @@ impl ControlPlane {
     /// Suspends or resumes etcd. To its clients, a suspended etcd looks like a lost quorum.
     pub(crate) fn freeze_etcd(&self, frozen: bool) -> Result<()> {
         let pid = self.running.get(ETCD).context("etcd is not running")?.id();
-        let line = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
+        let command = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
         ensure!(
-            Command::new("sh").args(["-c", &line]).status()?.success(),
-            "`{line}` failed"
+            Command::new("sh")
+                .args(["-c", &command])
+                .status()?
+                .success(),
+            "`{command}` failed"
         );
         Ok(())
     }
 
-    fn log(&self, binary: &str) -> PathBuf {
+    fn log_path(&self, binary: &str) -> PathBuf {
         self.dir.join(format!("{binary}.log"))
     }
 
@@ -265,22 +266,21 @@ impl ControlPlane {
             .values()
             .map(|child| child.id().to_string())
             .collect();
-        Ok(writeln!(
-            self.cleanup
-                .stdin
-                .as_ref()
-                .context("the cleanup process has exited")?,
-            "{}",
-            pids.join(" ")
-        )?)
+        let stdin = self
+            .cleanup
+            .stdin
+            .as_mut()
+            .context("the cleanup process has exited")?;
+        writeln!(stdin, "{}", pids.join(" "))?;
+        Ok(())
     }
 }
 
 impl Drop for ControlPlane {
     fn drop(&mut self) {
-        std::mem::take(&mut self.running)
-            .into_values()
-            .for_each(kill);
+        for child in std::mem::take(&mut self.running).into_values() {
+            kill(child);
+        }
         let _ = self.send_pids_to_cleanup();
         // `wait` closes the script's stdin, which triggers the cleanup.
         let _ = self.cleanup.wait();

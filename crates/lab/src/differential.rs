@@ -16,9 +16,10 @@ mod why;
 
 pub use report::{Finding, Report};
 
-use crate::fake::locked;
+use crate::fake::lock;
 use crate::{Binaries, Lab};
 use anyhow::{Context, Result, ensure};
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::path::PathBuf;
 use std::sync::Mutex;
@@ -65,9 +66,11 @@ pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
         .clone()
         .unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
     let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
-    let seeds: std::collections::BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
-    let (seeds, report) = (Mutex::new(seeds), Mutex::new(Report::default()));
-    let next_seed = || locked(&seeds).pop_first();
+    let seeds: BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
+    let seeds = Mutex::new(seeds);
+    let report = Mutex::new(Report::default());
+
+    let next_seed = || lock(&seeds).pop_first();
     let work = || {
         let mut worker = Worker {
             binaries,
@@ -79,10 +82,14 @@ pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
             let start = Instant::now();
             let outcome = worker.run(seed);
             eprintln!("seed {seed} ({} s): {outcome}", start.elapsed().as_secs());
-            locked(&report).add(seed, &outcome.findings);
+            lock(&report).add(seed, &outcome.findings);
         }
     };
-    thread::scope(|scope| (0..options.jobs).for_each(|_| drop(scope.spawn(work))));
+    thread::scope(|scope| {
+        for _ in 0..options.jobs {
+            scope.spawn(work);
+        }
+    });
     Ok(report.into_inner()?)
 }
 
@@ -98,18 +105,17 @@ struct Worker<'a> {
 impl Worker<'_> {
     /// Retries a setup error once, on a new control plane. A mismatch is never retried.
     fn run(&mut self, seed: u32) -> Outcome {
-        let first = self
-            .attempt(seed)
-            .inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
-        let last = first.or_else(|_| self.attempt(seed));
-        last.unwrap_or_else(|error| Outcome::new(Finding::SetupError, format!("{error:#}")))
+        self.attempt(seed)
+            .inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"))
+            .or_else(|_| self.attempt(seed))
+            .unwrap_or_else(|error| Outcome::new(Finding::SetupError, format!("{error:#}")))
     }
 
     fn attempt(&mut self, seed: u32) -> Result<Outcome> {
-        let lab = self
-            .lab
-            .take()
-            .map_or_else(|| cluster::start(self.binaries), Ok)?;
+        let lab = match self.lab.take() {
+            Some(lab) => lab,
+            None => cluster::start(self.binaries)?,
+        };
         let directory = self.options.artifacts.join(format!("seed-{seed}"));
         let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
         let outcome = trial.run();

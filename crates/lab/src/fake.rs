@@ -66,7 +66,7 @@ impl Machine {
     }
 
     fn set_power(&self, state: Power) {
-        let mut power = locked(&self.power);
+        let mut power = lock(&self.power);
         *power = (state, power.1 + u32::from(state == Power::Off));
     }
 
@@ -138,7 +138,7 @@ impl Fakes {
 
     /// The power state of a node, or `None` if there is no such machine.
     pub(crate) fn power(&self, node: &str) -> Option<Power> {
-        self.machine(node).map(|machine| locked(&machine.power).0)
+        self.machine(node).map(|machine| lock(&machine.power).0)
     }
 
     /// Stops every kubelet and forgets its disks. The API objects remain.
@@ -149,12 +149,12 @@ impl Fakes {
     }
 
     /// Sleeps for the duration of a call to a driver's controller.
-    async fn call_latency(&self) {
+    async fn simulate_latency(&self) {
         tokio::time::sleep(self.speed.limit(CALL_LATENCY, 50)).await;
     }
 
     fn backend(&self) -> MutexGuard<'_, Backend> {
-        locked(&self.backend)
+        lock(&self.backend)
     }
 
     fn driver(&self, name: &Value) -> Option<CsiDriver> {
@@ -184,10 +184,9 @@ impl Fakes {
         loop {
             cache.tick().await;
             let job_sources = [provisioner::jobs, attacher::jobs, resizer::jobs];
-            job_sources
-                .iter()
-                .flat_map(|jobs| jobs(&self))
-                .for_each(|job| self.spawn_job(job));
+            for job in job_sources.iter().flat_map(|jobs| jobs(&self)) {
+                self.spawn_job(job);
+            }
         }
     }
 
@@ -202,9 +201,10 @@ impl Fakes {
             .entry(name.clone())
             .or_insert(Some(new_backoff()))
             .take_if(|backoff| backoff.is_due());
-        let (Some(backoff), fakes) = (due, self.clone()) else {
+        let Some(backoff) = due else {
             return;
         };
+        let fakes = self.clone();
         tokio::spawn(async move {
             // Wait one second even after a success, so that the cache can catch up.
             let mut backoff = if job.await.is_ok() {
@@ -223,7 +223,7 @@ impl Fakes {
         let hash =
             BuildHasherDefault::<DefaultHasher>::default().hash_one((&object.uid, reason, message));
         let name = format!("{}.{hash:016x}", object.name());
-        let (first, count) = self
+        let (first_timestamp, count) = self
             .backend()
             .events
             .entry(name.clone())
@@ -233,14 +233,19 @@ impl Fakes {
         let namespace = object.metadata.namespace.as_deref();
         let kind = object.key.kind.resource().kind;
         let event = json!({
-            "involvedObject":
-                {"apiVersion": "v1", "kind": kind, "namespace": namespace, "name": object.name(), "uid": object.uid},
+            "involvedObject": {
+                "apiVersion": "v1",
+                "kind": kind,
+                "namespace": namespace,
+                "name": object.name(),
+                "uid": object.uid,
+            },
             "type": if reason.contains("Failed") { "Warning" } else { "Normal" },
             "reason": reason,
             "message": message,
             "source": {"component": source},
             "reportingComponent": source,
-            "firstTimestamp": first,
+            "firstTimestamp": first_timestamp,
             "lastTimestamp": now(),
             "count": count,
         });
@@ -274,10 +279,8 @@ impl Backoff {
     }
 
     fn advance(&mut self) {
-        (self.until, self.next) = (
-            Instant::now() + self.next,
-            self.max_delay.min(self.next * 2),
-        );
+        self.until = Instant::now() + self.next;
+        self.next = self.max_delay.min(self.next * 2);
     }
 }
 
@@ -298,6 +301,6 @@ fn has_access_mode(object: &Object, mode: &str) -> bool {
 
 /// Locks a mutex, ignoring poisoning. No lock in this crate is held across a partial update, so the
 /// data is still consistent after a panic.
-pub(crate) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

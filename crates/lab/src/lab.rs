@@ -5,7 +5,7 @@ use crate::binaries::Binaries;
 use crate::control_plane::{
     API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed,
 };
-use crate::fake::{Call, Fakes, Power, locked};
+use crate::fake::{Call, Fakes, Power, lock};
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
 use kube::config::{KubeConfigOptions, Kubeconfig};
@@ -87,9 +87,8 @@ impl Lab {
             kubectl,
             speed: flags.speed,
         };
-        lab.retry(|| {
-            Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?)
-        })?;
+        let namespace = Kind::Namespace.named("default");
+        lab.retry(|| Ok(lab.block_on(lab.api.patch(&namespace, json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;
         Ok(lab)
     }
@@ -99,30 +98,33 @@ impl Lab {
         let lab = Lab::start_api_server(binaries, flags)?;
         lab.control_plane().start(CONTROLLER_MANAGER)?;
         lab.control_plane().start(SCHEDULER)?;
+
         // The controllers have no health port. A pod that the controller manager creates and the
         // scheduler rejects shows that both are running.
-        let (probe, labels) = (
-            Kind::Deployment.namespaced("kube-system", "probe"),
-            json!({"app": "probe"}),
-        );
-        let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": "app"}]}});
-        lab.block_on(lab.api.create(
-            &probe,
-            json!({"spec": {"selector": {"matchLabels": labels}, "template": template}}),
-        ))?;
+        let probe = Kind::Deployment.namespaced("kube-system", "probe");
+        let labels = json!({"app": "probe"});
+        let deployment = json!({"spec": {
+            "selector": {"matchLabels": labels},
+            "template": {
+                "metadata": {"labels": labels},
+                "spec": {"containers": [{"name": "app", "image": "app"}]},
+            },
+        }});
+        lab.block_on(lab.api.create(&probe, deployment))?;
         let pods = || lab.fakes().cache.all(Kind::Pod);
         lab.retry(|| {
             pods()
                 .find(|pod| !pod.condition("PodScheduled").is_null())
                 .context("the scheduler has not processed the probe pod")
         })?;
+
         lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
         lab.retry(|| {
-            pods()
-                .next()
-                .is_none()
-                .then_some(())
-                .context("the probe pod has not been garbage collected")
+            ensure!(
+                pods().next().is_none(),
+                "the probe pod has not been garbage collected"
+            );
+            Ok(())
         })?;
         Ok(lab)
     }
@@ -137,22 +139,27 @@ impl Lab {
     /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed. Does
     /// not work with [`Lab::api_server`].
     pub fn namespaced_kubeconfig(&self, namespace: &str) -> Result<PathBuf> {
-        self.block_on(
-            self.api
-                .ensure(&Kind::Namespace.named(namespace), json!({})),
-        )?;
+        let key = Kind::Namespace.named(namespace);
+        self.block_on(self.api.ensure(&key, json!({})))?;
+
         let metadata = json!({"namespace": namespace, "name": "developer"});
         let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
         let binding = json!({
-            "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": metadata,
-            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "edit"},
+            "apiVersion": "rbac.authorization.k8s.io/v1",
+            "kind": "RoleBinding",
+            "metadata": metadata,
+            "roleRef": {
+                "apiGroup": "rbac.authorization.k8s.io",
+                "kind": "ClusterRole",
+                "name": "edit",
+            },
             "subjects": [{"kind": "ServiceAccount", "namespace": namespace, "name": "developer"}],
         });
         self.apply(&format!("{account}\n{binding}"))?;
-        self.wait_for(
-            &format!("auth can-i list pods -n {namespace} --as system:serviceaccount:{namespace}:developer"),
-            "yes",
-        )?;
+        let user = format!("system:serviceaccount:{namespace}:developer");
+        let can_list_pods = format!("auth can-i list pods -n {namespace} --as {user}");
+        self.wait_for(&can_list_pods, "yes")?;
+
         let token = self.kubectl(&format!(
             "create token developer -n {namespace} --duration 240h"
         ))?;
@@ -209,17 +216,16 @@ impl Lab {
     /// Adds a node with 16 cores, 16 GiB of memory and all drivers, and waits until it is
     /// schedulable.
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
-        let limit = |(driver, reported): (CsiDriver, _)| {
-            (
-                VolumeLimit {
-                    driver: driver.name.clone(),
-                    advertised: reported,
-                    actual: None,
-                },
-                driver,
-            )
-        };
-        let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
+        let mut limits = Vec::new();
+        let mut node_drivers = Vec::new();
+        for (driver, advertised) in drivers()? {
+            limits.push(VolumeLimit {
+                driver: driver.name.clone(),
+                advertised,
+                actual: None,
+            });
+            node_drivers.push(driver);
+        }
         let zone =
             Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
         let spec = NodeSpec {
@@ -228,7 +234,7 @@ impl Lab {
             limits,
             ..NodeSpec::new(parse_name(name)?)
         };
-        self.block_on(self.fakes().add_node(spec, drivers))?;
+        self.block_on(self.fakes().add_node(spec, node_drivers))?;
         self.wait_until_untainted(name)
     }
 
@@ -243,19 +249,15 @@ impl Lab {
     /// `NotFound: no such disk`.
     pub fn fail(&self, call: Call, object: &str, error: &str) -> Result<()> {
         let args = format!("annotate --overwrite {object}");
-        check_output(
-            &args,
-            self.command(&args)
-                .arg(format!("{}={error}", call.annotation()))
-                .output()?,
-        )
-        .map(drop)
+        let annotation = format!("{}={error}", call.annotation());
+        check_output(&args, self.command(&args).arg(annotation).output()?)?;
+        Ok(())
     }
 
     /// Undoes [`Lab::fail`]. A sidecar notices on its next retry.
     pub fn clear_failure(&self, call: Call, object: &str) -> Result<()> {
-        self.kubectl(&format!("annotate {object} {}-", call.annotation()))
-            .map(drop)
+        self.kubectl(&format!("annotate {object} {}-", call.annotation()))?;
+        Ok(())
     }
 
     /// Fails if one of the control plane processes has exited.
@@ -266,15 +268,15 @@ impl Lab {
     /// Waits until a new Node has no taints. It is tainted until the node lifecycle controller has
     /// observed it.
     pub(crate) fn wait_until_untainted(&self, name: &str) -> Result<()> {
-        let node = || self.fakes().cache.get(&Kind::Node.named(name));
-        let untainted = || node().filter(|node| node.spec["taints"].items().len() == 0);
         self.retry(|| {
-            untainted()
-                .map(drop)
-                .with_context(|| format!("{name} is not schedulable"))
+            let node = self.fakes().cache.get(&Kind::Node.named(name));
+            let is_untainted = node.is_some_and(|node| node.spec["taints"].items().len() == 0);
+            ensure!(is_untainted, "{name} is not schedulable");
+            Ok(())
         })
     }
 
+    /// Returns the fakes, starting them on first use.
     pub(crate) fn fakes(&self) -> &Arc<Fakes> {
         let _guard = self.runtime.enter();
         self.fakes
@@ -282,23 +284,22 @@ impl Lab {
     }
 
     pub(crate) fn control_plane(&self) -> MutexGuard<'_, ControlPlane> {
-        locked(&self.control_plane)
+        lock(&self.control_plane)
     }
 
     pub(crate) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
         self.runtime.block_on(future)
     }
 
+    /// Calls `attempt` until it succeeds, a control plane process exits, or the wait times out.
     pub(crate) fn retry<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
         let start = Instant::now();
         loop {
             self.check()?;
             match attempt() {
                 Err(_) if start.elapsed() < WAIT_TIMEOUT => {
-                    thread::sleep(
-                        (start.elapsed() / 4)
-                            .clamp(Duration::from_millis(100), Duration::from_secs(2)),
-                    );
+                    let delay = start.elapsed() / 4;
+                    thread::sleep(delay.clamp(Duration::from_millis(100), Duration::from_secs(2)));
                 }
                 result => {
                     return result

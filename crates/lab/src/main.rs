@@ -11,7 +11,13 @@ use tsunagu_story::Story;
 
 const STORIES: &str = "tests/stories";
 
-const USAGE_HINTS: &str = "\nkubectl get nodes,storageclasses\nkubectl annotate --overwrite node node-a lab/power=off\nkubectl annotate namespace default lab/fail-attach='Unavailable: the array is restarting'\n\nSee docs/lab.md for all fault injection annotations. Press Ctrl-C to stop the cluster and remove its files.";
+const USAGE_HINTS: &str = "
+kubectl get nodes,storageclasses
+kubectl annotate --overwrite node node-a lab/power=off
+kubectl annotate namespace default lab/fail-attach='Unavailable: the array is restarting'
+
+See docs/lab.md for all fault injection annotations. \
+Press Ctrl-C to stop the cluster and remove its files.";
 
 fn main() -> Result<()> {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -22,9 +28,9 @@ fn main() -> Result<()> {
         ["diff", ..] => diff(&differential::Options::parse_from(&args)),
         // For `cargo xtask test`: prints the reason to skip, if there is one.
         ["missing"] => {
-            Binaries::find()
-                .err()
-                .inspect(|missing| println!("{missing}"));
+            if let Err(missing) = Binaries::find() {
+                println!("{missing}");
+            }
             Ok(())
         }
         _ => bail!(
@@ -53,9 +59,9 @@ fn serve() -> Result<()> {
     let lab = Lab::start(&binaries)?;
     eprintln!("The cluster is running. In another terminal, run:\n");
     println!("export KUBECONFIG='{}'", lab.kubeconfig().display());
-    lab.kubectl_path()
-        .parent()
-        .inspect(|dir| println!("export PATH=\"$PATH:{}\"", dir.display()));
+    if let Some(dir) = lab.kubectl_path().parent() {
+        println!("export PATH=\"$PATH:{}\"", dir.display());
+    }
     eprintln!("{USAGE_HINTS}");
     loop {
         lab.check()?;
@@ -63,46 +69,41 @@ fn serve() -> Result<()> {
     }
 }
 
-/// Runs stories on all Kubernetes versions in parallel and saves the recordings for
-/// `tests/recorded.rs`.
-fn record(paths: &[&str]) -> Result<()> {
+/// Reads the stories in `paths`. Those in a directory are skipped if they are unsupported or too
+/// long, while a story that is named explicitly runs however long it takes.
+fn load_scripts(paths: &[&str]) -> Result<Vec<Script>> {
     let mut scripts = Vec::new();
     for path in paths.iter().map(Path::new) {
-        for file in if path.is_dir() {
-            tsunagu_story::files(path)?
+        let (files, max_duration) = if path.is_dir() {
+            (tsunagu_story::files(path)?, DEFAULT_MAX_DURATION)
         } else {
-            vec![path.to_owned()]
-        } {
+            (vec![path.to_owned()], Duration::MAX)
+        };
+        for file in files {
             let name = file.display().to_string();
             ensure!(name.starts_with(STORIES), "{name} is not under {STORIES}");
             let story = Story::read(&name, &fs::read(&file).context(name.clone())?)?;
-            // A story that is named explicitly runs however long it takes.
-            match Script::from_story(
-                &story,
-                if path.is_dir() {
-                    DEFAULT_MAX_DURATION
-                } else {
-                    Duration::MAX
-                },
-            ) {
+            match Script::from_story(&story, max_duration) {
                 Ok(script) => scripts.push(script),
                 Err(reason) => ensure!(path.is_dir(), "{name}: {reason}"),
             }
         }
     }
-    let minutes = scripts
-        .iter()
-        .map(Script::duration)
-        .max()
-        .unwrap_or_default()
-        .as_secs()
-        / 60
-        + 1;
+    Ok(scripts)
+}
+
+/// Runs stories on all Kubernetes versions in parallel and saves the recordings for
+/// `tests/recorded.rs`.
+fn record(paths: &[&str]) -> Result<()> {
+    let scripts = load_scripts(paths)?;
+    let longest = scripts.iter().map(Script::duration).max();
+    let minutes = longest.unwrap_or_default().as_secs() / 60 + 1;
     eprintln!(
         "Running {} stories on Kubernetes {}; the longest takes {minutes} min",
         scripts.len(),
         VERSIONS.join(" and ")
     );
+
     let versions = VERSIONS
         .into_iter()
         .map(Binaries::for_version)
@@ -121,9 +122,9 @@ fn record(paths: &[&str]) -> Result<()> {
         });
     };
     thread::scope(|scope| {
-        versions
-            .iter()
-            .for_each(|binaries| drop(scope.spawn(|| run_version(binaries))))
+        for binaries in &versions {
+            scope.spawn(|| run_version(binaries));
+        }
     });
     ensure!(
         !failed.into_inner(),
@@ -142,10 +143,9 @@ fn save_recording(version: &str, script: &Script, recording: &Recording) -> Resu
         .open(&path)
         .context(path.clone())?;
     file.lock()?;
-    let (old, new) = (
-        fs::read_to_string(&path)?,
-        serde_json::to_string(&(&script.file, recording))?,
-    );
+
+    let old = fs::read_to_string(&path)?;
+    let new = serde_json::to_string(&(&script.file, recording))?;
     let prefix = format!("[{:?},", script.file);
     let mut lines: Vec<&str> = old
         .lines()

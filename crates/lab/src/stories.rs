@@ -31,8 +31,8 @@ pub const DEFAULT_MAX_DURATION: Duration = Duration::from_secs(30 * 60);
 /// The maximum number of concurrent control planes. Each uses about 0.5 GB of memory and a few
 /// percent of a core when idle.
 const MAX_CONTROL_PLANES: usize = 10;
-/// The maximum number of stories per control plane.
-/// More at once would run into the controllers' rate limits.
+/// The maximum number of stories per control plane. More would run into the controllers' rate
+/// limits.
 const MAX_BATCH_SIZE: usize = 16;
 /// The delay between the starts of two stories.
 const START_INTERVAL: Duration = Duration::from_secs(5);
@@ -44,7 +44,8 @@ pub fn run<'s>(
     scripts: &'s [Script],
     on_done: impl Fn(&'s Script, Result<Recording>) + Sync,
 ) {
-    let (on_done, mut running) = (&on_done, Vec::new());
+    let on_done = &on_done;
+    let mut running = Vec::new();
     thread::scope(|scope| {
         // Stagger the starts: many at once would distort the measured times.
         for batch in group_into_batches(scripts) {

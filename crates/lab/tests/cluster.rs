@@ -21,7 +21,10 @@ fn create_pod_with_claim(namespace: &str, node: &str) -> Result<()> {
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {{name: data, namespace: {namespace}}}
-spec: {{storageClassName: disk, accessModes: [ReadWriteOnce], resources: {{requests: {{storage: 1Gi}}}}}}
+spec:
+  storageClassName: disk
+  accessModes: [ReadWriteOnce]
+  resources: {{requests: {{storage: 1Gi}}}}
 ---
 apiVersion: v1
 kind: Pod
@@ -43,14 +46,15 @@ fn each_csi_call_fails_until_the_fault_is_cleared() -> Result<()> {
     ] {
         LAB.fail(call, "namespace/calls", &format!("Aborted: no {call:?}"))?;
     }
-    let expect_error_then_clear = |call, line| {
-        LAB.wait_for(line, &format!("code = Aborted desc = no {call:?}"))?;
+    let expect_error_then_clear = |call, args| {
+        LAB.wait_for(args, &format!("code = Aborted desc = no {call:?}"))?;
         LAB.clear_failure(call, "namespace/calls")
     };
+
     create_pod_with_claim("calls", "node-a")?;
-    [Provision, Attach, Stage, Mount]
-        .into_iter()
-        .try_for_each(|call| expect_error_then_clear(call, "get events -n calls"))?;
+    for call in [Provision, Attach, Stage, Mount] {
+        expect_error_then_clear(call, "get events -n calls")?;
+    }
     LAB.wait_for("get pod web -n calls", "Running")?;
     LAB.kubectl(
         r#"patch pvc data -n calls -p {"spec":{"resources":{"requests":{"storage":"2Gi"}}}}"#,
@@ -80,8 +84,8 @@ fn slow_powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
     LAB.wait_for("get node node-d", "NotReady")?;
     LAB.set_power("node-d", Power::On)?;
     LAB.wait_for("get node node-d", " Ready")?;
-    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m")
-        .map(drop)
+    LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m")?;
+    Ok(())
 }
 
 #[test]
@@ -94,20 +98,13 @@ fn namespaced_kubeconfig_is_limited_to_its_namespace() -> Result<()> {
         ("nodes", false),
         ("pv", false),
     ] {
-        let mut kubectl = Command::new(LAB.kubectl_path());
-        kubectl
+        let output = Command::new(LAB.kubectl_path())
             .env("KUBECONFIG", &kubeconfig)
-            .env("KUBECACHEDIR", kubeconfig.with_file_name("cache"));
-        assert_eq!(
-            kubectl
-                .arg("get")
-                .args(resources.split(' '))
-                .output()?
-                .status
-                .success(),
-            allowed,
-            "{resources}"
-        );
+            .env("KUBECACHEDIR", kubeconfig.with_file_name("cache"))
+            .arg("get")
+            .args(resources.split(' '))
+            .output()?;
+        assert_eq!(output.status.success(), allowed, "{resources}");
     }
     Ok(())
 }
@@ -127,20 +124,21 @@ fn cleans_up_after_sigkill() -> Result<()> {
         .and_then(|file| Path::new(file).parent())
         .context("no kubeconfig path in the output")?;
     // Without /proc, only the directory is checked.
-    let processes = || {
+    let count_processes = || {
         let all = std::fs::read_dir("/proc").into_iter().flatten().flatten();
         let working_dirs = all.filter_map(|process| process.path().join("cwd").read_link().ok());
         working_dirs
             .filter(|cwd| cwd.to_string_lossy().starts_with(&*dir.to_string_lossy()))
             .count()
     };
-    let before = processes();
+
+    let before = count_processes();
     lab.kill()?;
     lab.wait()?;
     assert_eq!(before, if cfg!(target_os = "linux") { 4 } else { 0 });
     let gone = (0..600).any(|_| {
         std::thread::sleep(Duration::from_millis(100));
-        !dir.exists() && processes() == 0
+        !dir.exists() && count_processes() == 0
     });
     assert!(gone, "{} or its processes still exist", dir.display());
     Ok(())
@@ -156,10 +154,8 @@ fn slow_short_stories_match_the_model() -> Result<()> {
             "{}/../../tests/stories/cluster/{name}.yaml",
             env!("CARGO_MANIFEST_DIR")
         );
-        Ok(Script::from_story(
-            &Story::read(name, &std::fs::read(file)?)?,
-            Duration::from_secs(120),
-        )?)
+        let story = Story::read(name, &std::fs::read(file)?)?;
+        Ok(Script::from_story(&story, Duration::from_secs(120))?)
     };
     let names = [
         "R01-rollout-deadlock",
@@ -169,9 +165,10 @@ fn slow_short_stories_match_the_model() -> Result<()> {
         "api-rejections",
     ];
     let scripts = names.into_iter().map(script).collect::<Result<Vec<_>>>()?;
-    let (done, results) = mpsc::channel();
+
+    let (sender, results) = mpsc::channel();
     stories::run(&Binaries::find()?, &scripts, |script, recording| {
-        drop(done.send((script, recording)))
+        let _ = sender.send((script, recording));
     });
     for _ in names {
         let (script, recording) = results.try_recv()?;

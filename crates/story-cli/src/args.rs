@@ -56,7 +56,7 @@ pub(crate) enum Command {
     #[command(after_help = RULES_EXAMPLES)]
     Rules {
         /// List only the rules of this model
-        #[arg(long, value_parser = PossibleValuesParser::new(MODELS.iter().map(|model| model.name)))]
+        #[arg(long, value_parser = model_parser())]
         model: Option<String>,
         /// Print the list as JSON
         #[arg(long)]
@@ -78,7 +78,7 @@ pub(crate) enum Command {
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct Language {
     /// The output language [default: ja in a Japanese locale, otherwise en]
-    #[arg(long, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
+    #[arg(long, value_parser = lang_parser())]
     lang: Option<Lang>,
 }
 
@@ -96,6 +96,14 @@ impl Language {
             }
         })
     }
+}
+
+fn model_parser() -> PossibleValuesParser {
+    PossibleValuesParser::new(MODELS.iter().map(|model| model.name))
+}
+
+fn lang_parser() -> impl TypedValueParser<Value = Lang> {
+    PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag))
 }
 
 const EXAMPLES: &str = "\

@@ -8,16 +8,17 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::explain::LinePrefix;
 use tsunagu_story::{Line, LineKind};
 
-/// Failed expectations are shown, but unlike in `run` they do not affect the exit code.
+/// Runs a story and describes each step. Failed expectations are shown, but unlike in `run` they do
+/// not affect the exit code.
 pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {
     let report = input::read_story(file)?.run(lang)?;
     let lines = report.explain(lang);
-    let visible = lines
+    let text = lines
         .iter()
-        .filter(|line| show_time || line.label != LinePrefix::Time.text(lang));
-    Ok(Output::success(
-        visible.map(|line| render(line, lang)).collect(),
-    ))
+        .filter(|line| show_time || line.label != LinePrefix::Time.text(lang))
+        .map(|line| render(line, lang))
+        .collect();
+    Ok(Output::success(text))
 }
 
 fn render(line: &Line, lang: Lang) -> String {

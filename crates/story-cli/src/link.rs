@@ -17,12 +17,12 @@ pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, InputError
         ));
     };
     let fragment = encode(&script?).map_err(|message| InputError::new(&story.file, message))?;
-    // Replace any fragment that the base URL already has.
-    let prefix = base.map(|base| format!("{}#", base.split('#').next().unwrap_or_default()));
-    Ok(Output::success(format!(
-        "{}{fragment}\n",
-        prefix.unwrap_or_default()
-    )))
+    let link = match base {
+        // Replace any fragment that the base URL already has.
+        Some(base) => format!("{}#{fragment}", base.split('#').next().unwrap_or_default()),
+        None => fragment,
+    };
+    Ok(Output::success(format!("{link}\n")))
 }
 
 /// Encodes a script as a URL fragment, and checks that it decodes to the same script.

@@ -14,6 +14,7 @@ use tsunagu_lab::stories::{self, Comparison, Script};
 
 type ByFile<T> = BTreeMap<String, T>;
 
+/// Runs the stories in `paths` that take at most `max_minutes`, and reports the discrepancies.
 pub(crate) fn run(
     paths: &[PathBuf],
     max_minutes: u32,
@@ -51,10 +52,8 @@ pub(crate) fn run(
     let (sender, results) = mpsc::channel();
     stories::run(&binaries, &scripts, |script, recording| {
         anstream::eprintln!("  finished: {}", script.file);
-        let _ = sender.send((
-            &script.file,
-            recording.and_then(|recording| script.compare(&recording)),
-        ));
+        let result = recording.and_then(|recording| script.compare(&recording));
+        let _ = sender.send((&script.file, result));
     });
     let mut comparisons = ByFile::new();
     let mut errors = Vec::new();
@@ -71,10 +70,8 @@ pub(crate) fn run(
         .values()
         .all(|comparison| comparison.all_discrepancies().next().is_none());
     let stdout = if as_json {
-        format!(
-            "{:#}\n",
-            json!({"kubernetes": version, "played": comparisons, "unplayed": skipped})
-        )
+        let summary = json!({"kubernetes": version, "played": comparisons, "unplayed": skipped});
+        format!("{summary:#}\n")
     } else {
         render(version, &comparisons, &skipped)
     };
@@ -88,29 +85,13 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
         .collect();
     let mut discrepancies = 0;
     for (file, comparison) in comparisons {
-        let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
-        rows.extend(
-            comparison
-                .all_discrepancies()
-                .map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
-        );
-        discrepancies += rows.len() - 1;
-        if rows.len() > 1 {
-            let [step_width, fact_width, model_width] = [0, 1, 2].map(|column| {
-                rows.iter()
-                    .map(|row| row[column].chars().count())
-                    .max()
-                    .unwrap_or(0)
-            });
-            let _ = writeln!(text, "{file}");
-            for [step, fact, model, cluster] in rows {
-                let _ = writeln!(
-                    text,
-                    "  {step:step_width$}  {fact:fact_width$}  {model:model_width$}  {cluster}"
-                );
-            }
+        let count = comparison.all_discrepancies().count();
+        if count > 0 {
+            let _ = write!(text, "{file}\n{}", render_table(comparison));
         }
+        discrepancies += count;
     }
+
     let facts = comparisons
         .values()
         .map(|comparison| comparison.facts)
@@ -128,5 +109,26 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
         pluralize(timings, "timing", "timings"),
         pluralize(discrepancies, "discrepancy", "discrepancies"),
     );
+    text
+}
+
+/// Renders the discrepancies of one story as a table with aligned columns.
+fn render_table(comparison: &Comparison) -> String {
+    let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
+    for item in comparison.all_discrepancies() {
+        rows.push([item.step.to_string(), item.path, item.model, item.cluster]);
+    }
+    let [step_width, fact_width, model_width] = [0, 1, 2].map(|column| {
+        let widths = rows.iter().map(|row| row[column].chars().count());
+        widths.max().unwrap_or(0)
+    });
+
+    let mut text = String::new();
+    for [step, fact, model, cluster] in rows {
+        let _ = writeln!(
+            text,
+            "  {step:step_width$}  {fact:fact_width$}  {model:model_width$}  {cluster}"
+        );
+    }
     text
 }

@@ -55,10 +55,10 @@ impl Output {
         // A failure to write to standard error cannot be reported anywhere.
         let _ = anstream::stderr().write_all(self.stderr.as_bytes());
         let mut stdout = anstream::stdout().lock();
-        match stdout
+        let result = stdout
             .write_all(self.stdout.as_bytes())
-            .and_then(|()| stdout.flush())
-        {
+            .and_then(|()| stdout.flush());
+        match result {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {
                 let _ = writeln!(
                     anstream::stderr(),

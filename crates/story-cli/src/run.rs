@@ -12,10 +12,13 @@ pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
     let mut reports = Vec::new();
     let mut errors = Vec::new();
     for path in paths {
-        let files = input::expand(path).unwrap_or_else(|error| {
-            errors.push(error);
-            Vec::new()
-        });
+        let files = match input::expand(path) {
+            Ok(files) => files,
+            Err(error) => {
+                errors.push(error);
+                continue;
+            }
+        };
         for file in files {
             // No localized text is printed, so the language does not matter.
             match input::read_story(&file).and_then(|story| Ok(story.run(Lang::En)?)) {
@@ -56,11 +59,8 @@ fn render_text(reports: &[Report], errors: &[InputError]) -> String {
     let passed = pluralize(passed, "expectation", "expectations");
     let _ = write!(text, "{style}{stories}, {passed} passed, {failed} failed");
     if !errors.is_empty() {
-        let _ = write!(
-            text,
-            ", {}",
-            pluralize(errors.len(), "invalid file", "invalid files")
-        );
+        let invalid = pluralize(errors.len(), "invalid file", "invalid files");
+        let _ = write!(text, ", {invalid}");
     }
     let _ = writeln!(text, "{style:#}");
     text

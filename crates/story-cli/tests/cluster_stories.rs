@@ -14,7 +14,10 @@ const ARGS: &[&str] = &["run", "--on-cluster", "-"];
 const UNKNOWN_DRIVER: &str = "\
 title: A StorageClass with an unknown driver
 model: cluster
-given: {drivers: [{name: block}], classes: [{name: disk, provisioner: block}], nodes: [{name: node-a}]}
+given:
+  drivers: [{name: block}]
+  classes: [{name: disk, provisioner: block}]
+  nodes: [{name: node-a}]
 steps:
   - create-class: {name: disk, provisioner: block}
   - create-class: {name: fast, provisioner: nobody}
@@ -28,12 +31,8 @@ fn discrepancy_is_listed_and_exits_with_1() {
     let table =
         "<stdin>\n  STEP  FACT     MODEL           CLUSTER\n  2     outcome  unknown-driver  ok\n";
     assert!(output.stdout.starts_with(table), "{output:?}");
-    assert!(
-        output
-            .stdout
-            .ends_with("2 facts and 0 timings compared, 1 discrepancy\n"),
-        "{output:?}"
-    );
+    let summary = "2 facts and 0 timings compared, 1 discrepancy\n";
+    assert!(output.stdout.ends_with(summary), "{output:?}");
     assert_eq!(output.code, 1);
 }
 

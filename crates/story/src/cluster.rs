@@ -10,8 +10,8 @@ use tsunagu_model::Timeline;
 use tsunagu_model::cluster::World;
 use tsunagu_model::time::Pace;
 
-/// Runs a story at the given pace and returns its timeline, which starts with the setup actions.
-/// Returns `None` if the story's model is not `cluster`.
+/// Runs a story with the given timing and returns its timeline, which starts with the setup
+/// actions. Returns `None` if the story's model is not `cluster`.
 ///
 /// # Errors
 /// See [`Story::run`].
@@ -38,9 +38,9 @@ pub fn facts(world: &World) -> BTreeMap<String, String> {
     for (kind, objects) in Adapter::observe(world, &Aliases::new()).fields() {
         for (name, object) in objects.fields() {
             for (field, fact) in object.fields() {
-                facts.extend(
-                    format_sorted(fact).map(|value| (format!("{kind}.{name}.{field}"), value)),
-                );
+                if let Some(value) = format_sorted(fact) {
+                    facts.insert(format!("{kind}.{name}.{field}"), value);
+                }
             }
         }
     }

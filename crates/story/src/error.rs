@@ -78,13 +78,8 @@ impl SourceError {
 
 /// Puts input text in backticks, truncated to 40 characters of its first line.
 pub(crate) fn quote(text: &str) -> String {
-    let start: String = text
-        .lines()
-        .next()
-        .unwrap_or_default()
-        .chars()
-        .take(40)
-        .collect();
+    let first_line = text.lines().next().unwrap_or_default();
+    let start: String = first_line.chars().take(40).collect();
     let ellipsis = if start.len() < text.len() { "…" } else { "" };
     format!("`{start}{ellipsis}`")
 }
@@ -115,10 +110,8 @@ pub(crate) fn suggestion<'a>(word: &str, candidates: impl IntoIterator<Item = &'
         .iter()
         .filter(|candidate| candidate.len().max(word.len()) <= MAX_COMPARED_BYTES)
         .map(|candidate| {
-            (
-                strsim::osa_distance(&word, &candidate.to_ascii_lowercase()),
-                candidate,
-            )
+            let distance = strsim::osa_distance(&word, &candidate.to_ascii_lowercase());
+            (distance, candidate)
         })
         .min();
     if let Some((distance, candidate)) = closest

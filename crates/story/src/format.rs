@@ -5,7 +5,7 @@ mod names;
 mod values;
 
 pub use document::{Because, Title};
-pub(crate) use document::{Document, STEP_FIELDS, Sentence, Step, TitleField};
+pub(crate) use document::{Document, STEP_FIELDS, ShortText, Step, TitleField};
 pub(crate) use names::Names;
 pub(crate) use values::{
     Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary,

@@ -51,17 +51,15 @@ impl Story {
     fn parse(file: &str, bytes: &[u8]) -> Result<Story> {
         let root = yaml::parse(bytes)?;
         if root.get("apiVersion").is_some() {
-            return Err(root
-                .location
-                .error("this is a Kubernetes manifest; a story has the fields `title`, `model`, `given` and `steps`"));
+            return Err(root.location.error(
+                "this is a Kubernetes manifest; \
+                 a story has the fields `title`, `model`, `given` and `steps`",
+            ));
         }
         let header: Document<IgnoredAny, IgnoredAny, IgnoredAny> = yaml::from_node(&root)?;
         let Some(model) = MODELS.iter().find(|model| model.name == *header.model) else {
-            let message = unknown(
-                "model",
-                &header.model,
-                MODELS.iter().map(|model| model.name),
-            );
+            let candidates = MODELS.iter().map(|model| model.name);
+            let message = unknown("model", &header.model, candidates);
             return Err(header.model.location.error(message));
         };
         Ok(Story {

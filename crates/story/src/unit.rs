@@ -33,10 +33,10 @@ impl Unit {
         match self {
             Unit::Count => value.to_string(),
             Unit::Gibibytes => {
-                match SIZE_SUFFIXES
+                let largest = SIZE_SUFFIXES
                     .iter()
-                    .find(|(_, factor)| value > 0 && value.is_multiple_of(*factor))
-                {
+                    .find(|(_, factor)| value > 0 && value.is_multiple_of(*factor));
+                match largest {
                     Some((suffix, factor)) => format!("{}{suffix}", value / factor),
                     None => "0".to_owned(),
                 }
@@ -57,14 +57,15 @@ impl Unit {
     }
 }
 
-/// Unlike `str::parse`, this rejects a leading `+`.
+/// Parses a decimal integer. Unlike `str::parse`, this rejects a leading `+`.
 fn parse_digits(text: &str) -> Option<u64> {
-    text.parse()
-        .ok()
-        .filter(|_| text.bytes().all(|byte| byte.is_ascii_digit()))
+    if !text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    text.parse().ok()
 }
 
-/// Accepts each suffix at most once, in descending order.
+/// Parses a duration in which each suffix occurs at most once, in descending order.
 fn parse_duration(text: &str) -> Option<u64> {
     let mut rest = text;
     let mut total = 0_u64;

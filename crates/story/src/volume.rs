@@ -2,7 +2,7 @@
 
 use crate::error::{Error, Result};
 use crate::expect::Check;
-use crate::models::volume::{Adapter, model_given};
+use crate::models::volume::{Adapter, initial_state};
 use crate::runner::Scenario;
 use crate::story::Story;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
@@ -38,7 +38,7 @@ fn build_script(title: Title, scenario: &Scenario<Adapter>) -> Result<Script> {
     let expectations = trace.checks.iter().map(expectation).collect();
     Ok(Script {
         title,
-        initial_state: model_given(&scenario.given, setup)?,
+        initial_state: initial_state(&scenario.given, setup)?,
         steps,
         expectations,
     })

@@ -54,13 +54,11 @@ pub(super) const NAMESPACED: [Kind; 11] = [
 
 /// Starts an accelerated control plane with CSI drivers and no nodes.
 pub(super) fn start(binaries: &Binaries) -> Result<Lab> {
-    let lab = Lab::empty(
-        binaries,
-        Flags {
-            speed: Speed::Accelerated,
-            ..Flags::default()
-        },
-    )?;
+    let flags = Flags {
+        speed: Speed::Accelerated,
+        ..Flags::default()
+    };
+    let lab = Lab::empty(binaries, flags)?;
     for (driver, _) in drivers()? {
         lab.block_on(lab.fakes().add_driver(&driver))?;
     }
@@ -71,19 +69,19 @@ pub(super) fn start(binaries: &Binaries) -> Result<Lab> {
     Ok(lab)
 }
 
+/// Returns the lab's CSI drivers and one for node-local volumes, each with its attach limit.
 fn drivers() -> Result<Vec<(CsiDriver, Option<u32>)>> {
     let local = CsiDriver {
         attach_required: false,
         topology_key: Some(HOSTNAME.into()),
         ..CsiDriver::disk(parse_name("local.csi.example")?)
     };
-    Ok(crate::lab::drivers()?
-        .into_iter()
-        .chain([(local, None)])
-        .collect())
+    let mut drivers = Vec::from(crate::lab::drivers()?);
+    drivers.push((local, None));
+    Ok(drivers)
 }
 
-fn has_taint(node: &Object, key: &str) -> bool {
+fn has_no_execute_taint(node: &Object, key: &str) -> bool {
     node.spec["taints"]
         .items()
         .any(|taint| taint["key"] == key && taint["effect"] == "NoExecute")
@@ -133,17 +131,16 @@ impl<'a> Cluster<'a> {
     pub(super) fn add_nodes(&mut self, nodes: &[generate::Node]) -> Result<()> {
         for node in nodes {
             self.log(format!("{node:?}"));
-            let limit = |(driver, reported): (CsiDriver, _)| {
-                (
-                    VolumeLimit {
-                        driver: driver.name.clone(),
-                        advertised: reported,
-                        actual: None,
-                    },
-                    driver,
-                )
-            };
-            let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
+            let mut limits = Vec::new();
+            let mut node_drivers = Vec::new();
+            for (driver, advertised) in drivers()? {
+                limits.push(VolumeLimit {
+                    driver: driver.name.clone(),
+                    advertised,
+                    actual: None,
+                });
+                node_drivers.push(driver);
+            }
             let labels = node
                 .rack
                 .iter()
@@ -157,19 +154,16 @@ impl<'a> Cluster<'a> {
                 ..NodeSpec::new(parse_name(&node.name)?)
             };
             self.lab
-                .block_on(self.lab.fakes().add_node(spec, drivers))?;
+                .block_on(self.lab.fakes().add_node(spec, node_drivers))?;
         }
+
         for node in nodes {
             self.lab.wait_until_untainted(&node.name)?;
-            let (key, gpus) = (
-                Kind::Node.named(&node.name),
-                json!({GPU: node.gpus.to_string()}),
-            );
+            let key = Kind::Node.named(&node.name);
             if node.gpus > 0 {
-                self.lab.block_on(self.api.patch_status(
-                    &key,
-                    json!({"status": {"capacity": gpus, "allocatable": gpus}}),
-                ))?;
+                let gpus = json!({GPU: node.gpus.to_string()});
+                let patch = json!({"status": {"capacity": gpus, "allocatable": gpus}});
+                self.lab.block_on(self.api.patch_status(&key, patch))?;
             }
             if node.dedicated {
                 self.patch(
@@ -187,57 +181,57 @@ impl<'a> Cluster<'a> {
         let nodes = generate::spare_nodes(&self.namespace);
         self.add_nodes(&nodes)?;
         let state = self.state();
-        let selectors = state
+        let labels: Value = state
             .pods(app)
-            .filter_map(|pod| pod.spec["nodeSelector"].as_object());
-        let labels = selectors
+            .filter_map(|pod| pod.spec["nodeSelector"].as_object())
             .flatten()
-            .filter(|(key, _)| ![HOSTNAME, ZONE].contains(&key.as_str()));
-        let labels: Value = labels
+            .filter(|(key, _)| ![HOSTNAME, ZONE].contains(&key.as_str()))
             .map(|(key, value)| (key.clone(), value.clone()))
             .collect();
         let patch = json!({"metadata": {"labels": labels}});
-        nodes
-            .iter()
-            .try_for_each(|node| self.patch(&Kind::Node.named(&node.name), patch.clone()))
+        for node in &nodes {
+            self.patch(&Kind::Node.named(&node.name), patch.clone())?;
+        }
+        Ok(())
     }
 
     /// Creates the seed's PVCs again, unless they still exist.
     pub(super) fn recreate_claims(&mut self) -> Result<()> {
-        let claims = self
+        let claims: Vec<Value> = self
             .manifests
             .iter()
             .filter(|manifest| manifest["kind"] == "PersistentVolumeClaim")
-            .cloned();
-        Vec::from_iter(claims).into_iter().try_for_each(|claim| {
+            .cloned()
+            .collect();
+        for claim in claims {
             self.log(format!("create Claim {}", claim["metadata"]["name"]));
-            self.create((Kind::Claim, claim["metadata"]["name"].text().into(), claim))
-        })
+            self.create((Kind::Claim, claim["metadata"]["name"].text().into(), claim))?;
+        }
+        Ok(())
     }
 
     pub(super) fn delete_quotas(&mut self) -> Result<()> {
         self.log("delete all ResourceQuotas");
-        Ok(self
-            .lab
-            .block_on(self.api.delete_all(Kind::Quota, &self.namespace))?)
+        self.lab
+            .block_on(self.api.delete_all(Kind::Quota, &self.namespace))?;
+        Ok(())
     }
 
     /// Creates an object, unless an earlier fault has created it or added a quota that forbids it.
     pub(super) fn create(&mut self, (kind, name, mut body): Manifest) -> Result<()> {
-        let key = kind.namespaced(
-            if NAMESPACED.contains(&kind) {
-                &self.namespace
-            } else {
-                ""
-            },
-            &name,
-        );
+        let key = if NAMESPACED.contains(&kind) {
+            kind.namespaced(&self.namespace, &name)
+        } else {
+            kind.named(&name)
+        };
         let created = self.lab.block_on(self.api.ensure(&key, body.clone()));
         ignore_status(403, created).with_context(|| format!("cannot create {key:?}"))?;
+
         let resource = kind.resource();
-        (body["apiVersion"], body["kind"]) = (resource.api_version.into(), resource.kind.into());
-        (body["metadata"]["namespace"], body["metadata"]["name"]) =
-            (key.namespace.into(), name.into());
+        body["apiVersion"] = resource.api_version.into();
+        body["kind"] = resource.kind.into();
+        body["metadata"]["name"] = name.into();
+        body["metadata"]["namespace"] = key.namespace.into();
         self.manifests.push(body);
         Ok(())
     }
@@ -249,11 +243,15 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn delete(&mut self, key: &Key) -> Result<()> {
         self.log(format!("delete {:?} {}", key.kind, key.name));
-        Ok(ignore_status(
-            404,
-            self.lab
-                .block_on(self.api.delete(key, &DeleteParams::default())),
-        )?)
+        self.send_ignoring_not_found(self.api.delete(key, &DeleteParams::default()))
+    }
+
+    /// Blocks on a request, which also succeeds if its object no longer exists.
+    fn send_ignoring_not_found(
+        &self,
+        request: impl Future<Output = kube::Result<()>>,
+    ) -> Result<()> {
+        Ok(ignore_status(404, self.lab.block_on(request))?)
     }
 
     pub(super) fn set_power(&mut self, node: &str, power: Power) -> Result<()> {
@@ -275,9 +273,10 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn repair_driver(&mut self) -> Result<()> {
-        std::mem::take(&mut self.failing)
-            .into_iter()
-            .try_for_each(|(call, object)| self.set_driver_error(call, &object, None))
+        for (call, object) in std::mem::take(&mut self.failing) {
+            self.set_driver_error(call, &object, None)?;
+        }
+        Ok(())
     }
 
     /// Clears the injected driver errors that no call has hit yet: no dump reveals that a future
@@ -289,9 +288,10 @@ impl<'a> Cluster<'a> {
             .drain(..)
             .partition(|(call, _)| state.waits_for(*call));
         self.failing = visible;
-        hidden
-            .into_iter()
-            .try_for_each(|(call, object)| self.set_driver_error(call, &object, None))
+        for (call, object) in hidden {
+            self.set_driver_error(call, &object, None)?;
+        }
+        Ok(())
     }
 
     fn set_driver_error(&mut self, call: Call, object: &Key, error: Option<&str>) -> Result<()> {
@@ -300,10 +300,7 @@ impl<'a> Cluster<'a> {
             "annotate {:?} {} {patch}",
             object.kind, object.name
         ));
-        Ok(ignore_status(
-            404,
-            self.lab.block_on(self.api.patch(object, patch)),
-        )?)
+        self.send_ignoring_not_found(self.api.patch(object, patch))
     }
 
     /// Waits until the cluster stops changing.
@@ -318,7 +315,9 @@ impl<'a> Cluster<'a> {
         min_quiet: Duration,
         mut done: impl FnMut(&State) -> bool,
     ) -> Result<State> {
-        let (start, mut state, mut quiet) = (Instant::now(), self.state(), Duration::ZERO);
+        let start = Instant::now();
+        let mut state = self.state();
+        let mut quiet = Duration::ZERO;
         while !done(&state)
             && (quiet < min_quiet.max(QUIET_HEALTHY) || quiet < self.required_quiet(&state))
         {
@@ -326,15 +325,15 @@ impl<'a> Cluster<'a> {
             self.lab.check()?;
             thread::sleep(POLL);
             let previous = std::mem::replace(&mut state, self.state());
-            quiet = if state.same_as(&previous) {
+            quiet = if state.is_same_as(&previous) {
                 quiet + POLL
             } else {
                 Duration::ZERO
             };
-            for node in state
-                .all(Kind::Node)
-                .filter(|node| !node.has_condition("Ready"))
-            {
+            for node in state.all(Kind::Node) {
+                if node.has_condition("Ready") {
+                    continue;
+                }
                 ensure!(
                     self.stopped_nodes.contains(&node.key.name),
                     "{} missed its heartbeats: the machine is overloaded",
@@ -346,21 +345,22 @@ impl<'a> Cluster<'a> {
         Ok(state)
     }
 
+    /// Returns how long `state` must stay unchanged before the cluster counts as settled.
     fn required_quiet(&self, state: &State) -> Duration {
-        let terminating = || {
+        let any_terminating = || {
             state
                 .all(Kind::Pod)
                 .chain(state.all(Kind::Claim))
-                .any(Object::terminating)
+                .any(Object::is_terminating)
         };
         if self.failing.is_empty() && (state.has_unused_attachment() || state.lacks_attachment()) {
             QUIET_ATTACH
-        } else if self.node_change_pending(state)
+        } else if self.is_node_change_pending(state)
             || state.has_unprocessed_object()
-            || self.controller_pending(state)
+            || self.is_controller_pending(state)
         {
             QUIET_CONFIRMED
-        } else if state.is_healthy() && !terminating() {
+        } else if state.is_healthy() && !any_terminating() {
             QUIET_HEALTHY
         } else {
             QUIET_STUCK
@@ -368,29 +368,29 @@ impl<'a> Cluster<'a> {
     }
 
     /// Whether the node lifecycle controller has yet to notice that a node went down or came back.
-    fn node_change_pending(&self, state: &State) -> bool {
+    fn is_node_change_pending(&self, state: &State) -> bool {
         state.all(Kind::Node).any(|node| {
-            let on = self.lab.fakes().power(node.name()) == Some(Power::On);
-            on != node.has_condition("Ready")
-                || on == has_taint(node, "node.kubernetes.io/unreachable")
+            let powered_on = self.lab.fakes().power(node.name()) == Some(Power::On);
+            powered_on != node.has_condition("Ready")
+                || powered_on == has_no_execute_taint(node, "node.kubernetes.io/unreachable")
         })
     }
 
     /// Whether a controller waits for a timer that cannot be configured: pod GC (20 s), a
     /// Job's backoff (from 10 s), or the backoff of the attach/detach controller.
-    fn controller_pending(&self, state: &State) -> bool {
-        let backs_off = |job: &Object| {
+    fn is_controller_pending(&self, state: &State) -> bool {
+        let is_backing_off = |job: &Object| {
             !job.has_condition("Failed")
                 && job.status["active"].is_null()
                 && !job.status["failed"].is_null()
         };
         let awaits_gc = |pod: &Object| {
-            pod.terminating()
-                && state
-                    .node_of(pod)
-                    .is_some_and(|node| has_taint(node, "node.kubernetes.io/out-of-service"))
+            pod.is_terminating()
+                && state.node_of(pod).is_some_and(|node| {
+                    has_no_execute_taint(node, "node.kubernetes.io/out-of-service")
+                })
         };
-        let unreported = |attachment: &Object| {
+        let is_unreported = |attachment: &Object| {
             let volume = state.get(
                 Kind::Volume,
                 attachment.spec["source"]["persistentVolumeName"].text(),
@@ -403,9 +403,9 @@ impl<'a> Cluster<'a> {
                         .any(|attached| attached["name"] == volume.unique_name())
                 })
         };
-        state.all(Kind::Job).any(backs_off)
+        state.all(Kind::Job).any(is_backing_off)
             || state.all(Kind::Pod).any(awaits_gc)
-            || self.failing.is_empty() && state.all(Kind::Attachment).any(unreported)
+            || (self.failing.is_empty() && state.all(Kind::Attachment).any(is_unreported))
     }
 
     /// The attach/detach controller force-detaches a volume that no pod needs from an unhealthy
@@ -414,7 +414,7 @@ impl<'a> Cluster<'a> {
     fn skip_unmount_wait(&self, state: &State, node: &Object) -> Result<()> {
         let pods = state
             .all(Kind::Pod)
-            .filter(|pod| pod.spec["nodeName"] == node.name() && !pod.finished());
+            .filter(|pod| pod.spec["nodeName"] == node.name() && !pod.is_finished());
         let volumes = pods
             .flat_map(claim_names)
             .filter_map(|claim| state.volume_of(claim));
@@ -431,10 +431,7 @@ impl<'a> Cluster<'a> {
 
     fn set_volumes_in_use(&self, node: &Object, volumes: &[&Value]) -> Result<()> {
         let patch = json!({"status": {"volumesInUse": volumes}});
-        Ok(ignore_status(
-            404,
-            self.lab.block_on(self.api.patch_status(&node.key, patch)),
-        )?)
+        self.send_ignoring_not_found(self.api.patch_status(&node.key, patch))
     }
 
     /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is
@@ -446,18 +443,13 @@ impl<'a> Cluster<'a> {
         idle_timeout: Duration,
     ) -> Result<bool> {
         self.log(format!("$ {command}"));
-        let output = self.lab.kubeconfig().with_file_name("command.log");
-        let (file, inherited) = (
-            File::create(&output)?,
-            env::var_os("PATH").unwrap_or_default(),
-        );
-        let path = self
-            .lab
-            .kubectl_path()
-            .parent()
-            .map(Path::to_owned)
+        let output_path = self.lab.kubeconfig().with_file_name("command.log");
+        let file = File::create(&output_path)?;
+        let kubectl_dir = self.lab.kubectl_path().parent().map(Path::to_owned);
+        let inherited_path = env::var_os("PATH").unwrap_or_default();
+        let path = kubectl_dir
             .into_iter()
-            .chain(env::split_paths(&inherited));
+            .chain(env::split_paths(&inherited_path));
         let mut child = Command::new("sh")
             .args(["-c", command])
             .current_dir(directory)
@@ -472,6 +464,7 @@ impl<'a> Cluster<'a> {
             .stdout(file.try_clone()?)
             .stderr(file)
             .spawn()?;
+
         let waited = self.wait(idle_timeout, |_| !matches!(child.try_wait(), Ok(None)));
         if child.try_wait()?.is_none() {
             Command::new("sh")
@@ -479,7 +472,7 @@ impl<'a> Cluster<'a> {
                 .status()?;
         }
         let status = child.wait()?;
-        self.log(format!("{}({status})", fs::read_to_string(output)?));
+        self.log(format!("{}({status})", fs::read_to_string(output_path)?));
         waited.map(|_| status.success())
     }
 
@@ -488,50 +481,36 @@ impl<'a> Cluster<'a> {
         self.repair_driver()?;
         self.lab.fakes().remove_machines();
         let delete_all = |kind, namespace| self.lab.block_on(self.api.delete_all(kind, namespace));
-        NAMESPACED
-            .into_iter()
-            .try_for_each(|kind| delete_all(kind, &self.namespace))?;
+        for kind in NAMESPACED {
+            delete_all(kind, &self.namespace)?;
+        }
         self.lab.retry(|| self.delete_leftovers())?;
-        [Kind::Node, Kind::CsiNode, Kind::StorageClass]
-            .into_iter()
-            .try_for_each(|kind| delete_all(kind, ""))?;
+        for kind in [Kind::Node, Kind::CsiNode, Kind::StorageClass] {
+            delete_all(kind, "")?;
+        }
         delete_all(Kind::Event, "default")?;
         self.lab.retry(|| {
-            self.state()
-                .all(Kind::Node)
-                .next()
-                .is_none()
-                .then_some(())
-                .context("nodes remain")
+            let remaining = self.state().all(Kind::Node).count();
+            ensure!(remaining == 0, "{remaining} nodes remain");
+            Ok(())
         })
     }
 
-    /// Fails until no pod or volume is left.
+    /// Force-deletes the remaining pods and storage objects. Returns an error if there were any.
     fn delete_leftovers(&self) -> Result<()> {
         let state = self.state();
-        for node in state
-            .all(Kind::Node)
-            .filter(|node| node.status["volumesInUse"].items().len() > 0)
-        {
-            self.set_volumes_in_use(node, &[])?;
+        for node in state.all(Kind::Node) {
+            if node.status["volumesInUse"].items().len() > 0 {
+                self.set_volumes_in_use(node, &[])?;
+            }
         }
         let kinds = [Kind::Pod, Kind::Claim, Kind::Attachment, Kind::Volume];
         let leftovers: Vec<&Object> = kinds.into_iter().flat_map(|kind| state.all(kind)).collect();
         for Object { key, .. } in &leftovers {
-            ignore_status(
-                404,
-                self.lab.block_on(
-                    self.api
-                        .delete(key, &DeleteParams::default().grace_period(0)),
-                ),
-            )?;
-            ignore_status(
-                404,
-                self.lab.block_on(
-                    self.api
-                        .patch(key, json!({"metadata": {"finalizers": null}})),
-                ),
-            )?;
+            let params = DeleteParams::default().grace_period(0);
+            self.send_ignoring_not_found(self.api.delete(key, &params))?;
+            let patch = json!({"metadata": {"finalizers": null}});
+            self.send_ignoring_not_found(self.api.patch(key, patch))?;
         }
         ensure!(leftovers.is_empty(), "{} objects remain", leftovers.len());
         Ok(())

@@ -12,9 +12,10 @@ const AGE: SignedDuration = SignedDuration::from_mins(15);
 /// How often a failed operation is retried in that time, at the longest backoff of 5 minutes.
 const RETRIES: u64 = 3;
 
+/// Lists the objects of the seed's namespace and all relevant cluster-scoped objects.
 pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
     use Kind::{Attachment, CsiDriver, CsiNode, Event, Node, PriorityClass, StorageClass, Volume};
-    let global = [
+    let cluster_scoped = [
         Node,
         Volume,
         Attachment,
@@ -29,14 +30,14 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
         .chain([Event])
         .map(|kind| (kind, cluster.namespace.as_str()));
     let mut items = Vec::new();
-    for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
+    for (kind, namespace) in namespaced.chain(cluster_scoped).chain([(Event, "default")]) {
         items.extend(cluster.list(kind, namespace)?);
     }
     // Remove the lab's fault injection annotations, which would reveal the fault.
-    for annotations in items
+    let all_annotations = items
         .iter_mut()
-        .filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
-    {
+        .filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut());
+    for annotations in all_annotations {
         annotations.retain(|key, _| !key.starts_with("lab/"));
     }
     Ok(items)
@@ -55,7 +56,7 @@ pub(super) fn age(items: &mut [Value], state: &State) {
     let now = format!("{:.0}", Timestamp::now());
     for item in items {
         backdate(item);
-        if recurs(item, state) {
+        if is_recurring(item, state) {
             item["lastTimestamp"] = now.as_str().into();
             item["count"] = (item["count"].as_u64().unwrap_or(1) + RETRIES).into();
         } else if item["kind"] == "Node" {
@@ -71,28 +72,32 @@ pub(super) fn age(items: &mut [Value], state: &State) {
 }
 
 /// Whether this is a warning that has been repeated, about an object that is still stuck.
-fn recurs(event: &Value, state: &State) -> bool {
+fn is_recurring(event: &Value, state: &State) -> bool {
     let involved = &event["involvedObject"];
+    let is_repeated = event["count"].as_u64() > Some(1)
+        || event["message"]
+            .text()
+            .starts_with("(combined from similar events)");
+    if event["type"] != "Warning" || !is_repeated {
+        return false;
+    }
+
     let find = |kind| state.all(kind).find(|object| involved["uid"] == object.uid);
-    event["type"] == "Warning"
-        && (event["count"].as_u64() > Some(1)
-            || event["message"]
-                .text()
-                .starts_with("(combined from similar events)"))
-        && match involved["kind"].text() {
-            "Pod" => {
-                find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.terminating())
-            }
-            "PersistentVolumeClaim" => {
-                find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
-            }
-            _ => state.apps().iter().any(|app| {
-                involved["name"].text().starts_with(app)
-                    && state.pods(app).count() < state.desired(app)
-            }),
+    match involved["kind"].text() {
+        "Pod" => {
+            find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.is_terminating())
         }
+        "PersistentVolumeClaim" => {
+            find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
+        }
+        _ => state.apps().iter().any(|app| {
+            involved["name"].text().starts_with(app)
+                && state.pods(app).count() < state.desired_replicas(app)
+        }),
+    }
 }
 
+/// Moves every timestamp in `value` back by [`AGE`].
 fn backdate(value: &mut Value) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(backdate),

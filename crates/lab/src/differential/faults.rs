@@ -38,41 +38,30 @@ pub(super) enum Fault {
 use Fault::*;
 
 impl Fault {
-    /// A fault that usually leaves a pod stuck.
+    /// Picks a fault that usually leaves a pod stuck.
     pub(super) fn disruptive(random: &mut Random) -> Fault {
-        random.pick([
-            NodeDown,
-            NodeDown,
-            NodeDown,
-            Cordon,
-            Cordon,
-            Taint,
-            DeleteClaim,
-            DeleteClaim,
-            Rollout,
-            Rollout,
-            Rollout,
-            Rollout,
-            TemplateDrift,
-            Quota,
-            ScaleUp,
-            SecondConsumer,
-            SecondConsumer,
-            DriverError,
-            DriverError,
-            DriverError,
-            UnboundClaim,
-            UnboundClaim,
-            UnboundClaim,
+        random.pick_weighted(&[
+            (NodeDown, 3),
+            (Cordon, 2),
+            (Taint, 1),
+            (DeleteClaim, 2),
+            (Rollout, 4),
+            (TemplateDrift, 1),
+            (Quota, 1),
+            (ScaleUp, 1),
+            (SecondConsumer, 2),
+            (DriverError, 3),
+            (UnboundClaim, 3),
         ])
     }
 
-    /// A fault that usually shows only when a pod has to be replaced. Driver errors are excluded,
-    /// because no dump reveals that a future call will fail.
+    /// Picks a fault that usually shows only when a pod has to be replaced. Driver errors are
+    /// excluded, because no dump reveals that a future call will fail.
     pub(super) fn latent(random: &mut Random) -> Fault {
-        match random.percent(80) {
-            true => random.pick([Cordon, Taint, DeleteClaim, TemplateDrift, Quota, FillNode]),
-            false => random.pick([NodeDown, Rollout, ScaleUp, SecondConsumer]),
+        if random.percent(80) {
+            random.pick([Cordon, Taint, DeleteClaim, TemplateDrift, Quota, FillNode])
+        } else {
+            random.pick([NodeDown, Rollout, ScaleUp, SecondConsumer])
         }
     }
 
@@ -89,16 +78,14 @@ impl Fault {
             let workload = state
                 .workload(app(pod))
                 .filter(|workload| workload.key.kind != Kind::Job)?;
-            Some((
-                pod,
-                workload,
-                state.node_of(pod)?,
-                state.get(Kind::Claim, claim_names(pod).next()?)?,
-            ))
+            let node = state.node_of(pod)?;
+            let claim = state.get(Kind::Claim, claim_names(pod).next()?)?;
+            Some((pod, workload, node, claim))
         });
         let Some((pod, workload, node, claim)) = random.choose(candidates) else {
             return Ok(());
         };
+
         let others = || state.all(Kind::Node).filter(|other| other.uid != node.uid);
         let same_zone = others().find(|other| other.label(ZONE) == node.label(ZONE));
         let same_zone = same_zone.filter(|_| !matches!(self, Rollout | TemplateDrift));
@@ -108,6 +95,7 @@ impl Fault {
         } else {
             other_node
         };
+
         cluster.log(format!("fault {self:?} at {}", pod.name()));
         Injection {
             cluster,
@@ -123,6 +111,7 @@ impl Fault {
     }
 }
 
+/// The objects that a fault is injected around.
 struct Injection<'a, 'lab> {
     cluster: &'a mut Cluster<'lab>,
     random: &'a mut Random,
@@ -137,28 +126,33 @@ struct Injection<'a, 'lab> {
 impl Injection<'_, '_> {
     fn apply(mut self, fault: Fault, trigger: bool) -> Result<()> {
         match fault {
-            NodeDown => self.cluster.set_power(self.node.name(), self.random.pick([Power::Off, Power::Off, Power::Disconnected])),
-            Cordon => self.patch_nodes(trigger, |_| json!({"unschedulable": true})),
-            Taint => self.patch_nodes(trigger, |node| {
-                let others = node.spec["taints"].items().filter(|taint| taint["key"] != "maintenance").cloned();
-                json!({"taints": others.chain([json!({"key": "maintenance", "effect": "NoSchedule"})]).collect::<Value>()})
-            }),
-            DeleteClaim => self.cluster.delete(&self.claim.key),
-            Rollout => self.rollout(),
-            TemplateDrift => self.template_drift(),
-            Quota => self.quota(),
-            FillNode => self.fill_node(),
-            ScaleUp => self.patch_workload(json!({"replicas": self.state.desired(self.workload.name()) + 1})),
-            SecondConsumer => self.second_consumer(),
-            DriverError => self.driver_error(),
-            UnboundClaim => self.unbound_claim(),
-        }?;
-        if trigger
-            && matches!(
-                fault,
-                Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError
-            )
-        {
+            NodeDown => {
+                let power = self
+                    .random
+                    .pick([Power::Off, Power::Off, Power::Disconnected]);
+                self.cluster.set_power(self.node.name(), power)?;
+            }
+            Cordon => self.patch_nodes(trigger, |_| json!({"unschedulable": true}))?,
+            Taint => self.patch_nodes(trigger, maintenance_taint_patch)?,
+            DeleteClaim => self.cluster.delete(&self.claim.key)?,
+            Rollout => self.start_rollout()?,
+            TemplateDrift => self.change_template_only()?,
+            Quota => self.add_quota()?,
+            FillNode => self.fill_node()?,
+            ScaleUp => {
+                let replicas = self.state.desired_replicas(self.workload.name()) + 1;
+                self.patch_workload(json!({"replicas": replicas}))?;
+            }
+            SecondConsumer => self.add_second_consumer()?,
+            DriverError => self.inject_driver_error()?,
+            UnboundClaim => self.add_unbound_claim()?,
+        }
+
+        let is_latent = matches!(
+            fault,
+            Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError
+        );
+        if trigger && is_latent {
             self.cluster.settle()?;
             self.cluster.delete(&self.pod.key)?;
         }
@@ -166,17 +160,18 @@ impl Injection<'_, '_> {
     }
 
     fn patch_nodes(&mut self, whole_zone: bool, spec: fn(&Object) -> Value) -> Result<()> {
-        let nodes = match whole_zone {
-            true => self
-                .state
+        let nodes = if whole_zone {
+            self.state
                 .all(Kind::Node)
                 .filter(|node| node.label(ZONE) == self.node.label(ZONE))
-                .collect(),
-            false => vec![self.random.pick([self.node, self.other_node])],
+                .collect()
+        } else {
+            vec![self.random.pick([self.node, self.other_node])]
         };
-        nodes
-            .into_iter()
-            .try_for_each(|node| self.cluster.patch(&node.key, json!({"spec": spec(node)})))
+        for node in nodes {
+            self.cluster.patch(&node.key, json!({"spec": spec(node)}))?;
+        }
+        Ok(())
     }
 
     fn patch_workload(&mut self, spec: Value) -> Result<()> {
@@ -184,14 +179,18 @@ impl Injection<'_, '_> {
             .patch(&self.workload.key, json!({"spec": spec}))
     }
 
-    fn node_selector(&mut self) -> Value {
+    fn random_node_selector(&mut self) -> Value {
         let host = json!({HOSTNAME: self.other_node.name()});
         let zone = json!({ZONE: self.other_node.label(ZONE)});
-        json!({"nodeSelector": self.random.pick([host.clone(), host.clone(), host, zone, json!({"disktype": "ssd"})])})
+        let unmatched = json!({"disktype": "ssd"});
+        let selector = self
+            .random
+            .pick_weighted(&[(host, 3), (zone, 1), (unmatched, 1)]);
+        json!({"nodeSelector": selector})
     }
 
-    fn rollout(&mut self) -> Result<()> {
-        let pod = self.node_selector();
+    fn start_rollout(&mut self) -> Result<()> {
+        let pod = self.random_node_selector();
         self.patch_workload(json!({"template": {"spec": pod}}))?;
         if self.random.percent(25) {
             self.cluster.settle()?;
@@ -201,24 +200,25 @@ impl Injection<'_, '_> {
         Ok(())
     }
 
-    fn template_drift(&mut self) -> Result<()> {
-        let resources = json!({"requests": {"cpu": self.random.pick(["1", "3", "6"])}, "limits": {"cpu": null}});
+    fn change_template_only(&mut self) -> Result<()> {
+        let cpu = self.random.pick(["1", "3", "6"]);
+        let resources = json!({"requests": {"cpu": cpu}, "limits": {"cpu": null}});
         let changes = [
-            self.node_selector(),
+            self.random_node_selector(),
             json!({"containers": [{"name": "app", "resources": resources}]}),
         ];
         let mut spec = match (self.workload.key.kind, self.random.percent(75)) {
             (Kind::Deployment, _) => json!({"paused": true}),
             (_, true) => json!({"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}),
-            (_, false) => {
-                json!({"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 3}}})
-            }
+            (_, false) => json!({
+                "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 3}},
+            }),
         };
         spec["template"]["spec"] = self.random.pick(changes);
         self.patch_workload(spec)
     }
 
-    fn quota(&mut self) -> Result<()> {
+    fn add_quota(&mut self) -> Result<()> {
         let [pods, claims] = [Kind::Pod, Kind::Claim].map(|kind| self.state.all(kind).count());
         let (resource, limit) = self.random.pick([
             ("pods", pods - 1),
@@ -228,11 +228,8 @@ impl Injection<'_, '_> {
             ("requests.cpu", 2),
             ("requests.cpu", 20),
         ]);
-        self.cluster.create((
-            Kind::Quota,
-            "team".into(),
-            json!({"spec": {"hard": {resource: limit.to_string()}}}),
-        ))
+        let body = json!({"spec": {"hard": {resource: limit.to_string()}}});
+        self.cluster.create((Kind::Quota, "team".into(), body))
     }
 
     fn add_workload(
@@ -245,17 +242,17 @@ impl Injection<'_, '_> {
         if self.state.apps().contains(name) {
             return Ok(());
         }
-        let manifests = Workload {
+        let workload = Workload {
             kind,
             name,
             replicas: 1,
             pod,
             claim,
+        };
+        for manifest in workload.manifests(self.random) {
+            self.cluster.create(manifest)?;
         }
-        .manifests(self.random);
-        manifests
-            .into_iter()
-            .try_for_each(|manifest| self.cluster.create(manifest))
+        Ok(())
     }
 
     fn pod_on_other_node(&self) -> Value {
@@ -272,14 +269,14 @@ impl Injection<'_, '_> {
         self.add_workload(Kind::Deployment, "filler", pod, None)
     }
 
-    fn second_consumer(&mut self) -> Result<()> {
+    fn add_second_consumer(&mut self) -> Result<()> {
         let mut pod = self.pod_on_other_node();
         generate::mount_claim(&mut pod, self.claim.name());
         let kind = self.random.pick([Kind::Pod, Kind::Job, Kind::Deployment]);
         self.add_workload(kind, "backup", pod, None)
     }
 
-    fn driver_error(&mut self) -> Result<()> {
+    fn inject_driver_error(&mut self) -> Result<()> {
         let call = self.random.pick([
             Call::Attach,
             Call::Stage,
@@ -298,7 +295,7 @@ impl Injection<'_, '_> {
         )
     }
 
-    fn unbound_claim(&mut self) -> Result<()> {
+    fn add_unbound_claim(&mut self) -> Result<()> {
         let mut kind = self.random.pick([
             Kind::StatefulSet,
             Kind::StatefulSet,
@@ -307,6 +304,7 @@ impl Injection<'_, '_> {
         ]);
         let mut claim = generate::claim(Some("disk"), "ReadWriteOnce");
         match self.random.0.u32(..6) {
+            // A deliberate misspelling of `disk`.
             0 | 1 => claim["spec"]["storageClassName"] = "dsik".into(),
             2 => claim["spec"]["storageClassName"] = Value::Null,
             3 => self.cluster.fail(
@@ -315,7 +313,7 @@ impl Injection<'_, '_> {
             )?,
             4 => claim["spec"]["accessModes"] = json!(["ReadWriteMany"]),
             _ => {
-                self.released_volume("archive")?;
+                self.create_released_volume("archive")?;
                 claim["spec"]["volumeName"] = "archive".into();
                 kind = Kind::Deployment;
             }
@@ -323,16 +321,29 @@ impl Injection<'_, '_> {
         self.add_workload(kind, "queue", generate::minimal_pod(), Some(claim))
     }
 
-    fn released_volume(&mut self, name: &str) -> Result<()> {
+    fn create_released_volume(&mut self, name: &str) -> Result<()> {
+        let claim_ref =
+            json!({"namespace": self.cluster.namespace, "name": "queue-data", "uid": "deleted"});
         let spec = json!({
             "storageClassName": "disk",
             "accessModes": ["ReadWriteOnce"],
             "capacity": {"storage": "1Gi"},
             "persistentVolumeReclaimPolicy": "Retain",
             "csi": {"driver": "disk.csi.example", "volumeHandle": format!("vol-{}", self.pod.uid)},
-            "claimRef": {"namespace": self.cluster.namespace, "name": "queue-data", "uid": "deleted"},
+            "claimRef": claim_ref,
         });
         self.cluster
             .create((Kind::Volume, name.into(), json!({"spec": spec})))
     }
+}
+
+/// Returns a Node spec patch that adds a `maintenance` taint and keeps the other taints.
+fn maintenance_taint_patch(node: &Object) -> Value {
+    let taints: Value = node.spec["taints"]
+        .items()
+        .filter(|taint| taint["key"] != "maintenance")
+        .cloned()
+        .chain([json!({"key": "maintenance", "effect": "NoSchedule"})])
+        .collect();
+    json!({"taints": taints})
 }

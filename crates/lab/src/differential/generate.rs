@@ -10,9 +10,11 @@ pub(super) const GPU: &str = "example.com/gpu";
 pub(super) const DEDICATED: &str = "example.com/dedicated";
 pub(super) const HIGH_PRIORITY: &str = "high";
 
+/// The seeded source of every random choice.
 pub(super) struct Random(pub(super) Rng);
 
 impl Random {
+    /// Returns `true` with a probability of `chance` percent.
     pub(super) fn percent(&mut self, chance: u32) -> bool {
         self.0.u32(..100) < chance
     }
@@ -21,8 +23,17 @@ impl Random {
         options[self.0.usize(..N)].clone()
     }
 
-    /// Draws exactly one number, so that later choices do not depend on how many options there
-    /// were.
+    /// Picks an option with a probability proportional to its weight.
+    pub(super) fn pick_weighted<T: Clone>(&mut self, options: &[(T, usize)]) -> T {
+        let expanded: Vec<&T> = options
+            .iter()
+            .flat_map(|(option, weight)| std::iter::repeat_n(option, *weight))
+            .collect();
+        expanded[self.0.usize(..expanded.len())].clone()
+    }
+
+    /// Picks an option, if there is any. Draws exactly one number, so that later choices do not
+    /// depend on how many options there were.
     pub(super) fn choose<T>(&mut self, options: impl Iterator<Item = T>) -> Option<T> {
         self.0.fork().choice(options.collect::<Vec<_>>())
     }
@@ -96,42 +107,31 @@ pub(super) fn storage_classes() -> [Manifest; 6] {
     ]
     .map(|(name, driver, mode, policy)| {
         let provisioner = format!("{driver}.csi.example");
-        (
-            Kind::StorageClass,
-            name.into(),
-            json!({"provisioner": provisioner, "volumeBindingMode": mode, "reclaimPolicy": policy}),
-        )
+        let body =
+            json!({"provisioner": provisioner, "volumeBindingMode": mode, "reclaimPolicy": policy});
+        (Kind::StorageClass, name.into(), body)
     })
 }
 
 /// Generates one to three workloads and their PDBs. The first workload always has storage.
 pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
     use Kind::{DaemonSet, Deployment, Job, Pod, StatefulSet};
-    let (mut manifests, mut previous) = (Vec::new(), None);
-    for name in ["db", "web", "worker"]
-        .into_iter()
-        .take(random.pick([1, 2, 2, 3]))
-    {
+    let mut manifests = Vec::new();
+    let mut previous = None;
+    let count = random.pick([1, 2, 2, 3]);
+    for name in ["db", "web", "worker"].into_iter().take(count) {
         let kind = match previous {
-            None => random.pick([
-                StatefulSet,
-                StatefulSet,
-                StatefulSet,
-                Deployment,
-                Deployment,
-            ]),
-            Some(_) => random.pick([
-                Deployment,
-                Deployment,
-                Deployment,
-                StatefulSet,
-                DaemonSet,
-                Job,
-                Pod,
+            None => random.pick_weighted(&[(StatefulSet, 3), (Deployment, 2)]),
+            Some(_) => random.pick_weighted(&[
+                (Deployment, 3),
+                (StatefulSet, 1),
+                (DaemonSet, 1),
+                (Job, 1),
+                (Pod, 1),
             ]),
         };
-        let claim = (previous.is_none() || kind != DaemonSet && random.percent(35))
-            .then(|| random_claim(random));
+        let has_claim = previous.is_none() || (kind != DaemonSet && random.percent(35));
+        let claim = has_claim.then(|| random_claim(random));
         let exclusive = claim
             .as_ref()
             .is_some_and(|claim| claim["spec"]["storageClassName"] != "share");
@@ -144,16 +144,15 @@ pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
         if kind != DaemonSet {
             constrain(random, &mut pod, name, previous);
         }
-        manifests.extend(
-            Workload {
-                kind,
-                name,
-                replicas,
-                pod,
-                claim,
-            }
-            .manifests(random),
-        );
+
+        let workload = Workload {
+            kind,
+            name,
+            replicas,
+            pod,
+            claim,
+        };
+        manifests.extend(workload.manifests(random));
         if matches!(kind, Deployment | StatefulSet) && random.percent(25) {
             manifests.push(disruption_budget(random, name));
         }
@@ -163,32 +162,30 @@ pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
 }
 
 pub(super) fn claim(class: Option<&str>, mode: &str) -> Value {
-    json!({"spec": {"storageClassName": class, "accessModes": [mode], "resources": {"requests": {"storage": "1Gi"}}}})
+    json!({"spec": {
+        "storageClassName": class,
+        "accessModes": [mode],
+        "resources": {"requests": {"storage": "1Gi"}},
+    }})
 }
 
 fn random_claim(random: &mut Random) -> Value {
-    match random.pick([
-        "disk",
-        "disk",
-        "disk",
-        "disk",
-        "disk-keep",
-        "disk-keep",
-        "disk-now",
-        "disk-few",
-        "local",
-        "share",
-    ]) {
-        "share" => claim(Some("share"), "ReadWriteMany"),
-        class => claim(
-            Some(class),
-            if random.percent(15) {
-                "ReadWriteOncePod"
-            } else {
-                "ReadWriteOnce"
-            },
-        ),
-    }
+    let class = random.pick_weighted(&[
+        ("disk", 4),
+        ("disk-keep", 2),
+        ("disk-now", 1),
+        ("disk-few", 1),
+        ("local", 1),
+        ("share", 1),
+    ]);
+    let mode = if class == "share" {
+        "ReadWriteMany"
+    } else if random.percent(15) {
+        "ReadWriteOncePod"
+    } else {
+        "ReadWriteOnce"
+    };
+    claim(Some(class), mode)
 }
 
 pub(super) fn minimal_pod() -> Value {
@@ -259,23 +256,33 @@ fn constrain(random: &mut Random, pod: &mut Value, name: &str, neighbor: Option<
     pod["affinity"] = match (random.0.u32(..16), neighbor) {
         (0..3, _) => json!({"podAntiAffinity": {REQUIRED: [term(name)]}}),
         (3, _) => {
-            json!({"podAntiAffinity": {PREFERRED: [{"weight": 100, "podAffinityTerm": term(name)}]}})
+            let weighted_term = json!({"weight": 100, "podAffinityTerm": term(name)});
+            json!({"podAntiAffinity": {PREFERRED: [weighted_term]}})
         }
         (4, _) => json!({"podAffinity": {REQUIRED: [term(neighbor.unwrap_or(name))]}}),
         (5, Some(other)) => json!({"podAffinity": {REQUIRED: [term(other)]}}),
         (6, Some(other)) => json!({"podAntiAffinity": {REQUIRED: [term(other)]}}),
         (7, _) => {
-            let zone = json!({"key": ZONE, "operator": random.pick(["In", "NotIn"]), "values": ["zone-1"]});
-            json!({"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": [{"matchExpressions": [zone]}]}}})
+            let operator = random.pick(["In", "NotIn"]);
+            let zone = json!({"key": ZONE, "operator": operator, "values": ["zone-1"]});
+            let terms = json!([{"matchExpressions": [zone]}]);
+            json!({"nodeAffinity": {REQUIRED: {"nodeSelectorTerms": terms}}})
         }
         _ => Value::Null,
     };
     if random.percent(20) {
+        let topology_key = random.pick(KEYS);
+        let max_skew = random.pick([1, 1, 1, 2]);
+        let when_unsatisfiable = if random.percent(80) {
+            "DoNotSchedule"
+        } else {
+            "ScheduleAnyway"
+        };
         pod["topologySpreadConstraints"] = json!([{
             "labelSelector": selector(name),
-            "topologyKey": random.pick(KEYS),
-            "maxSkew": random.pick([1, 1, 1, 2]),
-            "whenUnsatisfiable": if random.percent(80) { "DoNotSchedule" } else { "ScheduleAnyway" },
+            "topologyKey": topology_key,
+            "maxSkew": max_skew,
+            "whenUnsatisfiable": when_unsatisfiable,
             "nodeTaintsPolicy": random.percent(20).then_some("Honor"),
         }]);
     }
@@ -315,7 +322,8 @@ impl Workload<'_> {
             mut pod,
             claim,
         } = self;
-        let (mut manifests, mut spec) = (Vec::new(), controller_spec(random, kind, name, replicas));
+        let mut manifests = Vec::new();
+        let mut spec = controller_spec(random, kind, name, replicas);
         match claim {
             Some(mut claim) if kind == Kind::StatefulSet => {
                 claim["metadata"]["name"] = "data".into();

@@ -100,11 +100,11 @@ impl Report {
     /// The seeds that have any of these findings, in ascending order.
     #[must_use]
     pub fn seeds(&self, wanted: &[Finding]) -> Vec<u32> {
-        let matching = self
-            .0
+        self.0
             .iter()
-            .filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)));
-        matching.map(|(seed, _)| *seed).collect()
+            .filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)))
+            .map(|(seed, _)| *seed)
+            .collect()
     }
 
     /// Whether every limit in `docs/lab.md` is met.
@@ -113,46 +113,36 @@ impl Report {
         let diagnoses = self
             .seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual])
             .len();
+        let manual_fixes = self.percent(FirstFixManual, diagnoses);
+        let setup_errors = self.percent(SetupError, self.0.len());
+        let fatal = self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput]);
         let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
+        let at_least = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent >= limit);
+
         !self.0.is_empty()
-            && self
-                .seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput])
-                .is_empty()
+            && fatal.is_empty()
             && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
-            && at_most(
-                self.percent(FirstFixManual, diagnoses),
-                MAX_UNTESTED_FIXES_PERCENT,
-            )
-            && at_most(
-                self.percent(SetupError, self.0.len()),
-                MAX_SETUP_ERROR_PERCENT,
-            )
-            && self
-                .working_fixes()
-                .is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
+            && at_most(manual_fixes, MAX_UNTESTED_FIXES_PERCENT)
+            && at_most(setup_errors, MAX_SETUP_ERROR_PERCENT)
+            && at_least(self.share_of_working_fixes(), MIN_WORKING_FIXES_PERCENT)
     }
 
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
-        self.percent(
-            finding,
-            self.seeds(&[
-                Safe,
-                Unsafe,
-                FalseSafe,
-                FalseAlarm,
-                SchedulerDependent,
-                CannotTell,
-            ])
-            .len(),
-        )
+        let verdicts = [
+            Safe,
+            Unsafe,
+            FalseSafe,
+            FalseAlarm,
+            SchedulerDependent,
+            CannotTell,
+        ];
+        self.percent(finding, self.seeds(&verdicts).len())
     }
 
-    fn working_fixes(&self) -> Option<f64> {
-        self.percent(
-            FirstFixWorked,
-            self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len(),
-        )
+    fn share_of_working_fixes(&self) -> Option<f64> {
+        let tested = self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]);
+        self.percent(FirstFixWorked, tested.len())
     }
 
     fn percent(&self, finding: Finding, total: usize) -> Option<f64> {
@@ -171,8 +161,11 @@ impl fmt::Display for Report {
             }
             writeln!(f)?;
         }
-        let [cannot_tell, working] = [self.share_of_verdicts(CannotTell), self.working_fixes()]
-            .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
+        let [cannot_tell, working] = [
+            self.share_of_verdicts(CannotTell),
+            self.share_of_working_fixes(),
+        ]
+        .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
         writeln!(
             f,
             "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)"

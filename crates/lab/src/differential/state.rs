@@ -7,6 +7,7 @@ use crate::fake::SELECTED_NODE;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tsunagu_model::cluster::ZONE;
 
 const WORKLOADS: [Kind; 4] = [
     Kind::Deployment,
@@ -23,11 +24,11 @@ pub(super) fn app(pod: &Object) -> &str {
 }
 
 pub(super) fn is_ready(pod: &Object) -> bool {
-    pod.has_condition("Ready") && !pod.terminating()
+    pod.has_condition("Ready") && !pod.is_terminating()
 }
 
 fn is_active(pod: &Object) -> bool {
-    !pod.terminating() && !pod.finished()
+    !pod.is_terminating() && !pod.is_finished()
 }
 
 pub(super) fn claim_names(pod: &Object) -> impl Iterator<Item = &str> {
@@ -45,13 +46,11 @@ impl State {
             Kind::Volume,
             Kind::Attachment,
         ];
-        State(
-            kinds
-                .into_iter()
-                .chain(WORKLOADS)
-                .flat_map(|kind| cache.all(kind))
-                .collect(),
-        )
+        let objects = kinds
+            .into_iter()
+            .chain(WORKLOADS)
+            .flat_map(|kind| cache.all(kind));
+        State(objects.collect())
     }
 
     pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &Object> {
@@ -103,11 +102,12 @@ impl State {
                 .is_some_and(|node| !node.has_condition("Ready"))
         };
         self.all(Kind::Pod).filter(move |pod| {
-            app(pod) == name && !(pod.owned_by("DaemonSet") && node_is_down(pod))
+            app(pod) == name && !(pod.is_owned_by("DaemonSet") && node_is_down(pod))
         })
     }
 
-    pub(super) fn desired(&self, name: &str) -> usize {
+    /// Returns the number of pods that a workload should have, or 1 for a bare pod.
+    pub(super) fn desired_replicas(&self, name: &str) -> usize {
         let count = self
             .workload(name)
             .and_then(|workload| match workload.key.kind {
@@ -118,18 +118,20 @@ impl State {
         count.unwrap_or(1) as usize
     }
 
-    fn ready(&self, name: &str) -> usize {
+    fn ready_count(&self, name: &str) -> usize {
         self.pods(name).filter(|pod| is_ready(pod)).count()
     }
 
     /// How many pods of a workload are missing or not Ready, including the surge pods of a rollout.
-    pub(super) fn unavailable(&self, name: &str) -> usize {
+    pub(super) fn unavailable_count(&self, name: &str) -> usize {
         let active = self.pods(name).filter(|pod| is_active(pod)).count();
-        active.max(self.desired(name)) - self.ready(name)
+        active.max(self.desired_replicas(name)) - self.ready_count(name)
     }
 
     pub(super) fn is_healthy(&self) -> bool {
-        self.apps().iter().all(|name| self.unavailable(name) == 0)
+        self.apps()
+            .iter()
+            .all(|name| self.unavailable_count(name) == 0)
     }
 
     /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods
@@ -139,23 +141,27 @@ impl State {
         let stopped = before
             .pods(name)
             .filter(is_stuck)
-            .filter(|pod| !self.find(pod).is_some_and(is_active));
-        let (ready, stopped) = (before.ready(name), stopped.count());
-        let added = self.desired(name).saturating_sub(before.desired(name));
-        let removed = self.desired(name)..before.desired(name);
-        let expected = added
-            + match self.workload(name).map(|workload| workload.key.kind) {
-                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its
-                // highest ordinals.
-                Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
-                Some(Kind::StatefulSet) => {
-                    let pods = removed
-                        .filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
-                    (ready + stopped).saturating_sub(pods.filter(|pod| is_active(pod)).count())
-                }
-                _ => (ready + stopped).saturating_sub(removed.len()),
-            };
-        self.ready(name) < expected.min(self.desired(name))
+            .filter(|pod| !self.find(pod).is_some_and(is_active))
+            .count();
+        let ready = before.ready_count(name);
+        let added = self
+            .desired_replicas(name)
+            .saturating_sub(before.desired_replicas(name));
+        let removed = self.desired_replicas(name)..before.desired_replicas(name);
+        let retained = match self.workload(name).map(|workload| workload.key.kind) {
+            // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its
+            // highest ordinals.
+            Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
+            Some(Kind::StatefulSet) => {
+                let pods = removed
+                    .filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
+                (ready + stopped).saturating_sub(pods.filter(|pod| is_active(pod)).count())
+            }
+            _ => (ready + stopped).saturating_sub(removed.len()),
+        };
+        let expected = added + retained;
+
+        self.ready_count(name) < expected.min(self.desired_replicas(name))
             || self
                 .pods(name)
                 .filter(is_stuck)
@@ -178,9 +184,9 @@ impl State {
             }),
             Call::Attach => has_error("attachError"),
             Call::Detach => has_error("detachError"),
-            Call::Unmount => pods.any(Object::terminating),
+            Call::Unmount => pods.any(Object::is_terminating),
             Call::Stage | Call::Mount => pods.any(|pod| {
-                !pod.has_condition("Ready") && !pod.terminating() && !self.waits_for_attach(pod)
+                !pod.has_condition("Ready") && !pod.is_terminating() && !self.waits_for_attach(pod)
             }),
             Call::Delete | Call::Expand => false,
         }
@@ -203,17 +209,18 @@ impl State {
 
     /// Whether a Ready node waits for a volume that has no VolumeAttachment on any node.
     pub(super) fn lacks_attachment(&self) -> bool {
-        let nodes = || {
+        let ready_nodes = || {
             self.all(Kind::Node)
                 .filter(|node| node.has_condition("Ready"))
         };
         self.all(Kind::Volume).any(|volume| {
-            nodes()
+            let in_use = ready_nodes()
                 .flat_map(|node| node.status["volumesInUse"].items())
-                .any(|name| *name == volume.unique_name())
-                && !self.all(Kind::Attachment).any(|attachment| {
-                    attachment.spec["source"]["persistentVolumeName"] == volume.name()
-                })
+                .any(|name| *name == volume.unique_name());
+            let has_attachment = self.all(Kind::Attachment).any(|attachment| {
+                attachment.spec["source"]["persistentVolumeName"] == volume.name()
+            });
+            in_use && !has_attachment
         })
     }
 
@@ -222,11 +229,11 @@ impl State {
         let mut workloads = self
             .all(Kind::Deployment)
             .chain(self.all(Kind::StatefulSet));
+        let has_new_pod = self
+            .all(Kind::Pod)
+            .any(|pod| pod.condition("PodScheduled").is_null());
         workloads.any(|workload| workload.status["observedGeneration"].is_null())
-            || self
-                .all(Kind::Pod)
-                .any(|pod| pod.condition("PodScheduled").is_null())
-                && !self.waits_for(Call::Provision)
+            || (has_new_pod && !self.waits_for(Call::Provision))
     }
 
     fn waits_for_attach(&self, pod: &Object) -> bool {
@@ -237,29 +244,26 @@ impl State {
             .filter_map(|claim| self.volume_of(claim))
             .map(Object::unique_name)
             .any(|name| {
-                node.status["volumesInUse"]
-                    .items()
-                    .any(|entry| *entry == name)
-                    && !node.status["volumesAttached"]
-                        .items()
-                        .any(|entry| entry["name"] == name)
+                let mut in_use = node.status["volumesInUse"].items();
+                let mut attached = node.status["volumesAttached"].items();
+                in_use.any(|entry| *entry == name) && !attached.any(|entry| entry["name"] == name)
             })
     }
 
     /// Whether a PV will be deleted as soon as no pod uses it.
-    fn deletion_pending(&self, volume: &Object) -> bool {
+    fn is_deletion_pending(&self, volume: &Object) -> bool {
         let claim = self
             .all(Kind::Claim)
             .find(|claim| volume.spec["claimRef"]["uid"] == claim.uid);
         volume.spec["persistentVolumeReclaimPolicy"] == "Delete"
-            && (volume.status["phase"] == "Released" || claim.is_some_and(Object::terminating))
+            && (volume.status["phase"] == "Released" || claim.is_some_and(Object::is_terminating))
     }
 
     /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion is now pending.
     pub(super) fn deleted_since(&self, before: &State) -> Vec<String> {
         let deleted = before.all(Kind::Volume).filter(|old| {
             self.find(old)
-                .is_none_or(|new| self.deletion_pending(new) && !before.deletion_pending(old))
+                .is_none_or(|new| self.is_deletion_pending(new) && !before.is_deletion_pending(old))
         });
         deleted
             .map(|volume| format!("pv/{}", volume.name()))
@@ -269,10 +273,8 @@ impl State {
     /// The PVs (`pv/NAME`) whose PVC name is now bound to another volume.
     pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
         let replaced = before.all(Kind::Claim).filter_map(|claim| {
-            let (old, new) = (
-                before.volume_of(claim.name())?,
-                self.volume_of(claim.name())?,
-            );
+            let old = before.volume_of(claim.name())?;
+            let new = self.volume_of(claim.name())?;
             (old.uid != new.uid).then(|| format!("pv/{}", old.name()))
         });
         replaced.collect()
@@ -280,8 +282,9 @@ impl State {
 
     /// Whether nothing changed, apart from the error that each failed attach or detach retry
     /// writes.
-    pub(super) fn same_as(&self, other: &State) -> bool {
-        let progress = |object: &Object| (object.terminating(), object.status["attached"] == true);
+    pub(super) fn is_same_as(&self, other: &State) -> bool {
+        let progress =
+            |object: &Object| (object.is_terminating(), object.status["attached"] == true);
         let same = |(a, b): (&Arc<Object>, &Arc<Object>)| match a.key.kind {
             Kind::Attachment => a.uid == b.uid && progress(a) == progress(b),
             _ => a.metadata.resource_version == b.metadata.resource_version,
@@ -299,21 +302,14 @@ impl State {
                 "NotReady"
             };
             let details = match object.key.kind {
-                Kind::Node => json!([
-                    ready,
-                    object.label(tsunagu_model::cluster::ZONE),
-                    spec["taints"]
-                        .items()
-                        .map(|taint| &taint["key"])
-                        .collect::<Vec<_>>()
-                ]),
+                Kind::Node => {
+                    let taints: Vec<_> =
+                        spec["taints"].items().map(|taint| &taint["key"]).collect();
+                    json!([ready, object.label(ZONE), taints])
+                }
                 Kind::Pod => {
-                    json!([
-                        phase,
-                        ready,
-                        spec["nodeName"],
-                        object.condition("PodScheduled")["message"]
-                    ])
+                    let message = &object.condition("PodScheduled")["message"];
+                    json!([phase, ready, spec["nodeName"], message])
                 }
                 Kind::Claim => {
                     json!([
@@ -326,7 +322,7 @@ impl State {
                 Kind::Volume => json!([phase, spec["persistentVolumeReclaimPolicy"]]),
                 _ => return None,
             };
-            let terminating = if object.terminating() {
+            let terminating = if object.is_terminating() {
                 " Terminating"
             } else {
                 ""
@@ -348,22 +344,22 @@ mod tests {
 
     fn object(kind: Kind, name: &str, spec: Value, status: Value) -> Arc<Object> {
         let metadata = serde_json::from_value(json!({"labels": {"app": "web"}})).expect("metadata");
-        let (key, first_seen) = (kind.named(name), std::time::Instant::now());
         Arc::new(Object {
-            key,
+            key: kind.named(name),
             uid: name.into(),
             metadata,
             spec,
             status,
             other_fields: Value::Null,
-            first_seen,
+            first_seen: std::time::Instant::now(),
         })
     }
 
     /// A Deployment with one pod per character of `pods`; uppercase means Ready.
     fn deployment(replicas: u32, pods: &str) -> State {
         let pod = |name: char| {
-            let ready = json!({"type": "Ready", "status": if name.is_uppercase() { "True" } else { "False" }});
+            let status = if name.is_uppercase() { "True" } else { "False" };
+            let ready = json!({"type": "Ready", "status": status});
             object(
                 Kind::Pod,
                 &name.to_lowercase().to_string(),
@@ -408,13 +404,10 @@ mod tests {
                 json!({"volumeName": volumes[0]}),
                 json!({"phase": "Bound"}),
             );
-            State(
-                volumes
-                    .iter()
-                    .map(|name| object(Kind::Volume, name, json!({}), json!({})))
-                    .chain([claim])
-                    .collect(),
-            )
+            let volumes = volumes
+                .iter()
+                .map(|name| object(Kind::Volume, name, json!({}), json!({})));
+            State(volumes.chain([claim]).collect())
         };
         let before = state(&["old"]);
         assert_eq!(state(&["new"]).deleted_since(&before), ["pv/old"]);

@@ -99,10 +99,10 @@ impl<'a> Trial<'a> {
             } else {
                 what_if::check(self, &before)?
             };
-            match outcome {
-                Some(outcome) => return Ok(outcome),
-                None => self.cluster.settle()?,
-            };
+            if let Some(outcome) = outcome {
+                return Ok(outcome);
+            }
+            self.cluster.settle()?;
         }
         bail!("the cluster keeps changing")
     }
@@ -112,14 +112,15 @@ impl<'a> Trial<'a> {
             cluster, random, ..
         } = self;
         cluster.create((Kind::Namespace, cluster.namespace.clone(), json!({})))?;
-        generate::storage_classes()
-            .into_iter()
-            .try_for_each(|class| cluster.create(class))?;
+        for class in generate::storage_classes() {
+            cluster.create(class)?;
+        }
         cluster.add_nodes(&generate::nodes(random, self.seed))?;
-        generate::workloads(random)
-            .into_iter()
-            .try_for_each(|manifest| cluster.create(manifest))?;
-        cluster.settle().map(drop)
+        for manifest in generate::workloads(random) {
+            cluster.create(manifest)?;
+        }
+        cluster.settle()?;
+        Ok(())
     }
 
     /// Injects one or two faults. With `disruptive`, a second one is also injected if the first had
@@ -160,16 +161,11 @@ impl<'a> Trial<'a> {
             .args(["--json", "--lang", "en"])
             .current_dir(self.directory)
             .output()?;
-        self.cluster.log(format!(
-            "{}({})",
-            String::from_utf8_lossy(&output.stderr),
-            output.status
-        ));
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        self.cluster.log(format!("{stderr}({})", output.status));
         fs::write(self.directory.join("answer.json"), &output.stdout)?;
-        Ok(output
-            .status
-            .code()
-            .zip(serde_json::from_slice(&output.stdout).ok()))
+        let json = serde_json::from_slice(&output.stdout).ok();
+        Ok(output.status.code().zip(json))
     }
 
     /// Evaluates the settled cluster. A mismatch counts only if it outlasts the controllers' retry
@@ -202,27 +198,23 @@ impl<'a> Trial<'a> {
         Ok(compare(&state))
     }
 
+    /// Writes the transcript, the manifests and the final state to the seed's directory.
     pub(super) fn save(&mut self, outcome: &Result<Outcome>) -> Result<()> {
-        self.cluster
-            .log(format!("after:{}", self.cluster.state().summary()));
-        self.cluster.log(
-            outcome
-                .as_ref()
-                .map_or_else(|error| format!("{error:#}"), Outcome::to_string),
-        );
-        fs::write(
-            self.directory.join("transcript.txt"),
-            &self.cluster.transcript,
-        )?;
-        fs::write(
-            self.directory.join("manifest.json"),
-            dump::to_json(&self.cluster.manifests),
-        )?;
+        let Trial {
+            cluster, directory, ..
+        } = self;
+        cluster.log(format!("after:{}", cluster.state().summary()));
+        match outcome {
+            Ok(outcome) => cluster.log(outcome),
+            Err(error) => cluster.log(format!("{error:#}")),
+        }
+
+        fs::write(directory.join("transcript.txt"), &cluster.transcript)?;
+        let manifests = dump::to_json(&cluster.manifests);
+        fs::write(directory.join("manifest.json"), manifests)?;
         if outcome.is_ok() {
-            fs::write(
-                self.directory.join("final.json"),
-                dump::to_json(&dump::read(&self.cluster)?),
-            )?;
+            let items = dump::read(cluster)?;
+            fs::write(directory.join("final.json"), dump::to_json(&items))?;
         }
         Ok(())
     }

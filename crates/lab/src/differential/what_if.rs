@@ -22,13 +22,15 @@ struct Action {
     effect: Effect,
 }
 
+/// How the action is performed on the real cluster.
 enum Effect {
     Command(String),
     PowerOff(Vec<String>),
 }
 
+/// Picks a random action. Returns `None` if the cluster has no object to apply it to.
 fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<Action> {
-    let pod = random.choose(state.all(Kind::Pod).filter(|pod| !pod.terminating()));
+    let pod = random.choose(state.all(Kind::Pod).filter(|pod| !pod.is_terminating()));
     let any_node = random.choose(state.all(Kind::Node))?;
     let node = pod.and_then(|pod| state.node_of(pod)).unwrap_or(any_node);
     let kubectl = |arguments: String, flags: &str| Action {
@@ -39,22 +41,17 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         (0..4, _) => kubectl(format!("cordon {}", node.name()), ""),
         (4..22, Some(pod)) => kubectl(format!("delete pod/{} -n {namespace}", pod.name()), ""),
         (22..42, _) => {
-            let workload = random.choose(
-                state
-                    .all(Kind::Deployment)
-                    .chain(state.all(Kind::StatefulSet)),
-            )?;
-            let (kind, name) = (
-                workload.key.kind.resource().kind.to_lowercase(),
-                workload.name(),
-            );
+            let workloads = state
+                .all(Kind::Deployment)
+                .chain(state.all(Kind::StatefulSet));
+            let workload = random.choose(workloads)?;
+            let kind = workload.key.kind.resource().kind.to_lowercase();
+            let name = workload.name();
             let replicas = state
-                .desired(name)
+                .desired_replicas(name)
                 .saturating_add_signed(random.pick([-2, -1, 1, 1, 2]));
-            kubectl(
-                format!("scale {kind}/{name} --replicas {replicas} -n {namespace}"),
-                "",
-            )
+            let arguments = format!("scale {kind}/{name} --replicas {replicas} -n {namespace}");
+            kubectl(arguments, "")
         }
         (42..54, _) => Action {
             arguments: format!("lose {}", any_node.name()),
@@ -70,15 +67,12 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
                 effect: Effect::PowerOff(nodes.map(|node| node.name().into()).collect()),
             }
         }
-        (60..68, Some(pod)) if pod.owned_by("StatefulSet") => {
-            let replicas = state.desired(app(pod)).saturating_sub(1);
-            kubectl(
-                format!(
-                    "scale statefulset/{} --replicas {replicas} -n {namespace}",
-                    app(pod)
-                ),
-                "",
-            )
+        (60..68, Some(pod)) if pod.is_owned_by("StatefulSet") => {
+            let name = app(pod);
+            let replicas = state.desired_replicas(name).saturating_sub(1);
+            let arguments =
+                format!("scale statefulset/{name} --replicas {replicas} -n {namespace}");
+            kubectl(arguments, "")
         }
         _ => kubectl(format!("drain {}", node.name()), " --ignore-daemonsets"),
     })
@@ -96,9 +90,10 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let Some((verdict @ (SAFE | UNSAFE | INCONCLUSIVE), prediction)) = prediction else {
         return Ok(Some(Outcome::new(Finding::NoOutput, query)));
     };
-    if !trial.cluster.state().same_as(before) {
+    if !trial.cluster.state().is_same_as(before) {
         return Ok(None);
     }
+
     let idle_timeout = if verdict == SAFE {
         QUIET_CONFIRMED
     } else {
@@ -109,19 +104,20 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
             .cluster
             .shell(&command, trial.directory, idle_timeout)?,
         Effect::PowerOff(nodes) => {
-            nodes
-                .iter()
-                .try_for_each(|node| trial.cluster.set_power(node, Power::Off))?;
+            for node in &nodes {
+                trial.cluster.set_power(node, Power::Off)?;
+            }
             true
         }
     };
+
     let announced: Vec<String> = prediction["deletes"]
         .items()
         .map(|volume| volume.text().into())
         .collect();
     let compare = |after: &State| {
         let harm = if succeeded {
-            harm(before, after)
+            find_harm(before, after)
         } else {
             Some("the command failed or hung".into())
         };
@@ -133,7 +129,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 }
 
 /// The first reason why the action was unsafe.
-fn harm(before: &State, after: &State) -> Option<String> {
+fn find_harm(before: &State, after: &State) -> Option<String> {
     let deleted = after
         .deleted_since(before)
         .into_iter()

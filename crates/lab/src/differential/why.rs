@@ -33,7 +33,8 @@ struct Diagnosis {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Fix {
-    sentence: String,
+    #[serde(rename = "sentence")]
+    description: String,
     commands: Vec<String>,
     deletes: Vec<String>,
     risk: Option<String>,
@@ -92,11 +93,11 @@ struct Target<'a> {
 
 impl<'a> Target<'a> {
     /// Returns `None` if the diagnosis is not about anything that is stuck.
-    fn from_diagnosis(answer: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
-        let (kind, name) = answer
+    fn from_diagnosis(diagnosis: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
+        let (kind, name) = diagnosis
             .object
             .split_once('/')
-            .filter(|_| answer.resolution != "healthy")?;
+            .filter(|_| diagnosis.resolution != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
         // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
         let app = pod.map(app).or_else(|| {
@@ -105,24 +106,25 @@ impl<'a> Target<'a> {
                 .into_iter()
                 .find(|app| name.split('-').any(|part| part == *app))
         })?;
-        (state.unavailable(app) > 0 && !pod.is_some_and(is_ready)).then_some(Target { app, pod })
+        (state.unavailable_count(app) > 0 && !pod.is_some_and(is_ready))
+            .then_some(Target { app, pod })
     }
 
     /// Whether the target has recovered. Other replicas may remain stuck for unrelated reasons.
-    fn recovered(&self, before: &State, after: &State) -> bool {
-        let progressed = after.unavailable(self.app) < before.unavailable(self.app);
+    fn has_recovered(&self, before: &State, after: &State) -> bool {
+        let progressed = after.unavailable_count(self.app) < before.unavailable_count(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
-            // The diagnosis was that it does not terminate.
-            None if self
-                .pod
-                .is_some_and(|pod| pod.terminating() && pod.finished()) =>
-            {
-                true
-            }
             Some(pod) => {
-                is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet")
+                is_ready(pod)
+                    || (progressed && pod.is_terminating() && !pod.is_owned_by("StatefulSet"))
             }
-            None => progressed,
+            None => {
+                // For a finished pod that was stuck Terminating, it is enough that it is gone.
+                progressed
+                    || self
+                        .pod
+                        .is_some_and(|pod| pod.is_terminating() && pod.is_finished())
+            }
         }
     }
 }
@@ -130,40 +132,47 @@ impl<'a> Target<'a> {
 /// Returns `None`, without acting, if the cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let no_output = || Ok(Some(Outcome::new(Finding::NoOutput, "why".into())));
-    let (query, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, mut answers)) = trial.query::<WhyOutput>(&query, &items)? else {
+    let query = format!("why {DUMP}");
+    let mut items = dump::read(&trial.cluster)?;
+    let Some((_, mut output)) = trial.query::<WhyOutput>(&query, &items)? else {
         return no_output();
     };
-    let is_final = answers
+    let is_final = output
         .diagnoses
         .iter()
-        .all(|answer| answer.resolution == "never")
-        && first_diagnosis(&answers, before).is_some();
+        .all(|diagnosis| diagnosis.resolution == "never")
+        && first_diagnosis(&output, before).is_some();
     // A fault is only seconds old here, so "cannot tell yet" can be right. Query again with an aged
     // dump.
-    if !is_final && !promises_recovery(&answers, before) {
+    if !is_final && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
         dump::age(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
             return no_output();
         };
-        answers = later;
+        output = later;
     }
-    let diagnosis = first_diagnosis(&answers, before)
-        .filter(|(answer, _)| answer.resolution != "itself")
-        .filter(|(answer, _)| answer.fixes.first().is_some_and(|fix| !fix.is_incomplete()));
-    if diagnosis.is_none() {
+
+    let actionable = first_diagnosis(&output, before)
+        .filter(|(diagnosis, _)| diagnosis.resolution != "itself")
+        .filter(|(diagnosis, _)| {
+            diagnosis
+                .fixes
+                .first()
+                .is_some_and(|fix| !fix.is_incomplete())
+        });
+    if actionable.is_none() {
         // No fix is needed if the cluster recovers by itself.
         trial
             .cluster
-            .wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
+            .wait(QUIET_CONFIRMED, |state| !state.is_same_as(before))?;
     }
-    if !trial.cluster.state().same_as(before) {
+    if !trial.cluster.state().is_same_as(before) {
         return Ok(None);
     }
-    match diagnosis {
-        Some((answer, target)) => check_diagnosis(trial, before, answer, &target).map(Some),
-        None if promises_recovery(&answers, before) => {
+    match actionable {
+        Some((diagnosis, target)) => check_diagnosis(trial, before, diagnosis, &target).map(Some),
+        None if promises_recovery(&output, before) => {
             Ok(Some(Outcome::new(Finding::FalseRecovery, "why".into())))
         }
         None => Ok(Some(Outcome::new(Finding::NoFix, "why".into()))),
@@ -171,38 +180,40 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 }
 
 /// Whether `why` reports an unhealthy cluster as healthy or as recovering without action.
-fn promises_recovery(answers: &WhyOutput, state: &State) -> bool {
-    match first_diagnosis(answers, state) {
-        Some((answer, _)) => answer.resolution == "itself",
+fn promises_recovery(output: &WhyOutput, state: &State) -> bool {
+    match first_diagnosis(output, state) {
+        Some((diagnosis, _)) => diagnosis.resolution == "itself",
         None => {
-            !answers.diagnoses.is_empty()
-                && answers
+            !output.diagnoses.is_empty()
+                && output
                     .diagnoses
                     .iter()
-                    .all(|answer| answer.resolution == "healthy")
+                    .all(|diagnosis| diagnosis.resolution == "healthy")
         }
     }
 }
 
+/// Returns the first diagnosis of a stuck object. PVCs are considered last.
 fn first_diagnosis<'a>(
-    answers: &'a WhyOutput,
+    output: &'a WhyOutput,
     state: &'a State,
 ) -> Option<(&'a Diagnosis, Target<'a>)> {
-    let diagnoses = answers
+    let diagnoses = output
         .diagnoses
         .iter()
-        .filter_map(|answer| Some((answer, Target::from_diagnosis(answer, state)?)));
-    diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
+        .filter_map(|diagnosis| Some((diagnosis, Target::from_diagnosis(diagnosis, state)?)));
+    diagnoses.min_by_key(|(diagnosis, _)| diagnosis.object.starts_with("pvc/"))
 }
 
+/// Applies one of the fixes that the lab can perform, and evaluates the result.
 fn check_diagnosis(
     trial: &mut Trial<'_>,
     before: &State,
-    answer: &Diagnosis,
+    diagnosis: &Diagnosis,
     target: &Target<'_>,
 ) -> Result<Outcome> {
     let executable = || {
-        answer
+        diagnosis
             .fixes
             .iter()
             .enumerate()
@@ -212,17 +223,18 @@ fn check_diagnosis(
         .random
         .choose(executable().skip(1))
         .filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
-    let query = format!("why {} [{}]", answer.object, answer.cause);
+    let query = format!("why {} [{}]", diagnosis.object, diagnosis.cause);
     let Some((rank, fix)) = lower.or(executable().next()) else {
         return Ok(Outcome::new(
             Finding::FirstFixManual,
-            format!("{query}: {}", answer.fixes[0].sentence),
+            format!("{query}: {}", diagnosis.fixes[0].description),
         ));
     };
+
     let succeeded = apply(trial, fix, target)?;
     let mut outcome = trial.evaluate(|after| {
         let failure = if succeeded {
-            failure(fix, target, before, after)
+            failure_reason(fix, target, before, after)
         } else {
             Some("a command failed or hung".into())
         };
@@ -233,29 +245,35 @@ fn check_diagnosis(
             (_, Some(_)) => Finding::OtherFixFailed,
         };
         let result = failure.as_deref().unwrap_or("recovered");
-        let (deleted, mut replaced) = (after.deleted_since(before), after.replaced_since(before));
+        let deleted = after.deleted_since(before);
+        let mut replaced = after.replaced_since(before);
         replaced.retain(|volume| !deleted.contains(volume));
         let announced = fix.announced(&replaced);
         Outcome::new(
             finding,
-            format!("{query}: {result} after fix {}: {}", rank + 1, fix.sentence),
+            format!(
+                "{query}: {result} after fix {}: {}",
+                rank + 1,
+                fix.description
+            ),
         )
         .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
-    if !answer.fixes[0].is_executable() {
+    if !diagnosis.fixes[0].is_executable() {
         outcome.findings.push(Finding::FirstFixManual);
     }
     Ok(outcome)
 }
 
-fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Option<String> {
-    if !target.recovered(before, after) {
+/// Returns why the fix counts as failed, or `None` if it worked.
+fn failure_reason(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Option<String> {
+    if !target.has_recovered(before, after) {
         return Some("still stuck".into());
     }
     let harmed = before
         .apps()
         .into_iter()
-        .find(|app| after.unavailable(app) > before.unavailable(app));
+        .find(|app| after.unavailable_count(app) > before.unavailable_count(app));
     harmed
         .filter(|_| fix.risk.is_none())
         .map(|app| format!("{app} lost a pod without a warning"))
@@ -282,22 +300,20 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
         trial.cluster.add_spare_nodes(target.app)?;
     }
     if fix.manual_steps.contains(&ManualStep::StartNode) {
-        for node in trial
-            .cluster
-            .stopped_nodes
-            .clone()
-            .iter()
-            .filter(|node| fix.sentence.contains(*node))
-        {
-            trial.cluster.set_power(node, Power::On)?;
+        for node in trial.cluster.stopped_nodes.clone() {
+            if fix.description.contains(&node) {
+                trial.cluster.set_power(&node, Power::On)?;
+            }
         }
     }
     run(trial, rest)
 }
 
 fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
-    Ok(script.is_empty()
-        || trial
-            .cluster
-            .shell(script, trial.directory, QUIET_CONFIRMED)?)
+    if script.is_empty() {
+        return Ok(true);
+    }
+    trial
+        .cluster
+        .shell(script, trial.directory, QUIET_CONFIRMED)
 }

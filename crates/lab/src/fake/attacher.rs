@@ -1,6 +1,6 @@
 //! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
 
-use super::{Call, Fakes, Job, Power, has_access_mode, locked, rpc_error};
+use super::{Call, Fakes, Job, Power, has_access_mode, lock, rpc_error};
 use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, ensure};
@@ -9,6 +9,7 @@ use serde_json::json;
 use std::sync::Arc;
 use tsunagu_model::cluster::CsiDriver;
 
+/// Returns the finalizer that the attacher of `driver` adds to PVs and VolumeAttachments.
 pub(crate) fn finalizer(driver: &str) -> String {
     format!("external-attacher/{}", driver.replace('.', "-"))
 }
@@ -16,40 +17,28 @@ pub(crate) fn finalizer(driver: &str) -> String {
 pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let mut jobs = Vec::new();
     for attachment in fakes.cache.all(Kind::Attachment) {
-        let needs_sync = attachment.terminating() || attachment.status["attached"] != true;
-        if let Some(driver) = fakes
-            .driver(&attachment.spec["attacher"])
-            .filter(|_| needs_sync)
-        {
-            let name = format!(
-                "{} {}",
-                if attachment.terminating() {
-                    "detach"
-                } else {
-                    "attach"
-                },
-                attachment.uid
-            );
+        let needs_sync = attachment.is_terminating() || attachment.status["attached"] != true;
+        if needs_sync && let Some(driver) = fakes.driver(&attachment.spec["attacher"]) {
+            let operation = if attachment.is_terminating() {
+                "detach"
+            } else {
+                "attach"
+            };
+            let name = format!("{operation} {}", attachment.uid);
             jobs.push((name, sync(fakes.clone(), driver, attachment).boxed()));
         }
     }
-    for volume in fakes
-        .cache
-        .all(Kind::Volume)
-        .filter(|volume| volume.terminating())
-    {
-        let (own_finalizer, api) = (
-            finalizer(volume.spec["csi"]["driver"].text()),
-            fakes.api.clone(),
-        );
-        if volume.has_finalizer(&own_finalizer)
+
+    for volume in fakes.cache.all(Kind::Volume) {
+        let own_finalizer = finalizer(volume.spec["csi"]["driver"].text());
+        if volume.is_terminating()
+            && volume.has_finalizer(&own_finalizer)
             && fakes.cache.attachments_of(volume.name()).next().is_none()
         {
             let name = format!("release {}", volume.uid);
-            jobs.push((
-                name,
-                async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) }.boxed(),
-            ));
+            let api = fakes.api.clone();
+            let job = async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) };
+            jobs.push((name, job.boxed()));
         }
     }
     jobs
@@ -58,9 +47,10 @@ pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
 /// Attaches or detaches a volume. Errors go into the status of the VolumeAttachment; no event is
 /// recorded.
 async fn sync(fakes: Arc<Fakes>, driver: CsiDriver, attachment: Arc<Object>) -> Result<()> {
-    let (field, result) = match attachment.terminating() {
-        true => ("detachError", detach(&fakes, &driver, &attachment).await),
-        false => ("attachError", attach(&fakes, &driver, &attachment).await),
+    let (field, result) = if attachment.is_terminating() {
+        ("detachError", detach(&fakes, &driver, &attachment).await)
+    } else {
+        ("attachError", attach(&fakes, &driver, &attachment).await)
     };
     if let Err(error) = &result {
         let status = json!({"status": {field: {"message": error.to_string(), "time": now()}}});
@@ -78,12 +68,10 @@ fn volume_of(fakes: &Fakes, attachment: &Object) -> Result<Arc<Object>> {
 }
 
 async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (
-        volume_of(fakes, attachment)?,
-        attachment.spec["nodeName"].text(),
-    );
+    let volume = volume_of(fakes, attachment)?;
+    let node = attachment.spec["nodeName"].text();
     ensure!(
-        !volume.terminating(),
+        !volume.is_terminating(),
         "PersistentVolume {:?} is marked for deletion",
         volume.name()
     );
@@ -110,7 +98,7 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         .add_finalizer(&attachment.key, &own_finalizer)
         .await?;
 
-    fakes.call_latency().await;
+    fakes.simulate_latency().await;
     fakes.check_fault(Call::Attach, &volume, node)?;
     {
         let disks = &mut fakes.backend().disks;
@@ -145,18 +133,16 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
 }
 
 async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (
-        volume_of(fakes, attachment)?,
-        attachment.spec["nodeName"].text(),
-    );
-    fakes.call_latency().await;
+    let volume = volume_of(fakes, attachment)?;
+    let node = attachment.spec["nodeName"].text();
+    fakes.simulate_latency().await;
     fakes.check_fault(Call::Detach, &volume, node)?;
     if let Some(machine) = fakes
         .attached_machines(volume.name())
         .iter()
         .find(|machine| machine.name() == node)
     {
-        let decommissioned = locked(&machine.power).0 == Power::Off
+        let decommissioned = lock(&machine.power).0 == Power::Off
             && fakes.cache.get(&Kind::Node.named(node)).is_none();
         let gone = decommissioned || fakes.is_replaced(machine);
         ensure!(
@@ -165,8 +151,10 @@ async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         );
     }
     fakes.detach_disk(volume.name(), node);
-    Ok(fakes
+    let own_finalizer = finalizer(driver.name.as_str());
+    fakes
         .api
-        .remove_finalizer(&attachment.key, &finalizer(driver.name.as_str()))
-        .await?)
+        .remove_finalizer(&attachment.key, &own_finalizer)
+        .await?;
+    Ok(())
 }

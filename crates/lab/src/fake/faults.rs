@@ -34,8 +34,11 @@ impl Power {
     }
 }
 
-/// A CSI call. It fails while its annotation is set on the PVC, PV, node or namespace: `kubectl
-/// annotate pvc data lab/fail-attach='Unavailable: the array is restarting'`.
+/// A CSI call. It fails while its annotation is set on the PVC, PV, node or namespace:
+///
+/// ```text
+/// kubectl annotate pvc data lab/fail-attach='Unavailable: the array is restarting'
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Call {
     /// `CreateVolume`
@@ -79,13 +82,12 @@ impl Fakes {
             Kind::Namespace.named(namespace),
         ];
         let annotation = call.annotation();
-        let injected = keys.iter().find_map(|key| {
-            self.cache
-                .get(key)?
-                .annotation(&annotation)
-                .map(parse_error)
-        });
-        injected.map_or(Ok(()), Err)
+        for object in keys.iter().filter_map(|key| self.cache.get(key)) {
+            if let Some(error) = object.annotation(&annotation) {
+                return Err(parse_error(error));
+            }
+        }
+        Ok(())
     }
 }
 
@@ -94,11 +96,10 @@ fn parse_error(annotation: &str) -> anyhow::Error {
     let is_code = |value: &str| {
         value.starts_with(char::is_uppercase) && value.chars().all(char::is_alphabetic)
     };
-    let coded = annotation
-        .split_once(": ")
-        .filter(|(code, _)| is_code(code));
-    let (code, description) = coded.unwrap_or(("Internal", annotation));
-    rpc_error(code, description)
+    match annotation.split_once(": ") {
+        Some((code, description)) if is_code(code) => rpc_error(code, description),
+        _ => rpc_error("Internal", annotation),
+    }
 }
 
 #[cfg(test)]

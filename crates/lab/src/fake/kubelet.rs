@@ -2,7 +2,7 @@
 
 use super::faults::POWER;
 use super::pod_worker::PodWorker;
-use super::{Fakes, Machine, Power, locked};
+use super::{Fakes, Machine, Power, lock};
 use crate::api::{JsonExt, Kind, ignore_status, now};
 use crate::control_plane::Speed;
 use serde_json::{Value, json};
@@ -56,31 +56,42 @@ pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<(
     for label in &spec.labels {
         labels[&*label.key] = (*label.value).into();
     }
+
     let plugin = |driver: &CsiDriver| {
         let limit = spec
             .limits
             .iter()
             .find(|limit| limit.driver == driver.name)
             .and_then(|limit| limit.advertised);
+        let topology_key = driver
+            .topology_key
+            .as_deref()
+            .filter(|key| labels.get(key).is_some());
         json!({
             "name": driver.name.as_str(),
             "nodeID": name,
-            "topologyKeys": driver.topology_key.as_deref().filter(|key| labels.get(key).is_some()).map(|key| [key]),
+            "topologyKeys": topology_key.map(|key| [key]),
             "allocatable": limit.map(|count| json!({"count": count})),
         })
     };
     let plugins: Vec<Value> = machine.drivers.iter().map(plugin).collect();
+    let csi_node = json!({"spec": {"drivers": plugins}});
     fakes
         .api
-        .ensure(
-            &Kind::CsiNode.named(name),
-            json!({"spec": {"drivers": plugins}}),
-        )
+        .ensure(&Kind::CsiNode.named(name), csi_node)
         .await?;
+
     let node = json!({
-        "metadata": {"labels": labels, "annotations": {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}},
+        "metadata": {
+            "labels": labels,
+            "annotations": {"volumes.kubernetes.io/controller-managed-attach-detach": "true"},
+        },
         "status": {
-            "capacity": {"cpu": spec.capacity.to_string(), "memory": format!("{}Gi", spec.capacity), "pods": "110"},
+            "capacity": {
+                "cpu": spec.capacity.to_string(),
+                "memory": format!("{}Gi", spec.capacity),
+                "pods": "110",
+            },
             "conditions": conditions(&now()),
             "nodeInfo": {"kubeletVersion": fakes.api.0.apiserver_version().await?.git_version},
         },
@@ -91,14 +102,20 @@ pub(super) async fn register(fakes: &Fakes, machine: &Machine) -> kube::Result<(
 fn conditions(since: &str) -> [Value; 4] {
     HEALTHY_CONDITIONS.map(|[kind, status, reason, message]| {
         json!({
-            "type": kind, "status": status, "reason": reason, "message": message,
-            "lastHeartbeatTime": now(), "lastTransitionTime": since,
+            "type": kind,
+            "status": status,
+            "reason": reason,
+            "message": message,
+            "lastHeartbeatTime": now(),
+            "lastTransitionTime": since,
         })
     })
 }
 
+/// Runs the kubelet of `machine` until the machine is replaced or removed.
 pub(super) async fn run(fakes: Arc<Fakes>, machine: Arc<Machine>) {
-    let (mut cache, start) = (fakes.cache.clone(), Instant::now());
+    let mut cache = fakes.cache.clone();
+    let start = Instant::now();
     let mut kubelet = Kubelet {
         fakes,
         machine,
@@ -123,6 +140,7 @@ struct Kubelet {
     workers: Vec<PodWorker>,
     /// The last observed value of the power annotation.
     power_annotation: Option<String>,
+    /// The machine's number of power-offs at the last sync.
     outages: u32,
     /// When the machine finishes booting.
     boot_done_at: Option<Instant>,
@@ -134,34 +152,29 @@ struct Kubelet {
 impl Kubelet {
     async fn sync(&mut self) -> kube::Result<()> {
         self.apply_power_annotation().await;
-        let (power, outages) = *locked(&self.machine.power);
+        let (power, outages) = *lock(&self.machine.power);
         if power == Power::Off || outages != self.outages {
             self.workers.clear();
-            (self.outages, self.boot_done_at) = (
-                outages,
-                Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500)),
-            );
+            self.outages = outages;
+            self.boot_done_at = Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500));
         }
-        if power != Power::On
-            || self
-                .boot_done_at
-                .is_some_and(|done_at| Instant::now() < done_at)
-        {
+        let is_booting = self
+            .boot_done_at
+            .is_some_and(|done_at| Instant::now() < done_at);
+        if power != Power::On || is_booting {
             return Ok(());
         }
         if self.boot_done_at.is_some() {
             ignore_status(409, register(&self.fakes, &self.machine).await)?;
             self.boot_done_at = None;
         }
+
         self.sync_pods().await;
         if self.next_heartbeat <= Instant::now() {
             self.heartbeat().await?;
             // A sync may start up to one second late.
-            self.next_heartbeat = Instant::now()
-                + self
-                    .fakes
-                    .speed
-                    .limit(HEARTBEAT_INTERVAL - Duration::from_secs(1), 3000);
+            let interval = HEARTBEAT_INTERVAL - Duration::from_secs(1);
+            self.next_heartbeat = Instant::now() + self.fakes.speed.limit(interval, 3000);
         } else if self.fakes.speed == Speed::Accelerated {
             self.report_status().await?;
         }
@@ -173,21 +186,17 @@ impl Kubelet {
             return;
         };
         let requested = node.annotation(POWER);
-        if requested != self.power_annotation.as_deref() {
-            self.power_annotation = requested.map(str::to_owned);
-            match Power::parse(requested.unwrap_or("on")) {
-                Some(power) => self.machine.set_power(power),
-                None => {
-                    self.fakes
-                        .record_event(
-                            &node,
-                            "lab",
-                            "FailedSetPower",
-                            "lab/power must be on, off or disconnected",
-                        )
-                        .await
-                }
-            }
+        if requested == self.power_annotation.as_deref() {
+            return;
+        }
+        self.power_annotation = requested.map(str::to_owned);
+        if let Some(power) = Power::parse(requested.unwrap_or("on")) {
+            self.machine.set_power(power);
+        } else {
+            let message = "lab/power must be on, off or disconnected";
+            self.fakes
+                .record_event(&node, "lab", "FailedSetPower", message)
+                .await;
         }
     }
 
@@ -198,17 +207,17 @@ impl Kubelet {
             workers,
             ..
         } = self;
-        for pod in fakes
-            .cache
-            .all(Kind::Pod)
-            .filter(|pod| pod.spec["nodeName"] == machine.name())
-        {
-            if workers.iter().all(|worker| worker.uid() != pod.uid) {
+        for pod in fakes.cache.all(Kind::Pod) {
+            let is_new = workers.iter().all(|worker| worker.uid() != pod.uid);
+            if is_new && pod.spec["nodeName"] == machine.name() {
                 workers.push(PodWorker::new(fakes.clone(), machine.clone(), pod));
             }
         }
         for index in 0..workers.len() {
-            let published: Vec<String> = workers.iter().flat_map(PodWorker::published).collect();
+            let published: Vec<String> = workers
+                .iter()
+                .flat_map(PodWorker::published_volumes)
+                .collect();
             // An error in one pod must not block the others.
             let _ = workers[index].sync(&published).await;
         }
@@ -217,7 +226,11 @@ impl Kubelet {
 
     async fn heartbeat(&mut self) -> kube::Result<()> {
         let (api, name) = (&self.fakes.api, self.machine.name());
-        let lease = json!({"spec": {"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": now()}});
+        let lease = json!({"spec": {
+            "holderIdentity": name,
+            "leaseDurationSeconds": 40,
+            "renewTime": now(),
+        }});
         api.upsert(&Kind::Lease.namespaced("kube-node-lease", name), lease)
             .await?;
         self.report_status().await
@@ -228,7 +241,11 @@ impl Kubelet {
         let Some(node) = self.fakes.cache.get(&Kind::Node.named(name)) else {
             return Ok(());
         };
-        let in_use: BTreeSet<String> = self.workers.iter().flat_map(PodWorker::in_use).collect();
+        let in_use: BTreeSet<String> = self
+            .workers
+            .iter()
+            .flat_map(PodWorker::volumes_in_use)
+            .collect();
         let unchanged =
             node.has_condition("Ready") && node.status["volumesInUse"].items().eq(&in_use);
         if !unchanged || self.last_report.elapsed() >= STATUS_REPORT_INTERVAL {
@@ -236,11 +253,8 @@ impl Kubelet {
                 .as_str()
                 .filter(|_| node.has_condition("Ready"));
             let conditions = conditions(since.unwrap_or(&now()));
-            api.patch_status(
-                &node.key,
-                json!({"status": {"conditions": conditions, "volumesInUse": in_use}}),
-            )
-            .await?;
+            let patch = json!({"status": {"conditions": conditions, "volumesInUse": in_use}});
+            api.patch_status(&node.key, patch).await?;
             self.last_report = Instant::now();
         }
         Ok(())

@@ -37,6 +37,7 @@ pub(super) struct PodWorker {
     pod: Arc<Object>,
     deleted: bool,
     stage: Stage,
+    /// When the pod entered `stage`.
     since: Instant,
     /// The PVs that the pod needs or has mounted.
     volumes: Vec<Arc<Object>>,
@@ -48,7 +49,7 @@ pub(super) struct PodWorker {
 impl PodWorker {
     pub(super) fn new(fakes: Arc<Fakes>, machine: Arc<Machine>, pod: Arc<Object>) -> PodWorker {
         PodWorker {
-            stage: if pod.finished() {
+            stage: if pod.is_finished() {
                 Stage::Unmounted
             } else {
                 Stage::Waiting
@@ -75,7 +76,7 @@ impl PodWorker {
     }
 
     /// Returns the names of the PVs that are mounted into the pod.
-    pub(super) fn published(&self) -> impl Iterator<Item = String> {
+    pub(super) fn published_volumes(&self) -> impl Iterator<Item = String> {
         self.volumes
             .iter()
             .filter(|_| self.mounted)
@@ -83,11 +84,11 @@ impl PodWorker {
     }
 
     /// Returns this pod's entries in the node's `volumesInUse`.
-    pub(super) fn in_use(&self) -> impl Iterator<Item = String> {
-        self.attachable().map(|volume| volume.unique_name())
+    pub(super) fn volumes_in_use(&self) -> impl Iterator<Item = String> {
+        self.attachable_volumes().map(|volume| volume.unique_name())
     }
 
-    fn attachable(&self) -> impl Iterator<Item = &Arc<Object>> {
+    fn attachable_volumes(&self) -> impl Iterator<Item = &Arc<Object>> {
         self.volumes.iter().filter(|volume| {
             let driver = &volume.spec["csi"]["driver"];
             !driver.is_null()
@@ -101,52 +102,44 @@ impl PodWorker {
     /// Advances the pod by one step, if one is due. `published` lists the PVs mounted into any pod
     /// on the node.
     pub(super) async fn sync(&mut self, published: &[String]) -> kube::Result<()> {
-        match self
-            .fakes
-            .cache
-            .get(&self.pod.key)
-            .filter(|pod| pod.uid == self.pod.uid)
-        {
+        let latest = self.fakes.cache.get(&self.pod.key);
+        match latest.filter(|pod| pod.uid == self.pod.uid) {
             Some(pod) => self.pod = pod,
             None => self.deleted = true,
         }
         if let Some(next) = self.step(published).await? {
-            (self.stage, self.since) = (next, Instant::now());
+            self.stage = next;
+            self.since = Instant::now();
         }
         if self.deleted {
             return Ok(());
         }
         self.report_status().await?;
-        if self.stage == Stage::Unmounted && self.pod.terminating() {
+        if self.stage == Stage::Unmounted && self.pod.is_terminating() {
             let preconditions = Preconditions {
                 uid: Some(self.pod.uid.clone()),
                 resource_version: None,
             };
-            self.fakes
-                .api
-                .delete(
-                    &self.pod.key,
-                    &DeleteParams::default()
-                        .grace_period(0)
-                        .preconditions(preconditions),
-                )
-                .await?;
+            let params = DeleteParams::default()
+                .grace_period(0)
+                .preconditions(preconditions);
+            self.fakes.api.delete(&self.pod.key, &params).await?;
         }
         Ok(())
     }
 
+    /// Does the work of the current stage, and returns the next stage if the pod moves on.
     async fn step(&mut self, published: &[String]) -> kube::Result<Option<Stage>> {
-        let should_stop = self.deleted || self.pod.terminating();
+        let should_stop = self.deleted || self.pod.is_terminating();
         let requested_exit = self
             .pod
             .annotation(EXIT_CODE)
             .filter(|_| self.pod.spec["restartPolicy"] == "Never");
+        let delay_elapsed = self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100);
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
             Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
-            Stage::Starting
-                if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) =>
-            {
+            Stage::Starting if delay_elapsed => {
                 self.record_container_events("Pulled", |container| {
                     format!(
                         "Container image {} already present on machine",
@@ -166,7 +159,7 @@ impl PodWorker {
             }
             Stage::Running if should_stop => {
                 // A server shuts down cleanly on SIGTERM, but an interrupted Job has not succeeded.
-                self.exit_code = if self.pod.owned_by("Job") { 143 } else { 0 };
+                self.exit_code = if self.pod.is_owned_by("Job") { 143 } else { 0 };
                 self.record_container_events("Killing", |container| {
                     format!("Stopping container {}", container["name"].text())
                 })
@@ -183,11 +176,7 @@ impl PodWorker {
                 self.expand_file_systems().await?;
                 Some(Stage::Running)
             }
-            Stage::Stopping
-                if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) =>
-            {
-                Some(Stage::Stopped)
-            }
+            Stage::Stopping if delay_elapsed => Some(Stage::Stopped),
             Stage::Stopped => self.unmount().then_some(Stage::Unmounted),
             _ => None,
         })
@@ -212,26 +201,24 @@ impl PodWorker {
         let (namespace, name) = (&self.pod.key.namespace, source["claimName"].text());
         let error_message = |reason| {
             format!(
-                "Unable to attach or mount volumes: error processing PVC {namespace}/{name}: {reason}"
+                "Unable to attach or mount volumes: \
+                 error processing PVC {namespace}/{name}: {reason}"
             )
         };
-        let claim = self
-            .fakes
-            .cache
-            .get(&Kind::Claim.namespaced(namespace, name));
-        let claim = claim.with_context(|| error_message("failed to fetch PVC from API server"))?;
-        let volume = self
-            .fakes
-            .cache
-            .get(&Kind::Volume.named(claim.spec["volumeName"].text()));
-        let volume = volume
+        let cache = &self.fakes.cache;
+        let claim = cache
+            .get(&Kind::Claim.namespaced(namespace, name))
+            .with_context(|| error_message("failed to fetch PVC from API server"))?;
+        let volume = cache
+            .get(&Kind::Volume.named(claim.spec["volumeName"].text()))
             .filter(|_| claim.status["phase"] == "Bound")
             .with_context(|| error_message("PVC is not bound"))?;
         Ok((claim, volume))
     }
 
+    /// Tries to mount the volumes, and returns whether they are mounted.
     async fn mount(&mut self, published: &[String]) -> kube::Result<bool> {
-        match self.mountable(published) {
+        match self.set_up_volumes(published) {
             Ok(true) => {
                 self.expand_file_systems().await?;
                 self.mounted = true;
@@ -247,9 +234,9 @@ impl PodWorker {
         Ok(self.mounted)
     }
 
-    /// Returns whether all volumes can be mounted. Like the real kubelet, it waits for an
-    /// attachment without recording an event.
-    fn mountable(&mut self, published: &[String]) -> Result<bool> {
+    /// Resolves the pod's PVCs and makes the node calls for each PV. Returns `false` while an
+    /// attachment is pending: the real kubelet waits for that without recording an event.
+    fn set_up_volumes(&mut self, published: &[String]) -> Result<bool> {
         self.volumes = self
             .claims()
             .map(|source| Ok(self.resolve_claim(source)?.1))
@@ -257,7 +244,7 @@ impl PodWorker {
         let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
             return Ok(false);
         };
-        let attached = |name: String| {
+        let is_attached = |name: String| {
             node.status["volumesInUse"]
                 .items()
                 .any(|entry| *entry == name)
@@ -265,21 +252,22 @@ impl PodWorker {
                     .items()
                     .any(|entry| entry["name"] == name)
         };
-        if !self.in_use().all(attached) {
+        if !self.volumes_in_use().all(is_attached) {
             return Ok(false);
         }
         for volume in &self.volumes {
-            let failed =
+            let failure_message =
                 |step| format!("MountVolume.{step} failed for volume {:?} ", volume.name());
             ensure!(
                 matches_node_affinity(volume, &node),
-                anyhow!("no matching NodeSelectorTerms").context(failed("NodeAffinity check"))
+                anyhow!("no matching NodeSelectorTerms")
+                    .context(failure_message("NodeAffinity check"))
             );
             self.stage_volume(volume)
-                .with_context(|| failed("MountDevice"))?;
+                .with_context(|| failure_message("MountDevice"))?;
             let shared = published.iter().any(|other| other == volume.name());
             self.publish_volume(volume, shared)
-                .with_context(|| failed("SetUp"))?;
+                .with_context(|| failure_message("SetUp"))?;
         }
         Ok(true)
     }
@@ -298,7 +286,10 @@ impl PodWorker {
             .iter()
             .any(|machine| Arc::ptr_eq(machine, &self.machine));
         ensure!(
-            attached_here || !self.attachable().any(|other| Arc::ptr_eq(other, volume)),
+            attached_here
+                || !self
+                    .attachable_volumes()
+                    .any(|other| Arc::ptr_eq(other, volume)),
             rpc_error("NotFound", "failed to find device path")
         );
         self.fakes
@@ -349,13 +340,8 @@ impl PodWorker {
                 .driver(&volume.spec["csi"]["driver"])
                 .is_some_and(|driver| driver.expansion == ExpansionSupport::Online);
             if claim.has_condition(resizer::FS_RESIZE_PENDING) && (online || !self.mounted) {
-                self.fakes
-                    .api
-                    .patch_status(
-                        &claim.key,
-                        resizer::resize_finished_patch(&volume.spec["capacity"]),
-                    )
-                    .await?;
+                let patch = resizer::resize_finished_patch(&volume.spec["capacity"]);
+                self.fakes.api.patch_status(&claim.key, patch).await?;
                 let message = format!(
                     "MountVolume.NodeExpandVolume succeeded for volume {:?} {}",
                     volume.name(),
@@ -384,15 +370,21 @@ impl PodWorker {
                 (if code == 0 { "Succeeded" } else { "Failed" }, false)
             }
         };
-        let started = pod.status["startTime"].as_str();
-        if pod.finished()
-            || started.is_some()
-                && pod.status["phase"] == phase
-                && pod.has_condition("Ready") == ready
-        {
+        let start_time = pod.status["startTime"].as_str();
+        let is_up_to_date = start_time.is_some()
+            && pod.status["phase"] == phase
+            && pod.has_condition("Ready") == ready;
+        if pod.is_finished() || is_up_to_date {
             return Ok(());
         }
-        let terminated = |reason| json!({"terminated": {"exitCode": code, "reason": reason, "finishedAt": now()}});
+
+        let terminated = |reason| {
+            json!({"terminated": {
+                "exitCode": code,
+                "reason": reason,
+                "finishedAt": now(),
+            }})
+        };
         let (state, reason) = match phase {
             "Succeeded" => (terminated("Completed"), Some("PodCompleted")),
             "Failed" => (terminated("Error"), Some("PodFailed")),
@@ -402,11 +394,22 @@ impl PodWorker {
                 Some("ContainersNotReady"),
             ),
         };
-        let container = |spec: &Value| json!({"name": spec["name"], "image": spec["image"], "ready": ready, "started": ready, "state": state});
-        let condition = |kind, is_true, reason: Option<&str>| json!({"type": kind, "status": if is_true { "True" } else { "False" }, "reason": reason, "lastTransitionTime": now()});
+        let container = |spec: &Value| {
+            json!({
+                "name": spec["name"],
+                "image": spec["image"],
+                "ready": ready,
+                "started": ready,
+                "state": state,
+            })
+        };
+        let condition = |kind, is_true, reason: Option<&str>| {
+            let status = if is_true { "True" } else { "False" };
+            json!({"type": kind, "status": status, "reason": reason, "lastTransitionTime": now()})
+        };
         let status = json!({
             "phase": phase,
-            "startTime": started.map_or_else(now, str::to_owned),
+            "startTime": start_time.map_or_else(now, str::to_owned),
             "conditions": [
                 condition("PodReadyToStartContainers", ready, None),
                 {"type": "Initialized", "status": "True"},
@@ -417,13 +420,8 @@ impl PodWorker {
             "containerStatuses": pod.spec["containers"].items().map(container).collect::<Value>(),
         });
         // Including the UID prevents a write to a replacement pod with the same name.
-        self.fakes
-            .api
-            .patch_status(
-                &pod.key,
-                json!({"metadata": {"uid": pod.uid}, "status": status}),
-            )
-            .await
+        let patch = json!({"metadata": {"uid": pod.uid}, "status": status});
+        self.fakes.api.patch_status(&pod.key, patch).await
     }
 }
 

@@ -18,76 +18,82 @@ const PROVISIONER: &str = "volume.kubernetes.io/storage-provisioner";
 const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 
 pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
-    let provisioner = |name: &Value| fakes.driver(name).filter(|driver| driver.has_provisioner);
     let claims = fakes
         .cache
         .all(Kind::Claim)
-        .filter(|claim| claim.spec["volumeName"].is_null());
-    let claims = claims.filter_map(|claim| {
-        claim.annotation(PROVISIONER)?;
-        let class = fakes
-            .cache
-            .get(&Kind::StorageClass.named(claim.spec["storageClassName"].text()))?;
-        let driver = provisioner(&class.other_fields["provisioner"])?;
-        let node = claim.annotation(SELECTED_NODE);
-        let provisioned = fakes
-            .cache
-            .get(&Kind::Volume.named(&volume_name(&claim)))
-            .is_some();
-        let due = !provisioned
-            && (node.is_some() || class.other_fields["volumeBindingMode"] == "Immediate");
-        let name = format!("provision {} {node:?}", claim.uid);
-        due.then(|| {
-            (
-                name,
-                Request {
-                    fakes: fakes.clone(),
-                    driver,
-                    class,
-                    claim,
-                }
-                .provision()
-                .boxed(),
-            )
-        })
-    });
-    let volumes = fakes.cache.all(Kind::Volume).filter_map(|volume| {
-        let driver = provisioner(&volume.spec["csi"]["driver"])?;
-        let (reclaim_delete, has_finalizer) = (
-            volume.spec["persistentVolumeReclaimPolicy"] == "Delete",
-            volume.has_finalizer(FINALIZER),
-        );
-        let (fakes, phase) = (fakes.clone(), volume.status["phase"].text());
-        let name = format!("reclaim {} {reclaim_delete}", volume.uid);
-        let job =
-            if reclaim_delete && phase == "Released" && (has_finalizer || !volume.terminating()) {
-                delete(fakes, driver, volume).boxed()
-            } else if reclaim_delete && phase == "Bound" && !has_finalizer && !volume.terminating()
-            {
-                async move { Ok(fakes.api.add_finalizer(&volume.key, FINALIZER).await?) }.boxed()
-            } else if !reclaim_delete && has_finalizer {
-                async move { Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?) }.boxed()
-            } else {
-                return None;
-            };
-        Some((name, job))
-    });
+        .filter_map(|claim| claim_job(fakes, claim));
+    let volumes = fakes
+        .cache
+        .all(Kind::Volume)
+        .filter_map(|volume| volume_job(fakes, volume));
     claims.chain(volumes).collect()
+}
+
+/// Returns the named driver if it runs a provisioner.
+fn provisioning_driver(fakes: &Fakes, name: &Value) -> Option<CsiDriver> {
+    fakes.driver(name).filter(|driver| driver.has_provisioner)
+}
+
+/// Returns the job that provisions a volume for `claim`, if one is due.
+fn claim_job(fakes: &Arc<Fakes>, claim: Arc<Object>) -> Option<Job> {
+    if !claim.spec["volumeName"].is_null() || claim.annotation(PROVISIONER).is_none() {
+        return None;
+    }
+    let class_key = Kind::StorageClass.named(claim.spec["storageClassName"].text());
+    let class = fakes.cache.get(&class_key)?;
+    let driver = provisioning_driver(fakes, &class.other_fields["provisioner"])?;
+
+    let node = claim.annotation(SELECTED_NODE);
+    let volume_key = Kind::Volume.named(&volume_name(&claim));
+    let waits_for_node = node.is_none() && class.other_fields["volumeBindingMode"] != "Immediate";
+    if fakes.cache.get(&volume_key).is_some() || waits_for_node {
+        return None;
+    }
+
+    let name = format!("provision {} {node:?}", claim.uid);
+    let request = Request {
+        fakes: fakes.clone(),
+        driver,
+        class,
+        claim,
+    };
+    Some((name, request.provision().boxed()))
+}
+
+/// Returns the job that deletes a released PV or updates its finalizer, if one is due.
+fn volume_job(fakes: &Arc<Fakes>, volume: Arc<Object>) -> Option<Job> {
+    let driver = provisioning_driver(fakes, &volume.spec["csi"]["driver"])?;
+    let reclaim_delete = volume.spec["persistentVolumeReclaimPolicy"] == "Delete";
+    let has_finalizer = volume.has_finalizer(FINALIZER);
+    let terminating = volume.is_terminating();
+    let phase = volume.status["phase"].text();
+
+    let fakes = fakes.clone();
+    let name = format!("reclaim {} {reclaim_delete}", volume.uid);
+    let job = if reclaim_delete && phase == "Released" && (has_finalizer || !terminating) {
+        delete(fakes, driver, volume).boxed()
+    } else if reclaim_delete && phase == "Bound" && !has_finalizer && !terminating {
+        async move { Ok(fakes.api.add_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+    } else if !reclaim_delete && has_finalizer {
+        async move { Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+    } else {
+        return None;
+    };
+    Some((name, job))
 }
 
 fn volume_name(claim: &Object) -> String {
     format!("pvc-{}", claim.uid)
 }
 
-fn source(driver: &CsiDriver) -> String {
+fn event_source(driver: &CsiDriver) -> String {
     format!("{}_csi-controller-0_lab", driver.name)
 }
 
 /// Returns the first value in a PV's node affinity.
 fn topology_value(volume: &Object) -> Option<&str> {
-    volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"]
-        [0]
-    .as_str()
+    let terms = &volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"];
+    terms[0]["matchExpressions"][0]["values"][0].as_str()
 }
 
 /// Returns the values of the label `key` on the nodes that have the driver, or on `only_node` if it
@@ -98,20 +104,21 @@ fn topology_values(
     key: &str,
     only_node: Option<&str>,
 ) -> BTreeSet<String> {
-    let nodes = fakes
-        .cache
-        .all(Kind::Node)
-        .filter(|node| only_node.is_none_or(|only_node| only_node == node.name()));
-    let nodes = nodes.filter(|node| {
+    let has_driver = |node: &Arc<Object>| {
         fakes
             .machine(node.name())
             .is_some_and(|machine| machine.has_driver(driver.name.as_str()))
-    });
-    nodes
+    };
+    fakes
+        .cache
+        .all(Kind::Node)
+        .filter(|node| only_node.is_none_or(|name| name == node.name()))
+        .filter(has_driver)
         .filter_map(|node| node.label(key).map(str::to_owned))
         .collect()
 }
 
+/// A request to provision a volume for a PVC.
 struct Request {
     fakes: Arc<Fakes>,
     driver: CsiDriver,
@@ -127,15 +134,17 @@ impl Request {
             class,
             claim,
         } = &self;
-        let (source, name) = (source(driver), volume_name(claim));
+        let source = event_source(driver);
+        let name = volume_name(claim);
         let claim_key = format!("{}/{}", claim.key.namespace, claim.name());
         let message =
             format!("External provisioner is provisioning volume for claim {claim_key:?}");
         fakes
             .record_event(claim, &source, "Provisioning", &message)
             .await;
-        fakes.call_latency().await;
-        let error = match self.volume() {
+
+        fakes.simulate_latency().await;
+        let error = match self.create_volume() {
             Ok(volume) => {
                 fakes.api.ensure(&Kind::Volume.named(&name), volume).await?;
                 let message = format!("Successfully provisioned volume {name}");
@@ -146,6 +155,7 @@ impl Request {
             }
             Err(error) => error,
         };
+
         let message = format!(
             "failed to provision volume with StorageClass {:?}: {error}",
             class.name()
@@ -158,13 +168,9 @@ impl Request {
                 || message.contains("code = ResourceExhausted"))
         {
             // End this attempt and let the scheduler select a node again.
-            return Ok(fakes
-                .api
-                .patch(
-                    &claim.key,
-                    json!({"metadata": {"annotations": {SELECTED_NODE: null}}}),
-                )
-                .await?);
+            let patch = json!({"metadata": {"annotations": {SELECTED_NODE: null}}});
+            fakes.api.patch(&claim.key, patch).await?;
+            return Ok(());
         }
         Err(error)
     }
@@ -175,7 +181,8 @@ impl Request {
             .filter(|node| self.fakes.cache.get(&Kind::Node.named(node)).is_none())
     }
 
-    fn volume(&self) -> Result<Value> {
+    /// Simulates `CreateVolume`, and returns the manifest of the new PV.
+    fn create_volume(&self) -> Result<Value> {
         let Request {
             fakes,
             driver,
@@ -196,6 +203,7 @@ impl Request {
             claim,
             claim.annotation(SELECTED_NODE).unwrap_or_default(),
         )?;
+
         let requested = &claim.spec["resources"]["requests"];
         ensure!(
             driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
@@ -207,27 +215,35 @@ impl Request {
             MultiNodeSupport::Always => true,
         };
         let needs_multi_node = has_access_mode(claim, "ReadWriteMany")
-            || has_access_mode(claim, "ReadOnlyMany") && source_volume.is_none();
+            || (has_access_mode(claim, "ReadOnlyMany") && source_volume.is_none());
         ensure!(
             supports_multi_node || !needs_multi_node,
             rpc_error("InvalidArgument", "Volume capabilities not supported")
         );
+
+        let reclaim_policy = &class.other_fields["reclaimPolicy"];
         Ok(json!({
             "metadata": {
                 "annotations": {"pv.kubernetes.io/provisioned-by": driver.name.as_str()},
-                "finalizers": (class.other_fields["reclaimPolicy"] == "Delete").then_some([FINALIZER]),
+                "finalizers": (reclaim_policy == "Delete").then_some([FINALIZER]),
             },
             "spec": {
                 "capacity": requested,
                 "accessModes": claim.spec["accessModes"],
                 "volumeMode": claim.spec["volumeMode"],
                 "storageClassName": class.name(),
-                "persistentVolumeReclaimPolicy": class.other_fields["reclaimPolicy"],
+                "persistentVolumeReclaimPolicy": reclaim_policy,
                 "claimRef": {
-                    "apiVersion": "v1", "kind": "PersistentVolumeClaim",
-                    "namespace": claim.key.namespace, "name": claim.name(), "uid": claim.uid,
+                    "apiVersion": "v1",
+                    "kind": "PersistentVolumeClaim",
+                    "namespace": claim.key.namespace,
+                    "name": claim.name(),
+                    "uid": claim.uid,
                 },
-                "csi": {"driver": driver.name.as_str(), "volumeHandle": format!("vol-{:.8}", claim.uid)},
+                "csi": {
+                    "driver": driver.name.as_str(),
+                    "volumeHandle": format!("vol-{:.8}", claim.uid),
+                },
                 "nodeAffinity": affinity,
             },
         }))
@@ -252,21 +268,21 @@ impl Request {
             driver.clones,
             "CSI driver does not support clone operations"
         );
+
         let source_claim = fakes
             .cache
-            .get(&Kind::Claim.namespaced(&claim.key.namespace, name));
-        let source_claim =
-            source_claim.with_context(|| format!("persistentvolumeclaim {name:?} not found"))?;
+            .get(&Kind::Claim.namespaced(&claim.key.namespace, name))
+            .with_context(|| format!("persistentvolumeclaim {name:?} not found"))?;
         let volume = fakes
             .cache
             .get(&Kind::Volume.named(source_claim.spec["volumeName"].text()))
-            .filter(|_| !source_claim.terminating());
-        let volume = volume
+            .filter(|_| !source_claim.is_terminating())
             .with_context(|| format!("the PVC DataSource {name} must have a status of Bound"))?;
         ensure!(
             volume.spec["csi"]["driver"] == driver.name.as_str(),
             "claim in dataSource not bound or invalid"
         );
+
         let fits = storage_size(&source_claim.spec["resources"]["requests"])
             <= storage_size(&claim.spec["resources"]["requests"]);
         ensure!(
@@ -314,15 +330,13 @@ impl Request {
                 )
             );
         }
-        let value = values
-            .iter()
-            .nth(hash_claim_name(claim.name()) as usize % values.len().max(1));
-        let term = value
-            .map(|value| json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}));
-        Ok(term.map_or(
-            Value::Null,
-            |term| json!({"required": {"nodeSelectorTerms": [term]}}),
-        ))
+
+        let index = hash_claim_name(claim.name()) as usize % values.len().max(1);
+        let Some(value) = values.iter().nth(index) else {
+            return Ok(Value::Null);
+        };
+        let term = json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]});
+        Ok(json!({"required": {"nodeSelectorTerms": [term]}}))
     }
 }
 
@@ -343,23 +357,14 @@ fn hash_claim_name(claim: &str) -> u32 {
 
 async fn delete(fakes: Arc<Fakes>, driver: CsiDriver, volume: Arc<Object>) -> Result<()> {
     if let Err(error) = check_deletable(&fakes, &driver, &volume) {
+        let source = event_source(&driver);
         fakes
-            .record_event(
-                &volume,
-                &source(&driver),
-                "VolumeFailedDelete",
-                &error.to_string(),
-            )
+            .record_event(&volume, &source, "VolumeFailedDelete", &error.to_string())
             .await;
         return Err(error);
     }
-    ignore_status(
-        404,
-        fakes
-            .api
-            .delete(&volume.key, &DeleteParams::default())
-            .await,
-    )?;
+    let params = DeleteParams::default();
+    ignore_status(404, fakes.api.delete(&volume.key, &params).await)?;
     Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?)
 }
 
@@ -371,8 +376,8 @@ fn check_deletable(fakes: &Fakes, driver: &CsiDriver, volume: &Object) -> Result
             attachment.spec["nodeName"].text()
         );
     }
-    if let Some(host) =
-        topology_value(volume).filter(|_| driver.topology_key.as_deref() == Some(HOSTNAME))
+    if driver.topology_key.as_deref() == Some(HOSTNAME)
+        && let Some(host) = topology_value(volume)
     {
         ensure!(
             topology_values(fakes, driver, HOSTNAME, None).contains(host),

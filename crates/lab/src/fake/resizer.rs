@@ -14,12 +14,11 @@ pub(super) const FS_RESIZE_PENDING: &str = "FileSystemResizePending";
 pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let job = |claim: Arc<Object>| {
         let requested = &claim.spec["resources"]["requests"];
-        let differs = claim.status["phase"] == "Bound" && claim.status["capacity"] != *requested;
-        let volume = differs.then(|| {
-            fakes
-                .cache
-                .get(&Kind::Volume.named(claim.spec["volumeName"].text()))
-        })??;
+        if claim.status["phase"] != "Bound" || claim.status["capacity"] == *requested {
+            return None;
+        }
+        let volume_key = Kind::Volume.named(claim.spec["volumeName"].text());
+        let volume = fakes.cache.get(&volume_key)?;
         let driver = fakes.driver(&volume.spec["csi"]["driver"])?;
         let due = driver.expansion != ExpansionSupport::Never
             && storage_size(&volume.spec["capacity"]) < storage_size(requested);
@@ -41,31 +40,30 @@ async fn resize(
     claim: Arc<Object>,
     volume: Arc<Object>,
 ) -> Result<()> {
-    let (source, requested) = (
-        format!("external-resizer {}", driver.name),
-        &claim.spec["resources"]["requests"],
-    );
-    let progress = |stage: &str, conditions: Value| {
-        let status = json!({"allocatedResources": requested, "allocatedResourceStatuses": {"storage": stage}, "conditions": conditions});
-        fakes
-            .api
-            .patch_status(&claim.key, json!({"status": status}))
+    let source = format!("external-resizer {}", driver.name);
+    let requested = &claim.spec["resources"]["requests"];
+    let report_progress = |stage: &str, conditions: Value| {
+        let patch = json!({"status": {
+            "allocatedResources": requested,
+            "allocatedResourceStatuses": {"storage": stage},
+            "conditions": conditions,
+        }});
+        fakes.api.patch_status(&claim.key, patch)
     };
-    progress(
-        "ControllerResizeInProgress",
-        json!([condition("Resizing", "")]),
-    )
-    .await?;
+
+    let resizing = condition("Resizing", "");
+    report_progress("ControllerResizeInProgress", json!([resizing])).await?;
     let event_message = format!("External resizer is resizing volume {}", volume.name());
     fakes
         .record_event(&claim, &source, "Resizing", &event_message)
         .await;
+
     if let Err(error) = expand(&fakes, &driver, &volume, requested).await {
         let failed = condition(
             "ControllerResizeError",
             &format!("failed to expand pvc with {error}"),
         );
-        progress("ControllerResizeInProgress", json!([failed])).await?;
+        report_progress("ControllerResizeInProgress", json!([failed])).await?;
         let event_message = format!(
             "resize volume {:?} by resizer \"{}\" failed: {error}",
             volume.name(),
@@ -76,6 +74,7 @@ async fn resize(
             .await;
         return Err(error);
     }
+
     fakes
         .api
         .patch(&volume.key, json!({"spec": {"capacity": requested}}))
@@ -83,36 +82,29 @@ async fn resize(
     if driver.node_expand {
         let message =
             "Waiting for user to (re-)start a pod to finish file system resize of volume on node.";
-        progress(
+        report_progress(
             "NodeResizePending",
             json!([condition(FS_RESIZE_PENDING, message), {"$patch": "replace"}]),
         )
         .await?;
+        let event_message = "Require file system resize of volume on node";
         fakes
-            .record_event(
-                &claim,
-                &source,
-                "FileSystemResizeRequired",
-                "Require file system resize of volume on node",
-            )
+            .record_event(&claim, &source, "FileSystemResizeRequired", event_message)
             .await;
     } else {
         fakes
             .api
             .patch_status(&claim.key, resize_finished_patch(requested))
             .await?;
+        let event_message = "Resize volume succeeded";
         fakes
-            .record_event(
-                &claim,
-                &source,
-                "VolumeResizeSuccessful",
-                "Resize volume succeeded",
-            )
+            .record_event(&claim, &source, "VolumeResizeSuccessful", event_message)
             .await;
     }
     Ok(())
 }
 
+/// Simulates `ControllerExpandVolume`.
 async fn expand(
     fakes: &Fakes,
     driver: &CsiDriver,
@@ -131,7 +123,7 @@ async fn expand(
             can_expand,
             rpc_error("FailedPrecondition", "volume is in use")
         );
-        fakes.call_latency().await;
+        fakes.simulate_latency().await;
     }
     Ok(())
 }

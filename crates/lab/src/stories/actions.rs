@@ -41,17 +41,20 @@ impl Action {
             };
             names.namespaced_key(kind, &spec.template.namespace, &spec.template.name)
         };
+
+        // The key of the object with a model ID.
         let claim = |id| Some(claim_key(&world.claim(id)?.spec));
         let workload = |id| Some(workload_key(&world.workload(id)?.spec));
         let pod = |id| {
-            world
-                .pod(id)
-                .map(|pod| names.namespaced_key(Kind::Pod, &pod.spec.namespace, &pod.name))
+            let pod = world.pod(id)?;
+            Some(names.namespaced_key(Kind::Pod, &pod.spec.namespace, &pod.name))
         };
         let volume = |id| Some(names.global_key(Kind::Volume, &world.volume(id)?.spec.name));
         let node = |id| Some(names.global_key(Kind::Node, &world.node(id)?.spec.name));
+
         let delete = |key| Action::Delete(key, DeleteParams::background());
         let patch_spec = |key, spec: Value| Action::Patch(key, json!({"spec": spec}));
+
         Some(match *command {
             Command::CreateClaim(ref spec) => {
                 Action::Create(claim_key(spec), manifest::claim(names, spec))
@@ -87,22 +90,14 @@ impl Action {
                 json!({"resources": {"requests": {"storage": size.to_string()}}}),
             ),
             Command::ResizeClaimTemplate(id, ref size) => {
-                let resized = |old: &ClaimSpec| {
-                    manifest::claim(
-                        names,
-                        &ClaimSpec {
-                            size: size.clone(),
-                            ..old.clone()
-                        },
-                    )
-                };
-                let templates: Value = world
-                    .workload(id)?
-                    .spec
-                    .claim_templates
-                    .iter()
-                    .map(resized)
-                    .collect();
+                let mut templates = Vec::new();
+                for template in &world.workload(id)?.spec.claim_templates {
+                    let resized = ClaimSpec {
+                        size: size.clone(),
+                        ..template.clone()
+                    };
+                    templates.push(manifest::claim(names, &resized));
+                }
                 patch_spec(workload(id)?, json!({"volumeClaimTemplates": templates}))
             }
             Command::SetAllowVolumeExpansion(id, allow) => {
@@ -118,10 +113,11 @@ impl Action {
                 volume(id)?,
                 json!({"persistentVolumeReclaimPolicy": policy.as_str()}),
             ),
-            Command::FinishPod(id, succeeded) => Action::Patch(
-                pod(id)?,
-                json!({"metadata": {"annotations": {EXIT_CODE: if succeeded { "0" } else { "1" }}}}),
-            ),
+            Command::FinishPod(id, succeeded) => {
+                let exit_code = if succeeded { "0" } else { "1" };
+                let patch = json!({"metadata": {"annotations": {EXIT_CODE: exit_code}}});
+                Action::Patch(pod(id)?, patch)
+            }
             Command::Rollout(id) | Command::RolloutUndo(id) => patch_spec(
                 workload(id)?,
                 manifest::revision(world.workload(id)?.revision),
@@ -141,27 +137,23 @@ impl Action {
                     .filter(|taint| taint["key"] != OUT_OF_SERVICE)
                     .cloned();
                 let out_of_service = world.node(id)?.out_of_service.map(|(effect, _)| {
-                    json!({"key": OUT_OF_SERVICE, "effect": format!("{effect:?}"), "timeAdded": now()})
+                    let effect = format!("{effect:?}");
+                    json!({"key": OUT_OF_SERVICE, "effect": effect, "timeAdded": now()})
                 });
-                patch_spec(
-                    node(id)?,
-                    json!({"taints": others.chain(out_of_service).collect::<Value>()}),
-                )
+                let taints: Value = others.chain(out_of_service).collect();
+                patch_spec(node(id)?, json!({"taints": taints}))
             }
             Command::PowerOff(id)
             | Command::PowerOn(id)
             | Command::Disconnect(id)
             | Command::Connect(id) => {
                 let machine = world.node(id)?;
-                let running = if machine.connected {
-                    Power::On
-                } else {
-                    Power::Disconnected
+                let power = match (machine.powered, machine.connected) {
+                    (false, _) => Power::Off,
+                    (true, false) => Power::Disconnected,
+                    (true, true) => Power::On,
                 };
-                Action::SetPower(
-                    node(id)?.name,
-                    if machine.powered { running } else { Power::Off },
-                )
+                Action::SetPower(node(id)?.name, power)
             }
             Command::RegisterNode(ref spec) => Action::AddNode(spec.clone()),
             Command::RemoveAttachment(volume_id, node_id) => Action::RemoveAttachment {

@@ -71,14 +71,12 @@ impl Timing {
     pub fn format_times(&self) -> [String; 2] {
         let [from, to, observed] =
             [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
-        [
-            if from == to {
-                format!("{to} s")
-            } else {
-                format!("{from}–{to} s")
-            },
-            format!("{observed} s"),
-        ]
+        let model = if from == to {
+            format!("{to} s")
+        } else {
+            format!("{from}–{to} s")
+        };
+        [model, format!("{observed} s")]
     }
 }
 
@@ -125,7 +123,8 @@ impl Script {
     /// # Errors
     /// If the recording has a different number of steps than the story.
     pub fn compare(&self, recording: &Recording) -> Result<Comparison> {
-        let (steps, actual) = (self.timelines[0].past(), &recording.facts);
+        let steps = self.timelines[0].past();
+        let actual = &recording.facts;
         ensure!(
             steps.len() == recording.steps.len(),
             "{} has changed since it was recorded",
@@ -136,64 +135,52 @@ impl Script {
             .iter()
             .map(|timeline| replay(timeline, recording))
             .collect();
-        let paths: BTreeSet<&String> = models[0].0.keys().chain(actual.0.keys()).collect();
+        let typical = &models[0];
+        let paths: BTreeSet<&String> = typical.0.keys().chain(actual.0.keys()).collect();
+
         let mut comparison = Comparison::default();
-        // The time of the last action, the start of the current wait, and the changes that are
-        // already timed.
-        let (mut last_action, mut wait_start, mut already_timed) = (0, 0, BTreeSet::new());
-        for (position, (step, &(end, ref outcome))) in
-            steps.iter().zip(&recording.steps).enumerate()
-        {
-            let number = (position + 1).saturating_sub(self.given_steps);
+        let mut last_action = 0;
+        let mut wait_start = 0;
+        let mut already_timed = BTreeSet::new();
+        for (index, (step, &(end, ref outcome))) in steps.iter().zip(&recording.steps).enumerate() {
+            let number = (index + 1).saturating_sub(self.given_steps);
             if wait_duration(&step.command).is_none() {
-                outcome.iter().for_each(|outcome| {
-                    comparison.check_fact(number, "outcome", step.slug(), outcome)
-                });
-                (last_action, wait_start) = (end, end);
+                if let Some(outcome) = outcome {
+                    comparison.check_fact(number, "outcome", step.slug(), outcome);
+                }
+                last_action = end;
+                wait_start = end;
                 continue;
             }
             for &path in &paths {
-                let (value, (since, observed)) =
-                    (models[0].before(path, end).1, actual.before(path, end));
-                let agreed = models
-                    .iter()
-                    .all(|model| model.before(path, end).1 == value);
-                // If an object is missing on one side, report only that and not each of its fields.
-                let primary = primary_path(path);
-                let exists_in_both = [&models[0], actual]
-                    .iter()
-                    .all(|trace| trace.before(&primary, end).1 != ABSENT);
-                let ever_set = [&models[0], actual]
-                    .iter()
-                    .any(|trace| trace.changes(path).any(|(position, _)| position < end));
-                if !agreed || !ever_set || !exists_in_both && primary != *path {
+                if !is_comparable(&models, actual, path, end) {
                     continue;
                 }
+                let (_, value) = typical.before(path, end);
+                let (since, observed) = actual.before(path, end);
                 let was_near = end.saturating_sub(wait_start) < TOLERANCE_MS
                     && had_value_near(actual, path, end, value);
                 comparison.check_fact(number, path, value, if was_near { value } else { observed });
 
                 let times = || models.iter().map(|model| model.before(path, end).0);
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
-                let changed = observed == value
-                    && since.min(model[0]) >= last_action
-                    && models[0].before(path, last_action).1 != value;
+                let (_, previous) = typical.before(path, last_action);
+                let changed =
+                    observed == value && since.min(model[0]) >= last_action && previous != value;
                 // A new volume has no attachments; do not count that as a detach.
-                let empty = value == "[]" && models[0].before(path, last_action).1 == ABSENT;
+                let is_new_and_empty = value == "[]" && previous == ABSENT;
                 if changed
-                    && !empty
+                    && !is_new_and_empty
                     && TIMED_FIELDS.contains(&field(path))
                     && since > 0
                     && already_timed.insert((path, since))
                 {
-                    let (model, cluster) =
-                        (model.map(|time| time - last_action), since - last_action);
                     comparison.times.push(Timing {
                         step: number,
                         path: path.clone(),
                         value: value.into(),
-                        model,
-                        cluster,
+                        model: model.map(|time| time - last_action),
+                        cluster: since - last_action,
                     });
                 }
             }
@@ -201,6 +188,25 @@ impl Script {
         }
         Ok(comparison)
     }
+}
+
+/// Returns whether `path` can be compared just before `instant`: all timings of the model agree on
+/// its value, and it has been set on at least one side.
+fn is_comparable(models: &[Trace], actual: &Trace, path: &str, instant: u64) -> bool {
+    let sides = [&models[0], actual];
+    let (_, value) = models[0].before(path, instant);
+    let models_agree = models
+        .iter()
+        .all(|model| model.before(path, instant).1 == value);
+    let ever_set = sides
+        .iter()
+        .any(|trace| trace.changes(path).any(|(time, _)| time < instant));
+    // If an object is missing on one side, report only that and not each of its fields.
+    let primary = primary_path(path);
+    let exists_in_both = sides
+        .iter()
+        .all(|trace| trace.before(&primary, instant).1 != ABSENT);
+    models_agree && ever_set && (exists_in_both || primary == path)
 }
 
 /// Returns the path of the field that is always present while the object exists.
@@ -221,22 +227,21 @@ fn had_value_near(actual: &Trace, path: &str, instant: u64, value: &str) -> bool
 /// Replays the story in the model at the recorded times. As in the story, consecutive actions
 /// happen at one instant: when the last of them completed.
 fn replay(timeline: &Timeline<World>, recording: &Recording) -> Trace {
-    let (mut world, mut trace) = (timeline.start().clone(), Trace::default());
+    let mut world = timeline.start().clone();
+    let mut trace = Trace::default();
     let steps: Vec<_> = timeline
         .past()
         .iter()
         .zip(&recording.steps)
         .map(|(step, (end, _))| (&step.command, *end))
         .collect();
-    for batch in
-        steps.chunk_by(|first, next| wait_duration(first.0).or(wait_duration(next.0)).is_none())
-    {
+    let is_action = |command| wait_duration(command).is_none();
+    for batch in steps.chunk_by(|first, next| is_action(first.0) && is_action(next.0)) {
         advance(&mut world, Millis(batch[batch.len() - 1].1), &mut trace);
-        for (command, _) in batch
-            .iter()
-            .filter(|(command, _)| wait_duration(command).is_none())
-        {
-            let _ = world.apply(command);
+        for &(command, _) in batch {
+            if is_action(command) {
+                let _ = world.apply(command);
+            }
         }
     }
     trace

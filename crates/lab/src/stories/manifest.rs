@@ -18,14 +18,23 @@ pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) 
         .iter()
         .map(|label| &*label.value)
         .collect();
-    let allowed = |first: &Label| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]);
+    let allowed_topologies = class
+        .allowed_topologies
+        .first()
+        .map(|first| json!([{"matchLabelExpressions": [{"key": &*first.key, "values": values}]}]));
+    let provisioner = if is_static {
+        "kubernetes.io/no-provisioner".to_owned()
+    } else {
+        names.cluster_name(&class.driver)
+    };
+    let is_default = class.is_default.to_string();
     json!({
-        "metadata": {"annotations": {"storageclass.kubernetes.io/is-default-class": class.is_default.to_string()}},
-        "provisioner": if is_static { "kubernetes.io/no-provisioner".into() } else { names.cluster_name(&class.driver) },
+        "metadata": {"annotations": {"storageclass.kubernetes.io/is-default-class": is_default}},
+        "provisioner": provisioner,
         "volumeBindingMode": class.binding_mode.as_str(),
         "reclaimPolicy": class.reclaim_policy.as_str(),
         "allowVolumeExpansion": class.allow_volume_expansion,
-        "allowedTopologies": class.allowed_topologies.first().map(allowed),
+        "allowedTopologies": allowed_topologies,
     })
 }
 
@@ -40,7 +49,12 @@ pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
         .node_affinity
         .as_ref()
         .map(|terms| terms.iter().map(term).collect::<Value>());
-    let claim = volume.claim_ref.as_ref();
+    let claim_ref = volume.claim_ref.as_ref().map(|reference| {
+        json!({
+            "namespace": names.cluster_name(&reference.namespace),
+            "name": reference.name.as_str(),
+        })
+    });
     json!({
         "metadata": {"labels": labels(&volume.labels)},
         "spec": {
@@ -50,9 +64,13 @@ pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
             "storageClassName": volume.class.as_ref().map(|class| names.cluster_name(class)),
             "volumeAttributesClassName": volume.attributes_class.as_ref().map(Name::as_str),
             "persistentVolumeReclaimPolicy": volume.reclaim_policy.as_str(),
-            "claimRef": claim.map(|reference| json!({"namespace": names.cluster_name(&reference.namespace), "name": reference.name.as_str()})),
+            "claimRef": claim_ref,
             "nodeAffinity": terms.map(|terms| json!({"required": {"nodeSelectorTerms": terms}})),
-            "csi": {"driver": names.cluster_name(&volume.driver), "volumeHandle": &*volume.handle, "readOnly": volume.read_only},
+            "csi": {
+                "driver": names.cluster_name(&volume.driver),
+                "volumeHandle": &*volume.handle,
+                "readOnly": volume.read_only,
+            },
         },
     })
 }
@@ -65,6 +83,12 @@ pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
         }
         _ => Value::Null,
     };
+    let volume_name = claim
+        .volume_name
+        .as_ref()
+        .map(|volume| names.global_key(Kind::Volume, volume).name);
+    let selector = (!claim.selector.is_empty())
+        .then(|| json!({"matchExpressions": expressions(&claim.selector)}));
     json!({
         "metadata": {"name": claim.name.as_str()},
         "spec": {
@@ -73,8 +97,8 @@ pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
             "volumeMode": claim.block.then_some("Block"),
             "storageClassName": class.or(claim.explicitly_no_class.then(String::new)),
             "volumeAttributesClassName": claim.attributes_class.as_ref().map(Name::as_str),
-            "volumeName": claim.volume_name.as_ref().map(|volume| names.global_key(Kind::Volume, volume).name),
-            "selector": claim.selector.first().map(|_| json!({"matchExpressions": expressions(&claim.selector)})),
+            "volumeName": volume_name,
+            "selector": selector,
             "dataSource": source,
         },
     })
@@ -88,19 +112,52 @@ pub(super) fn pod(names: &Names, pod: &PodSpec) -> Value {
     json!({"spec": pod_spec(names, pod, "Never")})
 }
 
-fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
+fn pod_spec(names: &Names, pod: &PodSpec, restart_policy: &str) -> Value {
     let volume = |(index, claim): (usize, &Name)| {
         let source =
             json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
         json!({"name": format!("volume-{index}"), "persistentVolumeClaim": source})
     };
+    let requests = json!({
+        "cpu": pod.capacity_request.to_string(),
+        "memory": format!("{}Gi", pod.capacity_request),
+    });
+    json!({
+        "containers": [{"name": "app", "image": "app:0", "resources": {"requests": requests}}],
+        "restartPolicy": restart_policy,
+        "volumes": pod.claims.iter().enumerate().map(volume).collect::<Value>(),
+        "nodeName": pod.node_name.as_ref().map(|node| names.cluster_name(node)),
+        "nodeSelector": labels(&pod.node_selector),
+        "priorityClassName": priority_class(pod),
+        "tolerations": tolerations(pod),
+        "affinity": affinity(names, pod),
+    })
+}
+
+fn tolerations(pod: &PodSpec) -> Value {
+    // The API server adds the default tolerations.
+    if pod.unreachable_toleration == NoExecuteToleration::default() {
+        return Value::Null;
+    }
     let seconds = match pod.unreachable_toleration {
         NoExecuteToleration::For(time) => Some(time.0 / 1000),
         NoExecuteToleration::Forever => None,
     };
-    let tolerations = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].map(
-        |key| json!({"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}),
-    );
+    let toleration = |key| {
+        json!({
+            "key": key,
+            "operator": "Exists",
+            "effect": "NoExecute",
+            "tolerationSeconds": seconds,
+        })
+    };
+    json!([
+        toleration("node.kubernetes.io/not-ready"),
+        toleration("node.kubernetes.io/unreachable")
+    ])
+}
+
+fn affinity(names: &Names, pod: &PodSpec) -> Value {
     // The scheduler breaks ties at random, but a story assumes the first node. So each node is
     // preferred slightly less than the one before, by less than one pod's requests affect the
     // score.
@@ -116,24 +173,18 @@ fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
         .chain([&names.cluster_name("none")])
         .map(|node| node_name_term(node))
         .collect();
-    let anti_affinity = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD_LABEL: pod.name.as_str()}}}]);
-    let requests = json!({"cpu": pod.capacity_request.to_string(), "memory": format!("{}Gi", pod.capacity_request)});
+    let anti_affinity = pod.one_per_node.then(|| {
+        json!({"requiredDuringSchedulingIgnoredDuringExecution": [{
+            "topologyKey": HOSTNAME,
+            "labelSelector": {"matchLabels": {WORKLOAD_LABEL: pod.name.as_str()}},
+        }]})
+    });
     json!({
-        "containers": [{"name": "app", "image": "app:0", "resources": {"requests": requests}}],
-        "restartPolicy": restart,
-        "volumes": pod.claims.iter().enumerate().map(volume).collect::<Value>(),
-        "nodeName": pod.node_name.as_ref().map(|node| names.cluster_name(node)),
-        "nodeSelector": labels(&pod.node_selector),
-        "priorityClassName": priority_class(pod),
-        // The API server adds the default tolerations.
-        "tolerations": (pod.unreachable_toleration != NoExecuteToleration::default()).then_some(tolerations),
-        "affinity": {
-            "nodeAffinity": {
-                "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": own_nodes},
-                "preferredDuringSchedulingIgnoredDuringExecution": preferences.collect::<Value>(),
-            },
-            "podAntiAffinity": pod.one_per_node.then(|| json!({"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity})),
+        "nodeAffinity": {
+            "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": own_nodes},
+            "preferredDuringSchedulingIgnoredDuringExecution": preferences.collect::<Value>(),
         },
+        "podAntiAffinity": anti_affinity,
     })
 }
 
@@ -142,7 +193,10 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
     let mut spec = json!({
         "replicas": workload.replicas,
         "selector": {"matchLabels": labels},
-        "template": {"metadata": {"labels": labels}, "spec": pod_spec(names, &workload.template, "Always")},
+        "template": {
+            "metadata": {"labels": labels},
+            "spec": pod_spec(names, &workload.template, "Always"),
+        },
     });
     if workload.kind == WorkloadKind::StatefulSet {
         spec["volumeClaimTemplates"] = workload
@@ -150,7 +204,10 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
             .iter()
             .map(|template| claim(names, template))
             .collect();
-        spec["persistentVolumeClaimRetentionPolicy"] = json!({"whenScaled": workload.when_scaled.as_str(), "whenDeleted": workload.when_deleted.as_str()});
+        spec["persistentVolumeClaimRetentionPolicy"] = json!({
+            "whenScaled": workload.when_scaled.as_str(),
+            "whenDeleted": workload.when_deleted.as_str(),
+        });
     } else {
         spec["strategy"] = strategy(workload.kind);
     }
@@ -160,18 +217,20 @@ pub(super) fn workload(names: &Names, workload: &WorkloadSpec) -> Value {
 pub(super) fn strategy(kind: WorkloadKind) -> Value {
     match kind {
         WorkloadKind::RollingUpdate {
-            max_surge: surge,
-            max_unavailable: unavailable,
-        } => {
-            json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge, "maxUnavailable": unavailable}})
-        }
+            max_surge,
+            max_unavailable,
+        } => json!({
+            "type": "RollingUpdate",
+            "rollingUpdate": {"maxSurge": max_surge, "maxUnavailable": max_unavailable},
+        }),
         _ => json!({"type": "Recreate", "rollingUpdate": null}),
     }
 }
 
 /// Returns the part of a workload's `spec` that a rollout changes.
 pub(super) fn revision(revision: u32) -> Value {
-    json!({"template": {"spec": {"containers": [{"name": "app", "image": format!("app:{revision}")}]}}})
+    let container = json!({"name": "app", "image": format!("app:{revision}")});
+    json!({"template": {"spec": {"containers": [container]}}})
 }
 
 fn node_name_term(name: &str) -> Value {
@@ -190,14 +249,13 @@ fn labels(labels: &[Label]) -> Value {
 }
 
 fn expressions(requirements: &[Requirement]) -> Value {
-    let values = |requirement: &Requirement| {
-        requirement
-            .values
-            .iter()
-            .map(|value| &**value)
-            .collect::<Value>()
+    let expression = |requirement: &Requirement| {
+        let values: Value = requirement.values.iter().map(|value| &**value).collect();
+        json!({
+            "key": &*requirement.key,
+            "operator": requirement.operator.as_str(),
+            "values": values,
+        })
     };
-    requirements.iter()
-        .map(|requirement| json!({"key": &*requirement.key, "operator": requirement.operator.as_str(), "values": values(requirement)}))
-        .collect()
+    requirements.iter().map(expression).collect()
 }

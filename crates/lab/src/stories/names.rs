@@ -30,7 +30,8 @@ pub(super) struct Names {
 
 impl Names {
     pub(super) fn new(number: usize, script: &Script) -> Names {
-        let (prefix, timeline) = (format!("s{number}-"), &script.timelines[0]);
+        let prefix = format!("s{number}-");
+        let timeline = &script.timelines[0];
         let world = timeline.now();
         let events = timeline
             .past()
@@ -39,15 +40,11 @@ impl Names {
         let expected_volumes = events
             .filter(|event| event.kind == EventKind::Provisioned)
             .filter_map(|event| {
-                let (claim, volume) = (
-                    &world.claim(event.refs.claim?)?.spec,
-                    &world.volume(event.refs.volume?)?.spec,
-                );
-                Some((
-                    Kind::Claim
-                        .namespaced(&format!("{prefix}{}", claim.namespace), claim.name.as_str()),
-                    volume.name.to_string(),
-                ))
+                let claim = &world.claim(event.refs.claim?)?.spec;
+                let volume = &world.volume(event.refs.volume?)?.spec;
+                let namespace = format!("{prefix}{}", claim.namespace);
+                let claim_key = Kind::Claim.namespaced(&namespace, claim.name.as_str());
+                Some((claim_key, volume.name.to_string()))
             });
         Names {
             nodes: world
@@ -62,6 +59,7 @@ impl Names {
         }
     }
 
+    /// Returns the name in the cluster of a cluster-scoped object of the story.
     pub(super) fn cluster_name(&self, name: impl Display) -> String {
         format!("{}{name}", self.prefix)
     }
@@ -90,15 +88,13 @@ impl Names {
 
     /// Returns the name of an object in the story.
     pub(super) fn story_name<'n>(&'n self, key: &'n Key) -> &'n str {
-        let unprefixed = || {
-            self.strip_prefix(&key.name)
-                .filter(|_| key.namespace.is_empty())
-        };
-        self.generated
-            .get(key)
-            .map(String::as_str)
-            .or_else(unprefixed)
-            .unwrap_or(&key.name)
+        if let Some(name) = self.generated.get(key) {
+            name
+        } else if key.namespace.is_empty() {
+            self.strip_prefix(&key.name).unwrap_or(&key.name)
+        } else {
+            &key.name
+        }
     }
 
     pub(super) fn story_name_of_disk<'n>(&'n self, unique_name: &'n str) -> &'n str {
@@ -110,7 +106,7 @@ impl Names {
     /// Assigns a story name to a Deployment's pod or a provisioned PV when it is first observed.
     pub(super) fn register(&mut self, object: &Object) {
         let key = &object.key;
-        let replica = object
+        let deployment = object
             .label(WORKLOAD_LABEL)
             .filter(|_| object.label("pod-template-hash").is_some());
         if key.kind == Kind::Volume {
@@ -119,7 +115,7 @@ impl Names {
         if self.generated.contains_key(key) {
             return;
         }
-        if let Some(workload) = replica {
+        if let Some(workload) = deployment {
             let count = self
                 .pod_counts
                 .entry(Kind::Deployment.namespaced(&key.namespace, workload))
@@ -134,10 +130,10 @@ impl Names {
                 .expected_volumes
                 .iter()
                 .position(|(owner, _)| *owner == claim);
-            let name = index.map_or_else(
-                || format!("pv-of-{}", claim.name),
-                |index| self.expected_volumes.remove(index).1,
-            );
+            let name = match index {
+                Some(index) => self.expected_volumes.remove(index).1,
+                None => format!("pv-of-{}", claim.name),
+            };
             self.generated.insert(key.clone(), name);
         }
     }

@@ -78,6 +78,7 @@ const REASONS: [(&str, Rule); 16] = [
     ("not found", Rule::ClaimMissing),
 ];
 
+/// Returns the current facts of the story's objects, and registers new objects in `names`.
 pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     use Kind::{Claim, Deployment, Event, Node, Pod, StatefulSet, Volume};
     let in_story = |object: &Arc<Object>| {
@@ -95,15 +96,16 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
         .filter(in_story)
         .collect();
     objects.sort_by_key(|object| object.first_seen);
-    objects.iter().for_each(|object| names.register(object));
-    let (view, mut facts) = (
-        View {
-            cache,
-            names,
-            objects: &objects,
-        },
-        Facts::new(),
-    );
+    for object in &objects {
+        names.register(object);
+    }
+
+    let view = View {
+        cache,
+        names,
+        objects: &objects,
+    };
+    let mut facts = Facts::new();
     for object in &objects {
         let (kind, values) = match object.key.kind {
             Node => ("nodes", view.node(object)),
@@ -117,10 +119,10 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
             let path = format!("{kind}.{}.{field}", view.names.story_name(&object.key));
             // If two objects have the same name, the later one wins, even for fields that it lacks.
             if value.is_empty() {
-                facts.remove(&path)
+                facts.remove(&path);
             } else {
-                facts.insert(path, value)
-            };
+                facts.insert(path, value);
+            }
         }
     }
     facts
@@ -153,25 +155,22 @@ impl View<'_> {
         };
         let volume =
             |unique_name: &Value| self.names.story_name_of_disk(unique_name.text()).to_owned();
+        let unreachable =
+            taints("node.kubernetes.io/unreachable").any(|taint| taint["effect"] == "NoExecute");
+        let attached = node.status["volumesAttached"].items();
         vec![
             node.has_condition("Ready").to_string(),
-            taints("node.kubernetes.io/unreachable")
-                .any(|taint| taint["effect"] == "NoExecute")
-                .to_string(),
+            unreachable.to_string(),
             taints(OUT_OF_SERVICE).next().is_some().to_string(),
-            list(node.status["volumesInUse"].items().map(volume)),
-            list(
-                node.status["volumesAttached"]
-                    .items()
-                    .map(|attached| volume(&attached["name"])),
-            ),
+            format_list(node.status["volumesInUse"].items().map(volume)),
+            format_list(attached.map(|entry| volume(&entry["name"]))),
         ]
     }
 
     fn pod(&self, pod: &Object) -> Vec<String> {
         let node = pod.spec["nodeName"].text();
         let status = match pod.status["phase"].text() {
-            _ if pod.terminating() => "Terminating",
+            _ if pod.is_terminating() => "Terminating",
             "Pending" if !node.is_empty() => "ContainerCreating",
             // This is what kubectl shows after a reboot, which does not change the phase.
             "Running" if pod.status["containerStatuses"][0]["state"]["waiting"].is_object() => {
@@ -179,25 +178,25 @@ impl View<'_> {
             }
             phase => phase,
         };
-        let events = self.all(Kind::Event).map(|event| &event.other_fields);
-        let events = events.filter(|event| {
+        let is_multi_attach = |event: &&Value| {
+            let message = event["message"].text();
             event["involvedObject"]["uid"] == pod.uid
-                && ["Multi-Attach", "Waiting for detach"]
-                    .iter()
-                    .any(|prefix| event["message"].text().starts_with(prefix))
-        });
+                && (message.starts_with("Multi-Attach")
+                    || message.starts_with("Waiting for detach"))
+        };
+        let multi_attach_count: u64 = self
+            .all(Kind::Event)
+            .map(|event| &event.other_fields)
+            .filter(is_multi_attach)
+            .filter_map(|event| event["count"].as_u64())
+            .sum();
+        let scheduler_message = pod.condition("PodScheduled")["message"].text();
         vec![
             status.to_owned(),
             self.name(Kind::Node, node),
             pod.has_condition("Ready").to_string(),
-            unschedulable(
-                pod.condition("PodScheduled")["message"].text(),
-                self.all(Kind::Node).count(),
-            ),
-            events
-                .filter_map(|event| event["count"].as_u64())
-                .sum::<u64>()
-                .to_string(),
+            summarize_unschedulable(scheduler_message, self.all(Kind::Node).count()),
+            multi_attach_count.to_string(),
         ]
     }
 
@@ -208,35 +207,29 @@ impl View<'_> {
             "ControllerResizeError",
             "Resizing",
         ];
+        let condition = conditions
+            .into_iter()
+            .find(|condition| claim.has_condition(condition));
+        let status = if claim.is_terminating() {
+            "Terminating"
+        } else {
+            phase
+        };
+        let volume = if phase == "Pending" {
+            ""
+        } else {
+            claim.spec["volumeName"].text()
+        };
+        let requests = &claim.spec["resources"]["requests"];
+        let selected_node = claim.annotation(SELECTED_NODE).unwrap_or_default();
         vec![
-            if claim.terminating() {
-                "Terminating"
-            } else {
-                phase
-            }
-            .to_owned(),
-            self.name(
-                Kind::Volume,
-                if phase == "Pending" {
-                    ""
-                } else {
-                    claim.spec["volumeName"].text()
-                },
-            ),
+            status.to_owned(),
+            self.name(Kind::Volume, volume),
             self.name(Kind::StorageClass, claim.spec["storageClassName"].text()),
-            claim.spec["resources"]["requests"]["storage"]
-                .text()
-                .to_owned(),
+            requests["storage"].text().to_owned(),
             claim.status["capacity"]["storage"].text().to_owned(),
-            conditions
-                .into_iter()
-                .find(|condition| claim.has_condition(condition))
-                .unwrap_or_default()
-                .to_owned(),
-            self.name(
-                Kind::Node,
-                claim.annotation(SELECTED_NODE).unwrap_or_default(),
-            ),
+            condition.unwrap_or_default().to_owned(),
+            self.name(Kind::Node, selected_node),
         ]
     }
 
@@ -245,17 +238,17 @@ impl View<'_> {
         let topology_values = terms
             .flat_map(|term| term["matchExpressions"].items())
             .flat_map(|item| item["values"].items());
+        let attached_nodes = self
+            .cache
+            .attachments_of(volume.name())
+            .map(|attachment| self.name(Kind::Node, attachment.spec["nodeName"].text()));
         vec![
             volume.status["phase"].text().to_owned(),
             volume.spec["capacity"]["storage"].text().to_owned(),
             volume.spec["claimRef"]["name"].text().to_owned(),
-            volume.terminating().to_string(),
-            list(
-                self.cache
-                    .attachments_of(volume.name())
-                    .map(|item| self.name(Kind::Node, item.spec["nodeName"].text())),
-            ),
-            list(topology_values.map(|value| value.text().to_owned())),
+            volume.is_terminating().to_string(),
+            format_list(attached_nodes),
+            format_list(topology_values.map(|value| value.text().to_owned())),
         ]
     }
 
@@ -267,26 +260,22 @@ impl View<'_> {
         let pods = || {
             self.all(Kind::Pod)
                 .filter(is_owned)
-                .filter(|pod| !pod.terminating())
+                .filter(|pod| !pod.is_terminating())
         };
-        vec![
-            pods().count().to_string(),
-            pods()
-                .filter(|pod| pod.has_condition("Ready"))
-                .count()
-                .to_string(),
-        ]
+        let ready = pods().filter(|pod| pod.has_condition("Ready")).count();
+        vec![pods().count().to_string(), ready.to_string()]
     }
 }
 
-fn list(members: impl Iterator<Item = String>) -> String {
+/// Formats `members` as a sorted format_list, such as `[a, b]`.
+fn format_list(members: impl Iterator<Item = String>) -> String {
     let mut members: Vec<String> = members.collect();
     members.sort();
     format!("[{}]", members.join(", "))
 }
 
 /// Summarizes how many of the story's nodes each rule excludes. Unknown reasons are kept verbatim.
-fn unschedulable(message: &str, nodes: usize) -> String {
+fn summarize_unschedulable(message: &str, nodes: usize) -> String {
     let reasons = message
         .split_once("nodes are available: ")
         .and_then(|(_, rest)| rest.split(". ").next());
@@ -304,33 +293,34 @@ fn unschedulable(message: &str, nodes: usize) -> String {
             .iter()
             .find(|(part, _)| reason.contains(part))
             .map_or(reason, |(_, rule)| rule.as_str());
-        *excluded.entry(rule).or_default() += reason
-            .split(' ')
-            .next()
-            .and_then(|count| count.parse().ok())
-            .unwrap_or(nodes);
+        // A reason without a count applies to every node.
+        let count = reason.split(' ').next().and_then(|word| word.parse().ok());
+        *excluded.entry(rule).or_default() += count.unwrap_or(nodes);
     }
-    list(
-        excluded
-            .iter()
-            .map(|(rule, count)| format!("{rule}: {count}")),
-    )
+    let entries = excluded
+        .iter()
+        .map(|(rule, count)| format!("{rule}: {count}"));
+    format_list(entries)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::unschedulable;
+    use super::summarize_unschedulable;
 
     #[test]
     fn counts_only_nodes_of_the_story() {
-        let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 node(s) sulk, \
-            7 node(s) didn't satisfy plugin(s) [NodeAffinity]. preemption: 0/9 nodes are available: 9 No victims.";
+        let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, \
+            1 node(s) sulk, 7 node(s) didn't satisfy plugin(s) [NodeAffinity]. \
+            preemption: 0/9 nodes are available: 9 No victims.";
         assert_eq!(
-            unschedulable(filtered, 2),
+            summarize_unschedulable(filtered, 2),
             "[1 node(s) sulk: 1, no-room: 1]"
         );
         let prefiltered =
             "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
-        assert_eq!(unschedulable(prefiltered, 2), "[claim-missing: 2]");
+        assert_eq!(
+            summarize_unschedulable(prefiltered, 2),
+            "[claim-missing: 2]"
+        );
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 /// Values by path, such as `pods.web-0.status`.
 pub(super) type Facts = BTreeMap<String, String>;
 
+/// The value of a path that does not exist.
 pub(super) const ABSENT: &str = "absent";
 
 /// What a real cluster did during one story. Times are in milliseconds since the first action.
@@ -22,6 +23,7 @@ pub struct Recording {
 pub(super) struct Trace(pub(super) BTreeMap<String, Vec<(u64, String)>>);
 
 impl Trace {
+    /// Records every fact that differs from its last value, including those that have disappeared.
     pub(super) fn record(&mut self, now: u64, mut facts: Facts) {
         for (path, changes) in &mut self.0 {
             let value = facts.remove(path).unwrap_or_else(|| ABSENT.to_owned());
@@ -29,11 +31,9 @@ impl Trace {
                 changes.push((now, value));
             }
         }
-        self.0.extend(
-            facts
-                .into_iter()
-                .map(|(path, value)| (path, vec![(now, value)])),
-        );
+        for (path, value) in facts {
+            self.0.insert(path, vec![(now, value)]);
+        }
     }
 
     pub(super) fn changes(&self, path: &str) -> impl DoubleEndedIterator<Item = (u64, &str)> {
@@ -55,17 +55,16 @@ impl Trace {
     /// Returns the time of the last change. Ignores a selected node that is set and cleared
     /// indefinitely, and events that expire.
     pub(super) fn last_change(&self) -> u64 {
-        let relevant = self
-            .0
+        self.0
             .iter()
-            .filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"));
-        relevant
+            .filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"))
             .filter_map(|(_, changes)| Some(changes.last()?.0))
             .max()
             .unwrap_or(0)
     }
 }
 
+/// Returns the last segment of a path.
 pub(super) fn field(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or(path)
 }

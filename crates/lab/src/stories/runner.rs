@@ -33,6 +33,24 @@ const REJECTIONS: [(&str, Rule); 8] = [
     ("spec.accessModes", Rule::InvalidAccessModes),
 ];
 
+/// Returns the rule that corresponds to an error from the API server.
+fn rejection_rule(code: u16, message: &str) -> Option<Rule> {
+    // A NotFound message starts with the resource, as in `deployments.apps "web" not found`.
+    let missing_resource = message.split(['.', ' ']).next().filter(|_| code == 404);
+    match missing_resource {
+        Some("nodes") => Some(Rule::NodeNotFound),
+        Some("pods") => Some(Rule::PodNotFound),
+        Some("persistentvolumeclaims") => Some(Rule::ClaimNotFound),
+        Some("persistentvolumes") => Some(Rule::VolumeNotFound),
+        Some("volumeattachments") => Some(Rule::AttachmentNotFound),
+        Some("deployments" | "statefulsets") => Some(Rule::WorkloadNotFound),
+        _ => REJECTIONS
+            .iter()
+            .find(|(part, _)| message.contains(part))
+            .map(|(_, rule)| *rule),
+    }
+}
+
 /// Runs a script. `number` distinguishes it from the others on the same control plane.
 pub(super) fn run(lab: &Lab, number: usize, script: &Script) -> Result<Recording> {
     let runner = Runner {
@@ -65,7 +83,8 @@ struct Runner<'s> {
 impl Runner<'_> {
     /// Creates the objects that exist before the first action.
     async fn set_up(&self) -> Result<()> {
-        let (fakes, end) = (self.lab.fakes(), self.script.timelines[0].now());
+        let fakes = self.lab.fakes();
+        let end = self.script.timelines[0].now();
         let templates = end.workloads().map(|(_, workload)| &workload.template);
         let pods: Vec<_> = end
             .pods()
@@ -77,26 +96,22 @@ impl Runner<'_> {
             .map(|pod| &pod.namespace)
             .chain(end.claims().map(|(_, claim)| &claim.spec.namespace));
         for namespace in namespaces.chain([&parse_name("default")?]) {
-            fakes
-                .api
-                .ensure(
-                    &self.names.global_key(Kind::Namespace, namespace),
-                    json!({}),
-                )
-                .await?;
+            let key = self.names.global_key(Kind::Namespace, namespace);
+            fakes.api.ensure(&key, json!({})).await?;
         }
-        for (class, value) in pods
-            .iter()
-            .filter_map(|pod| Some((manifest::priority_class(pod)?, pod.priority)))
-        {
-            fakes
-                .api
-                .ensure(&Kind::PriorityClass.named(&class), json!({"value": value}))
-                .await?;
+        for pod in &pods {
+            if let Some(class) = manifest::priority_class(pod) {
+                let key = Kind::PriorityClass.named(&class);
+                fakes
+                    .api
+                    .ensure(&key, json!({"value": pod.priority}))
+                    .await?;
+            }
         }
         for driver in self.drivers()? {
             fakes.add_driver(&driver).await?;
         }
+
         let classes = self
             .world
             .classes()
@@ -111,13 +126,12 @@ impl Runner<'_> {
             .world
             .nodes()
             .map(|(_, node)| Command::RegisterNode(node.spec.clone()));
-        for action in classes
-            .chain(volumes)
-            .chain(nodes)
-            .filter_map(|command| self.translate(&command))
-        {
-            self.execute(action).await?;
+        for command in classes.chain(volumes).chain(nodes) {
+            if let Some(action) = self.translate(&command) {
+                self.execute(action).await?;
+            }
         }
+
         // Give the PVs time to become Available and the controllers time to sync their caches.
         sleep(Duration::from_secs(2)).await;
         Ok(())
@@ -129,11 +143,8 @@ impl Runner<'_> {
             .record(0, observe::facts(&self.cache, &mut self.names));
         self.start = Instant::now();
 
-        for (step, min_wait) in self.script.timelines[0]
-            .past()
-            .iter()
-            .zip(&self.script.waits)
-        {
+        let steps = self.script.timelines[0].past();
+        for (step, min_wait) in steps.iter().zip(&self.script.waits) {
             let _ = self.world.apply(&step.command);
             let mut outcome = None;
             if let Some(max_wait) = wait_duration(&step.command) {
@@ -171,24 +182,22 @@ impl Runner<'_> {
             let matches_model = expected
                 .iter()
                 .all(|(path, value)| facts.before(path, u64::MAX).1 == value);
-            let end = (facts.last_change()
-                + if matches_model {
-                    QUIET.0
-                } else {
-                    QUIET_NODE_DOWN.0
-                })
-            .clamp(earliest_end.0, latest_end.0);
-            let Some(remaining) = end
-                .checked_sub(self.now())
-                .filter(|remaining| *remaining > 0)
-            else {
+            let quiet = if matches_model {
+                QUIET
+            } else {
+                QUIET_NODE_DOWN
+            };
+            let end = (facts.last_change() + quiet.0).clamp(earliest_end.0, latest_end.0);
+            let remaining = end.saturating_sub(self.now());
+            if remaining == 0 {
                 // Make sure that the last recorded change falls within this step.
                 sleep(Duration::from_millis(1)).await;
                 return Ok(());
-            };
+            }
             changed = timeout(Duration::from_millis(remaining), self.cache.tick())
                 .await
                 .unwrap_or(true);
+
             let mut control_plane = self.lab.control_plane();
             match control_plane.exited_process() {
                 // A component that loses its leader lease exits. Restart it, as a kubelet would.
@@ -205,13 +214,12 @@ impl Runner<'_> {
             action,
             Action::SetPower(..) | Action::RestartControllers | Action::FreezeEtcd(_)
         ) {
-            return self.execute(action).await.map(|()| None);
+            self.execute(action).await?;
+            return Ok(None);
         }
-        let request_timeout = Duration::from_secs(if self.world.api_outage_since().is_some() {
-            2
-        } else {
-            60
-        });
+
+        let is_outage = self.world.api_outage_since().is_some();
+        let request_timeout = Duration::from_secs(if is_outage { 2 } else { 60 });
         let status = match timeout(request_timeout, self.execute(action)).await {
             Err(_) => return Ok(Some(Rule::ApiNotWritable.as_str().into())),
             Ok(Ok(())) => return Ok(Some("ok".into())),
@@ -220,27 +228,9 @@ impl Runner<'_> {
                 other => return Err(other.into()),
             },
         };
-        let rule = match status
-            .message
-            .split(['.', ' '])
-            .next()
-            .filter(|_| status.code == 404)
-        {
-            Some("nodes") => Some(Rule::NodeNotFound),
-            Some("pods") => Some(Rule::PodNotFound),
-            Some("persistentvolumeclaims") => Some(Rule::ClaimNotFound),
-            Some("persistentvolumes") => Some(Rule::VolumeNotFound),
-            Some("volumeattachments") => Some(Rule::AttachmentNotFound),
-            Some("deployments" | "statefulsets") => Some(Rule::WorkloadNotFound),
-            _ => REJECTIONS
-                .iter()
-                .find(|(part, _)| status.message.contains(part))
-                .map(|(_, rule)| *rule),
-        };
-        Ok(Some(
-            rule.map_or(status.message.as_str(), |rule| rule.as_str())
-                .into(),
-        ))
+        let rule = rejection_rule(status.code, &status.message);
+        let outcome = rule.map_or(status.message.as_str(), |rule| rule.as_str());
+        Ok(Some(outcome.into()))
     }
 
     fn translate(&self, command: &Command) -> Option<Action> {
@@ -278,16 +268,14 @@ impl Runner<'_> {
                     .cache
                     .attachments_of(&volume)
                     .find(|attachment| attachment.spec["nodeName"] == node);
-                let key = Kind::Attachment.named(
-                    found
-                        .as_ref()
-                        .map_or("none", |attachment| attachment.name()),
-                );
+                // Without an attachment, still send the request so that the API server rejects it.
+                let (name, driver) = match &found {
+                    Some(attachment) => (attachment.name(), attachment.spec["attacher"].text()),
+                    None => ("none", ""),
+                };
+                let key = Kind::Attachment.named(name);
                 fakes.detach_disk(&volume, &node);
                 fakes.api.delete(&key, &DeleteParams::default()).await?;
-                let driver = found
-                    .as_ref()
-                    .map_or("", |attachment| attachment.spec["attacher"].text());
                 fakes
                     .api
                     .remove_finalizer(&key, &attacher_finalizer(driver))
@@ -320,12 +308,8 @@ impl Runner<'_> {
         );
         spec.labels
             .splice(..0, [Label::new(HOSTNAME, spec.name.as_str()), region]);
-        for name in spec
-            .limits
-            .iter_mut()
-            .map(|limit| &mut limit.driver)
-            .chain([&mut spec.name])
-        {
+        let driver_names = spec.limits.iter_mut().map(|limit| &mut limit.driver);
+        for name in driver_names.chain([&mut spec.name]) {
             *name = parse_name(&self.names.cluster_name(&name))?;
         }
         Ok(spec)

@@ -61,18 +61,19 @@ impl Script {
         let report = story
             .run(Lang::En)
             .map_err(|error| Unsupported(error.to_string()))?;
-        let timings = [Pace::Typical, Pace::Earliest, Pace::Latest].into_iter();
-        let timelines: Option<Vec<_>> = timings
-            .map(|timing| cluster::timeline(story, timing).ok()?)
+        let timelines: Option<Vec<_>> = [Pace::Typical, Pace::Earliest, Pace::Latest]
+            .into_iter()
+            .map(|timing| cluster::timeline(story, timing).ok().flatten())
             .collect();
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
-                "volume" => {
-                    "in the `volume` model, the user performs the steps that controllers perform in a cluster".to_owned()
-                }
+                "volume" => "in the `volume` model, the user performs the steps that controllers \
+                             perform in a cluster"
+                    .to_owned(),
                 other => format!("the lab does not have the components of the `{other}` model"),
             })
         })?;
+
         let (start, end) = (timelines[0].start(), timelines[0].now());
         let commands = || {
             timelines[0]
@@ -84,31 +85,36 @@ impl Script {
         if let Some(reason) = commands().find_map(unsupported_reason) {
             return Err(Unsupported(reason.to_owned()));
         }
+
         let flags = Flags {
             leader_elect: commands().any(|command| *command == Command::StartApiOutage),
             disable_force_detach: start.attach_detach().is_force_detach_disabled(),
             ..Flags::default()
         };
         let mut world = start.clone();
-        let exclusive = commands().any(|command| {
+        let mut exclusive = flags != Flags::default();
+        for command in commands() {
             let _ = world.apply(command);
             let all_unreachable = world.nodes().next().is_some()
                 && world.nodes().all(|(_, node)| !node.is_reachable());
-            all_unreachable || *command == Command::RestartControllers
-        });
+            exclusive |= all_unreachable || *command == Command::RestartControllers;
+        }
         let classless = end.classes().iter().any(|class| class.is_default)
             || end.claims().any(|(_, claim)| claim.spec.class.is_none())
             || end.volumes().any(|(_, volume)| volume.spec.class.is_none());
-        let isolation = match (exclusive || flags != Flags::default(), classless) {
-            (true, _) => Isolation::Exclusive,
-            (_, true) => Isolation::Classless,
-            _ => Isolation::Names,
+        let isolation = if exclusive {
+            Isolation::Exclusive
+        } else if classless {
+            Isolation::Classless
+        } else {
+            Isolation::Names
         };
+
         // The expiry of an event can only be observed by waiting for it.
         let wait_in_full = report
             .checks()
             .any(|check| field(&check.path) == "multiAttachShown");
-        let waits = waits(&timelines, wait_in_full);
+        let waits = plan_waits(&timelines, wait_in_full);
         let script = Script {
             file: story.file.clone(),
             given_steps: report.setup.len(),
@@ -162,52 +168,55 @@ pub(super) fn wait_duration(command: &Command) -> Option<Millis> {
     }
 }
 
-fn waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> {
+/// Returns the minimum time for which each step is observed, which is zero for an action.
+fn plan_waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> {
     let mut worlds: Vec<World> = timelines
         .iter()
         .map(|timeline| timeline.start().clone())
         .collect();
-    let wait = |index: usize| {
-        let length = wait_duration(&timelines[0].past()[index].command);
-        let needed = |length| {
-            worlds
-                .iter()
-                .map(|world| time_to_settle(world, length))
-                .max()
-                .filter(|_| !wait_in_full)
-        };
-        let wait = length.map(|length| needed(length).unwrap_or(length));
+    let mut waits = Vec::new();
+    for (index, step) in timelines[0].past().iter().enumerate() {
+        let wait = wait_duration(&step.command).map(|length| {
+            if wait_in_full {
+                return length;
+            }
+            let needed = worlds.iter().map(|world| time_to_settle(world, length));
+            needed.max().unwrap_or(length)
+        });
         for (world, timeline) in worlds.iter_mut().zip(timelines) {
-            let _ = world.apply(
-                &wait.map_or_else(|| timeline.past()[index].command.clone(), Command::Advance),
-            );
+            let command = match wait {
+                Some(length) => Command::Advance(length),
+                None => timeline.past()[index].command.clone(),
+            };
+            let _ = world.apply(&command);
         }
-        wait.unwrap_or(Millis::ZERO)
-    };
-    (0..timelines[0].past().len()).map(wait).collect()
+        waits.push(wait.unwrap_or(Millis::ZERO));
+    }
+    waits
 }
 
 /// Returns how much of a wait of `length` is needed to observe every change.
 fn time_to_settle(world: &World, length: Millis) -> Millis {
-    let (mut later, mut trace, start) = (world.clone(), Trace::default(), world.now());
+    let start = world.now();
+    let mut later = world.clone();
+    let mut trace = Trace::default();
     let settled_at = |trace: &Trace| Millis(trace.last_change()).max(start);
     while later.now() < settled_at(&trace).min(start + length) + LOOK_AHEAD {
         advance(&mut later, settled_at(&trace) + LOOK_AHEAD, &mut trace);
     }
+
     let node_down = world
         .nodes()
         .any(|(id, _)| later.node(id).is_some_and(|node| !node.is_reachable()));
     let waiting = later
         .pods()
-        .any(|(_, pod)| !(pod.removed || pod.ready && pod.process_running));
-    length.min(
-        settled_at(&trace) - start
-            + if node_down && waiting {
-                QUIET_NODE_DOWN
-            } else {
-                QUIET
-            },
-    )
+        .any(|(_, pod)| !(pod.removed || (pod.ready && pod.process_running)));
+    let quiet = if node_down && waiting {
+        QUIET_NODE_DOWN
+    } else {
+        QUIET
+    };
+    length.min(settled_at(&trace) - start + quiet)
 }
 
 /// Advances the model to `until` and records the facts that an API server would show along the way.

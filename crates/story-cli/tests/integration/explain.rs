@@ -10,12 +10,8 @@ fn output_matches_snapshots() {
         ("chapter", "force-detach-leaves-a-writer"),
     ] {
         for lang in ["en", "ja"] {
-            let output = run(&[
-                "explain",
-                &format!("tests/stories/{directory}/{name}.yaml"),
-                "--lang",
-                lang,
-            ]);
+            let file = format!("tests/stories/{directory}/{name}.yaml");
+            let output = run(&["explain", &file, "--lang", lang]);
             output.assert_success();
             insta::assert_snapshot!(format!("{name}.{lang}"), output.stdout);
         }
@@ -26,18 +22,10 @@ fn output_matches_snapshots() {
 fn failed_expectation_is_shown_but_exits_with_0() {
     let output = run_with_stdin(&["explain", "-"], &failing());
     output.assert_success();
-    assert!(
-        output
-            .stdout
-            .contains("expected  ✗ outcome: ok, but got attached-elsewhere\n"),
-        "{output:?}"
-    );
-    assert!(
-        output
-            .stdout
-            .ends_with("\nExpectations: 1 passed, 1 failed.\n"),
-        "{output:?}"
-    );
+    let failure = "expected  ✗ outcome: ok, but got attached-elsewhere\n";
+    assert!(output.stdout.contains(failure), "{output:?}");
+    let summary = "\nExpectations: 1 passed, 1 failed.\n";
+    assert!(output.stdout.ends_with(summary), "{output:?}");
 }
 
 #[test]
@@ -65,35 +53,19 @@ fn language_comes_from_the_flag_or_the_locale() {
     const JAPANESE: &str = "二台目は断られる";
     const ENGLISH: &str = "A second node is rejected";
     let title = |args: &[&str], env: &[(&str, &str)]| {
-        run_with_env(args, PASSING, env)
-            .stdout
-            .lines()
-            .next()
-            .unwrap()
-            .to_owned()
+        let output = run_with_env(args, PASSING, env);
+        output.stdout.lines().next().unwrap().to_owned()
     };
     let args = &["explain", "-"];
     assert_eq!(title(args, &[]), ENGLISH);
     assert_eq!(title(args, &[("LANG", "ja_JP.UTF-8")]), JAPANESE);
     assert_eq!(title(args, &[("LANG", "de_DE.UTF-8")]), ENGLISH);
-    assert_eq!(
-        title(args, &[("LANG", "ja_JP.UTF-8"), ("LC_ALL", "C")]),
-        ENGLISH
-    );
-    assert_eq!(
-        title(
-            args,
-            &[("LANG", "C"), ("LC_MESSAGES", "ja_JP"), ("LC_ALL", "")]
-        ),
-        JAPANESE
-    );
-    assert_eq!(
-        title(
-            &["explain", "-", "--lang", "en"],
-            &[("LANG", "ja_JP.UTF-8")]
-        ),
-        ENGLISH
-    );
+    let env = &[("LANG", "ja_JP.UTF-8"), ("LC_ALL", "C")];
+    assert_eq!(title(args, env), ENGLISH);
+    let env = &[("LANG", "C"), ("LC_MESSAGES", "ja_JP"), ("LC_ALL", "")];
+    assert_eq!(title(args, env), JAPANESE);
+    let args = &["explain", "-", "--lang", "en"];
+    assert_eq!(title(args, &[("LANG", "ja_JP.UTF-8")]), ENGLISH);
 }
 
 #[test]

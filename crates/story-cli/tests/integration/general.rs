@@ -86,12 +86,8 @@ fn full_disk_is_an_error() {
         .unwrap();
     let output = Output::wait(command(&["rules"]).stdout(full).spawn().unwrap());
     assert_eq!(output.code, 2);
-    assert!(
-        output
-            .stderr
-            .starts_with("error: cannot write to standard output: "),
-        "{output:?}"
-    );
+    let message = "error: cannot write to standard output: ";
+    assert!(output.stderr.starts_with(message), "{output:?}");
 }
 
 /// In an example, a line with only `…` stands for the rest of the output.
@@ -102,10 +98,11 @@ fn documented_examples_match_the_output() {
     assert_eq!(examples.len(), 2);
     for example in examples {
         let (args, rest) = example.split_once('\n').unwrap();
-        let expected = rest
+        let expected: String = rest
             .lines()
-            .take_while(|line| !line.starts_with("$ ") && !line.starts_with("```"));
-        let expected: String = expected.map(|line| format!("{line}\n")).collect();
+            .take_while(|line| !line.starts_with("$ ") && !line.starts_with("```"))
+            .map(|line| format!("{line}\n"))
+            .collect();
         let actual = run(&args.split(' ').collect::<Vec<_>>()).stdout;
         match expected.strip_suffix("…\n") {
             Some(prefix) => assert!(actual.starts_with(prefix), "{args} printed:\n{actual}"),

@@ -42,12 +42,8 @@ fn link_decodes_to_the_story() {
 fn other_models_are_rejected() {
     let output = run(&["link", "tests/stories/rule-book/expansion.yaml"]);
     assert_eq!((output.code, output.stdout.as_str()), (2, ""));
-    assert!(
-        output
-            .stderr
-            .ends_with("the demo can only open stories of the `volume` model\n"),
-        "{output:?}"
-    );
+    let message = "the demo can only open stories of the `volume` model\n";
+    assert!(output.stderr.ends_with(message), "{output:?}");
 }
 
 #[test]
@@ -71,10 +67,6 @@ fn overlong_link_is_rejected() {
     let story = PASSING.replace(attach, &[attach, &mount.repeat(900)].concat());
     let output = run_with_stdin(&["link", "-"], &story);
     assert_eq!((output.code, output.stdout.as_str()), (2, ""));
-    assert!(
-        output
-            .stderr
-            .ends_with("bytes long, but the limit is 8192\n"),
-        "{output:?}"
-    );
+    let message = "bytes long, but the limit is 8192\n";
+    assert!(output.stderr.ends_with(message), "{output:?}");
 }

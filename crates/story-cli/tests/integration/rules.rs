@@ -14,16 +14,11 @@ fn every_rule_is_listed_with_its_source() {
     assert_eq!(entries.len(), Rule::ALL.len());
     for ((precedence, rule), entry) in (1..).zip(Rule::ALL).zip(entries) {
         let source = rule.source();
-        assert!(
-            output
-                .stdout
-                .contains(&format!("\n{precedence:>3}. {}\n", rule.as_str())),
-            "{output:?}"
-        );
-        assert!(output.stdout.contains(&format!(
-            "\n     {}, {}\n",
-            source.document, source.location
-        )));
+        let heading = format!("\n{precedence:>3}. {}\n", rule.as_str());
+        assert!(output.stdout.contains(&heading), "{output:?}");
+        let citation = format!("\n     {}, {}\n", source.document, source.location);
+        assert!(output.stdout.contains(&citation), "{output:?}");
+
         let expected = json!({
             "model": "volume",
             "slug": rule.as_str(),

@@ -57,11 +57,8 @@ fn invalid_file_exits_with_2_and_other_files_still_run() {
         &path("failing.json"),
     ]);
     assert_eq!(output.code, 2);
-    assert!(
-        output
-            .stdout
-            .ends_with("\n2 stories, 3 expectations passed, 1 failed, 2 invalid files\n")
-    );
+    let summary = "\n2 stories, 3 expectations passed, 1 failed, 2 invalid files\n";
+    assert!(output.stdout.ends_with(summary), "{output:?}");
     let errors: Vec<&str> = output.stderr.lines().collect();
     assert_eq!(errors.len(), 2, "{errors:?}");
     assert!(
@@ -106,12 +103,8 @@ fn directories_are_searched_recursively() {
     fs::create_dir(&empty).unwrap();
     let output = run(&["run", empty.to_str().unwrap()]);
     assert_eq!(output.code, 2);
-    assert!(
-        output
-            .stderr
-            .contains("no .yaml, .yml or .json files found"),
-        "{output:?}"
-    );
+    let message = "no .yaml, .yml or .json files found";
+    assert!(output.stderr.contains(message), "{output:?}");
 }
 
 #[test]
@@ -157,21 +150,18 @@ fn json_output_lists_stories_and_errors() {
         json["stories"],
         json!([story("one.yaml", 2, &[]), story("two.yaml", 1, &[failure])])
     );
-    assert_eq!((&json["held"], &json["failed"]), (&json!(3), &json!(1)));
+    assert_eq!(json["held"], 3);
+    assert_eq!(json["failed"], 1);
 
     let [invalid, missing] = &json["unread"].as_array().unwrap()[..] else {
         panic!("expected two errors: {json}")
     };
-    assert_eq!(
-        (&invalid["file"], &invalid["line"]),
-        (&json!(path("three.yaml")), &json!(2))
-    );
+    assert_eq!(invalid["file"], path("three.yaml"));
+    assert_eq!(invalid["line"], 2);
     assert!(invalid["column"].is_u64(), "{invalid}");
     assert!(!invalid["reason"].as_str().unwrap().is_empty(), "{invalid}");
-    assert_eq!(
-        (&missing["file"], &missing["line"]),
-        (&json!(path("four.yaml")), &Value::Null)
-    );
+    assert_eq!(missing["file"], path("four.yaml"));
+    assert_eq!(missing["line"], Value::Null);
 }
 
 #[test]
@@ -179,14 +169,10 @@ fn failed_final_expectation_has_no_step() {
     let story = PASSING.replace("attached: [node-a]", "attached: [node-b]");
     let json = run_with_stdin(&["run", "-", "--json"], &story).json();
     let failure = &json["stories"][0]["failures"][0];
-    assert_eq!(
-        (&failure["step"], &failure["path"]),
-        (&Value::Null, &json!("volumes.pv-1.attached"))
-    );
-    assert_eq!(
-        (&failure["expected"], &failure["seen"]),
-        (&json!("[node-b]"), &json!("[node-a]"))
-    );
+    assert_eq!(failure["step"], Value::Null);
+    assert_eq!(failure["path"], "volumes.pv-1.attached");
+    assert_eq!(failure["expected"], "[node-b]");
+    assert_eq!(failure["seen"], "[node-a]");
 }
 
 #[test]
@@ -197,10 +183,6 @@ fn endless_input_is_rejected() {
     while stdin.write_all(&[b'#'; 4096]).is_ok() {}
     let output = Output::wait(child);
     assert_eq!(output.code, 2);
-    assert!(
-        output
-            .stderr
-            .starts_with("error: <stdin>:1:1: the file is larger than"),
-        "{output:?}"
-    );
+    let message = "error: <stdin>:1:1: the file is larger than";
+    assert!(output.stderr.starts_with(message), "{output:?}");
 }

@@ -8,6 +8,7 @@ use tsunagu_model::time::Millis;
 /// A record is displayed with at most this many fields.
 const MAX_DISPLAYED_FIELDS: usize = 4;
 
+/// An observed value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Fact {
     /// An object that does not exist, or a field that is not set.
@@ -47,12 +48,8 @@ impl Fact {
     }
 
     pub(crate) fn record<K: Into<String>>(fields: impl IntoIterator<Item = (K, Fact)>) -> Fact {
-        Fact::Record(
-            fields
-                .into_iter()
-                .map(|(key, fact)| (key.into(), fact))
-                .collect(),
-        )
+        let fields = fields.into_iter().map(|(key, fact)| (key.into(), fact));
+        Fact::Record(fields.collect())
     }
 
     /// A record of objects, sorted by name. If a name was reused, the last object replaces the

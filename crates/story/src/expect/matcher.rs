@@ -49,7 +49,7 @@ pub(crate) enum Matcher {
     Never,
     List(Vec<Matcher>),
     Set(Vec<Matcher>),
-    /// Matches a collection of named objects that has none.
+    /// Matches an empty collection of named objects.
     NoObjects,
     /// Only the listed fields are compared. Without fields, it matches any object that exists.
     Record(Vec<FieldMatcher>),
@@ -139,14 +139,15 @@ impl fmt::Display for Matcher {
     }
 }
 
+/// Collects the checks of one `expect` block.
 struct Comparison {
     step: Option<usize>,
     checks: Vec<Check>,
 }
 
 impl Comparison {
-    /// `missing` is the path of an enclosing object that does not exist. Every expectation about
-    /// its fields fails, even `absent`.
+    /// Adds a check for each leaf of `fields`. `missing` is the path of an enclosing object that
+    /// does not exist, in which case every expectation fails, even `absent`.
     fn compare_fields(
         &mut self,
         fields: &[FieldMatcher],
@@ -154,7 +155,10 @@ impl Comparison {
         path: &str,
         missing: Option<&str>,
     ) {
-        let missing = missing.or((!matches!(record, Fact::Record(_))).then_some(path));
+        let missing = match record {
+            Fact::Record(_) => missing,
+            _ => missing.or(Some(path)),
+        };
         for FieldMatcher {
             key,
             location,

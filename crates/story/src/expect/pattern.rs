@@ -7,7 +7,8 @@ use crate::unit::Unit;
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use serde::de::{Deserializer, IntoDeserializer, MapAccess, Visitor};
+use serde::de::value::StrDeserializer;
+use serde::de::{Deserializer, MapAccess, Visitor};
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -44,7 +45,10 @@ macro_rules! facts {
         #[serde(rename_all = "camelCase")]
         $(#[$meta])*
         $visibility struct $name $(<$param>)? {
-            $($(#[$field_meta])* $field: Option<$crate::yaml::Spanned<$crate::expect::Expect<$type>>>,)*
+            $(
+                $(#[$field_meta])*
+                $field: Option<$crate::yaml::Spanned<$crate::expect::Expect<$type>>>,
+            )*
         }
 
         impl $(<$param: $crate::expect::Pattern>)? $crate::expect::Pattern for $name $(<$param>)? {
@@ -113,9 +117,8 @@ pub(crate) struct Is<T>(String, PhantomData<T>);
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Is<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
-        T::deserialize(IntoDeserializer::<D::Error>::into_deserializer(
-            text.as_str(),
-        ))?;
+        let validator: StrDeserializer<'_, D::Error> = StrDeserializer::new(&text);
+        T::deserialize(validator)?;
         Ok(Is(text, PhantomData))
     }
 }
@@ -219,7 +222,10 @@ inline_schema!([T: JsonSchema] Number<T>, |generator| {
         generator.subschema_for::<T>(),
         {
             "type": "object",
-            "properties": { "from": generator.subschema_for::<T>(), "to": generator.subschema_for::<T>() },
+            "properties": {
+                "from": generator.subschema_for::<T>(),
+                "to": generator.subschema_for::<T>(),
+            },
             "minProperties": 1,
         },
     ],

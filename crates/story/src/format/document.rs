@@ -7,7 +7,7 @@ use serde::Deserialize;
 use tsunagu_i18n::Lang;
 
 /// A title or a `because` reference.
-pub(crate) type Sentence = Text<300>;
+pub(crate) type ShortText = Text<300>;
 
 /// A story file. The types of `given`, `steps` and `expect` depend on the model.
 #[derive(Deserialize)]
@@ -17,7 +17,7 @@ pub(crate) struct Document<Given, Step, Facts> {
     pub(crate) given: Spanned<Given>,
     pub(crate) steps: Spanned<Vec<Spanned<Step>>>,
     pub(crate) expect: Option<Spanned<Facts>>,
-    pub(crate) because: Option<Spanned<Sentence>>,
+    pub(crate) because: Option<Spanned<ShortText>>,
 }
 
 /// The keys of a step other than its action.
@@ -30,7 +30,7 @@ pub(crate) struct Step<Action, Facts> {
     #[serde(rename = "as")]
     pub(crate) alias: Option<Spanned<Name>>,
     pub(crate) expect: Option<StepExpect<Facts>>,
-    pub(crate) because: Option<Spanned<Sentence>>,
+    pub(crate) because: Option<Spanned<ShortText>>,
 }
 
 #[derive(Deserialize)]
@@ -44,20 +44,20 @@ pub(crate) struct StepExpect<Facts> {
 #[derive(Deserialize)]
 pub(crate) enum TitleField {
     #[serde(rename = "$value")]
-    Single(Sentence),
+    Single(ShortText),
     #[serde(rename = "$mapping")]
     Translated(Translations),
 }
 
 inline_schema!([] TitleField, |generator| {
-    "anyOf": [generator.subschema_for::<Sentence>(), generator.subschema_for::<Translations>()],
+    "anyOf": [generator.subschema_for::<ShortText>(), generator.subschema_for::<Translations>()],
 });
 
 /// A title in both languages.
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Translations {
-    ja: Sentence,
-    en: Sentence,
+    ja: ShortText,
+    en: ShortText,
 }
 
 /// The title of a story. If the file has only one title, it is used for both languages.

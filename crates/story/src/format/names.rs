@@ -46,20 +46,13 @@ impl Names {
     pub(crate) fn declare_alias(&mut self, kind: &'static str, alias: &NameRef) -> Result<()> {
         let text = alias.as_str();
         if let Some(first) = self.aliases.insert(text.to_owned(), alias.location) {
-            return Err(alias.location.error(format!(
-                "alias `{text}` is already defined on line {}",
-                first.line
-            )));
+            let message = format!("alias `{text}` is already defined on line {}", first.line);
+            return Err(alias.location.error(message));
         }
-        if !self
-            .by_kind
-            .entry(kind)
-            .or_default()
-            .insert(text.to_owned())
-        {
-            return Err(alias
-                .location
-                .error(format!("alias `{text}` is already the name of a {kind}")));
+        let names = self.by_kind.entry(kind).or_default();
+        if !names.insert(text.to_owned()) {
+            let message = format!("alias `{text}` is already the name of a {kind}");
+            return Err(alias.location.error(message));
         }
         Ok(())
     }
@@ -70,10 +63,7 @@ impl Names {
         if declared.is_some_and(|names| names.contains(name)) {
             return Ok(());
         }
-        Err(location.error(unknown(
-            kind,
-            name,
-            declared.into_iter().flatten().map(String::as_str),
-        )))
+        let candidates = declared.into_iter().flatten().map(String::as_str);
+        Err(location.error(unknown(kind, name, candidates)))
     }
 }

@@ -92,15 +92,16 @@ impl TryFrom<String> for NameOrEmpty {
     type Error = String;
 
     fn try_from(text: String) -> Result<NameOrEmpty, String> {
-        Ok(NameOrEmpty(if text.is_empty() {
-            None
-        } else {
-            Some(Name::try_from(text)?.0)
-        }))
+        if text.is_empty() {
+            return Ok(NameOrEmpty(None));
+        }
+        Ok(NameOrEmpty(Some(Name::try_from(text)?.0)))
     }
 }
 
-inline_schema!([] NameOrEmpty, |generator| { "anyOf": [generator.subschema_for::<Name>(), { "const": "" }] });
+inline_schema!([] NameOrEmpty, |generator| {
+    "anyOf": [generator.subschema_for::<Name>(), { "const": "" }],
+});
 
 /// A value of the `topology.kubernetes.io/zone` label.
 #[derive(Clone, Deserialize)]
@@ -158,10 +159,8 @@ impl<const MAX: usize> TryFrom<String> for Text<MAX> {
         }
         // A block scalar ends with a newline.
         let line = text.strip_suffix('\n').unwrap_or(&text);
-        match line
-            .chars()
-            .find(|c| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}'))
-        {
+        let is_forbidden = |c: &char| c.is_control() || matches!(c, '\u{2028}' | '\u{2029}');
+        match line.chars().find(is_forbidden) {
             Some(c) => Err(format!(
                 "the text must be one printable line, but contains `{}`",
                 c.escape_default()
@@ -201,6 +200,7 @@ impl<T> Visitor<'_> for ScalarVisitor<T> {
     }
 }
 
+/// A duration such as `6m` or `1m30s`.
 #[derive(Clone, Copy)]
 pub(crate) struct Duration(pub(crate) Millis);
 
@@ -263,7 +263,10 @@ const QUANTITY_PATTERN: &str =
     r"^\s*(?=\S)[-+]?[0-9]*(\.[0-9]*)?([numkMGTPE]|[KMGTPE]i|[eE][-+]?[0-9]+)?\s*$";
 
 named_schema!(Quantity, "Quantity", {
-    "anyOf": [{ "type": "string", "minLength": 1, "pattern": QUANTITY_PATTERN }, { "type": "number" }],
+    "anyOf": [
+        { "type": "string", "minLength": 1, "pattern": QUANTITY_PATTERN },
+        { "type": "number" },
+    ],
 });
 
 /// A list without duplicates, in which the order is irrelevant.
@@ -291,7 +294,7 @@ inline_schema!([T: JsonSchema] Set<T>, |generator| {
     "uniqueItems": true,
 });
 
-/// An enum of a simulator that stories refer to by the names that the simulator gives it.
+/// A simulator enum whose variants are written as keywords in a story.
 pub(crate) trait Vocabulary: Sized {
     /// The name of the type in the JSON schema.
     const NAME: &'static str;
@@ -337,11 +340,10 @@ impl<'de, T: Vocabulary> Deserialize<'de> for Keyword<T> {
         let text = String::deserialize(deserializer)?;
         match T::keywords().into_iter().find(|(name, _)| *name == text) {
             Some((_, value)) => Ok(Keyword(value)),
-            None => Err(de::Error::custom(unknown(
-                "value",
-                &text,
-                keyword_names::<T>(),
-            ))),
+            None => {
+                let message = unknown("value", &text, keyword_names::<T>());
+                Err(de::Error::custom(message))
+            }
         }
     }
 }

@@ -35,31 +35,29 @@ impl ModelAdapter for Adapter {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |_, lang| messages::actor(lang),
         event: |world, event, lang| {
-            format!(
-                "{} {}",
-                Unit::Milliseconds.format(event.at.0),
-                messages::event(world, event, lang)
-            )
+            let time = Unit::Milliseconds.format(event.at.0);
+            format!("{time} {}", messages::event(world, event, lang))
         },
-        rejection: |_, refusal, lang| messages::rejection(refusal, lang),
+        rejection: |_, rejection, lang| messages::rejection(rejection, lang),
         state: describe_impact,
     };
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        match (given.town, &given.machines) {
+        match (given.example, &given.machines) {
             (Some(example), None) => Ok(example.0.world()),
-            (None, Some(machines)) => Ok(World::new(layout(given, machines)?)),
-            _ => Err(given
-                .location
-                .error("`given` must have either `town` or `machines`")),
+            (None, Some(machines)) => Ok(World::new(build_layout(given, machines)?)),
+            _ => {
+                let message = "`given` must have either `town` or `machines`";
+                Err(given.location.error(message))
+            }
         }
     }
 
     fn command(action: &Action, context: &Context<'_, Self>) -> Result<Command> {
-        let Action::Lose { domains, lasts } = action;
+        let Action::SimulateOutage { domains, duration } = action;
         Ok(Command::SimulateOutage(Outage {
             failed: resolve_domains(context, domains, context.world.layout().domains())?,
-            duration: lasts.map(|duration| duration.0),
+            duration: duration.map(|duration| duration.0),
         }))
     }
 
@@ -75,32 +73,30 @@ impl ModelAdapter for Adapter {
 /// Describes the impact of the outage and the recommended recovery steps.
 fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
     let mut lines = messages::report(world, lang);
-    if let Some(answer) = world.report() {
-        lines.extend(
-            answer
-                .steps
-                .iter()
-                .map(|step| messages::step(world, answer, step, lang)),
-        );
+    if let Some(report) = world.report() {
+        for step in &report.steps {
+            lines.push(messages::step(world, report, step, lang));
+        }
     }
     lines
 }
 
-fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<Layout> {
+fn build_layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<Layout> {
     let domain_names: Vec<&str> = given
         .domains
         .iter()
         .map(|domain| domain.name.as_str())
         .collect();
+
     let mut machines = Vec::new();
     for machine in given_machines {
-        let needs = resolve_needs(&machine.needs, &domain_names)?;
         machines.push(Machine {
             name: machine.name.get(),
-            role: machine.part.0,
-            dependencies: needs,
+            role: machine.role.0,
+            dependencies: resolve_needs(&machine.needs, &domain_names)?,
         });
     }
+
     let mut links = Vec::new();
     for link in &given.links {
         let [a, b] = &*link.domains else {
@@ -115,26 +111,26 @@ fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<L
             round_trip: link.round_trip.map_or(Millis::ZERO, |duration| duration.0),
         });
     }
+
     let mut workloads = Vec::new();
-    for workload in &given.works {
+    for workload in &given.workloads {
         let replicas = workload.replicas.unwrap_or(1);
         if replicas > MAX_REPLICAS {
-            return Err(workload
-                .location
-                .error(format!("`replicas` must be at most {MAX_REPLICAS}")));
+            let message = format!("`replicas` must be at most {MAX_REPLICAS}");
+            return Err(workload.location.error(message));
         }
         let stateful = matches!(workload.kind, Some(WorkloadKind::StatefulSet));
         workloads.push(AppSpec {
             name: workload.name.get(),
             stateful,
             replicas,
-            has_volume: workload.disk,
+            has_volume: workload.has_volume,
         });
     }
+
     if given.sessions > MAX_SESSIONS {
-        return Err(given
-            .location
-            .error(format!("`sessions` must be at most {MAX_SESSIONS}")));
+        let message = format!("`sessions` must be at most {MAX_SESSIONS}");
+        return Err(given.location.error(message));
     }
     let domains = given
         .domains

@@ -7,7 +7,7 @@ mod objects;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Duration, Keyword, NameRef, Names};
-use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo, SetupAction};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
@@ -21,7 +21,7 @@ use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// The pace of each variant in [`ModelAdapter::VARIANTS`].
+/// The timing of each variant in [`ModelAdapter::VARIANTS`].
 pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
 
 const MAX_STEP_HOURS: u64 = 240;
@@ -39,7 +39,7 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "cluster";
     const ACTORS: &'static [&'static str] = &["person", "nature", "clock"];
-    const CREATES: Option<Creates> = Some(Creates {
+    const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "create-pod",
         kind: "pod",
     });
@@ -64,28 +64,20 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, variant: usize) -> Result<World> {
+        let drivers = given.drivers.iter().map(objects::CsiDriver::to_model);
+        let classes = given.classes.iter().map(objects::StorageClass::to_model);
+        let nodes = given.nodes.iter().map(objects::Node::to_model);
+        let volumes = given.volumes.iter().map(objects::Volume::to_model);
+        let snapshot_classes = given
+            .snapshot_classes
+            .iter()
+            .map(objects::SnapshotClass::to_model);
         let world = World::new(model::InitialState {
-            drivers: given
-                .drivers
-                .iter()
-                .map(objects::CsiDriver::to_model)
-                .collect(),
-            classes: given
-                .classes
-                .iter()
-                .map(objects::StorageClass::to_model)
-                .collect(),
-            nodes: given.nodes.iter().map(objects::Node::to_model).collect(),
-            volumes: given
-                .volumes
-                .iter()
-                .map(objects::Volume::to_model)
-                .collect(),
-            snapshot_classes: given
-                .snapshot_classes
-                .iter()
-                .map(objects::SnapshotClass::to_model)
-                .collect(),
+            drivers: drivers.collect(),
+            classes: classes.collect(),
+            nodes: nodes.collect(),
+            volumes: volumes.collect(),
+            snapshot_classes: snapshot_classes.collect(),
             pace: PACES[variant],
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
@@ -180,12 +172,12 @@ impl ModelAdapter for Adapter {
                 namespace,
                 pod,
                 claim,
-                word,
+                record,
                 sync,
             } => Command::Write {
                 pod: pod_id(namespace, pod)?,
                 claim: claim.get(),
-                record: word.get(),
+                record: record.get(),
                 sync: *sync,
             },
             Action::DeletePod { namespace, pod } => Command::DeletePod(pod_id(namespace, pod)?),
@@ -241,15 +233,15 @@ impl ModelAdapter for Adapter {
             Action::DeleteNode { node } => Command::DeleteNode(node_id(node)?),
             Action::Join(node) => Command::RegisterNode(node.to_model()),
             Action::RestartControllers {} => Command::RestartControllers,
-            Action::LoseWrites {} => Command::StartApiOutage,
-            Action::RegainWrites {} => Command::EndApiOutage,
+            Action::StartApiOutage {} => Command::StartApiOutage,
+            Action::EndApiOutage {} => Command::EndApiOutage,
             Action::RemoveAttachment { volume, node } => {
                 Command::RemoveAttachment(volume_id(volume)?, node_id(node)?)
             }
-            Action::MissEvent { namespace, pod } => {
+            Action::DropSchedulerEvent { namespace, pod } => {
                 Command::DropSchedulerEvent(pod_id(namespace, pod)?)
             }
-            Action::LoseAnswer { volume, node } => {
+            Action::DropCallResponse { volume, node } => {
                 Command::DropCallResponse(volume_id(volume)?, node_id(node)?)
             }
             Action::FailCall { volume, node } => {
@@ -260,7 +252,7 @@ impl ModelAdapter for Adapter {
         })
     }
 
-    fn created(events: &[Event]) -> Option<PodId> {
+    fn created_id(events: &[Event]) -> Option<PodId> {
         events
             .iter()
             .find(|event| event.kind == EventKind::PodCreated)
@@ -300,9 +292,8 @@ fn setup_actions<T: Clone>(
 
 fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<Millis> {
     if duration.0 > MAX_STEP_HOURS * 3_600_000 {
-        return Err(context.location.error(format!(
-            "a step can advance the clock by at most {MAX_STEP_HOURS}h"
-        )));
+        let message = format!("a step can advance the clock by at most {MAX_STEP_HOURS}h");
+        return Err(context.location.error(message));
     }
     Ok(duration)
 }
@@ -338,18 +329,17 @@ fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec
     let snapshots = world
         .snapshots()
         .map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
-    let blocked = pods
-        .chain(claims)
+    pods.chain(claims)
         .chain(snapshots)
-        .filter(|(_, causes)| !causes.is_empty());
-    let lines = blocked.map(|(name, causes)| {
-        let causes: Vec<String> = causes
-            .iter()
-            .map(|cause| messages::blocker(world, cause, lang))
-            .collect();
-        format!("{name}: {}", causes.join(" <- "))
-    });
-    lines.collect()
+        .filter(|(_, blockers)| !blockers.is_empty())
+        .map(|(name, blockers)| {
+            let causes: Vec<String> = blockers
+                .iter()
+                .map(|blocker| messages::blocker(world, blocker, lang))
+                .collect();
+            format!("{name}: {}", causes.join(" <- "))
+        })
+        .collect()
 }
 
 fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<PodId> {
@@ -373,8 +363,8 @@ fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -
     let found = world.claim_named(&namespace, &name.get());
     let claims = world
         .claims()
-        .filter(|(_, claim)| claim.spec.namespace == namespace);
-    let claims = claims.map(|(id, claim)| (id, claim.spec.name.as_str()));
+        .filter(|(_, claim)| claim.spec.namespace == namespace)
+        .map(|(id, claim)| (id, claim.spec.name.as_str()));
     context.resolve_latest("claim", name, found, claims, || {
         Some(ClaimId::from_index(u32::MAX))
     })

@@ -7,7 +7,7 @@ use super::topology::{find_id, id_from_index, placement_error, resolve_domains, 
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
-use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, quorum as messages};
@@ -30,7 +30,7 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "quorum";
     const ACTORS: &'static [&'static str] = &["fate", "client", "operator"];
-    const CREATES: Option<Creates> = Some(Creates {
+    const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "add-member",
         kind: "member",
     });
@@ -45,14 +45,8 @@ impl ModelAdapter for Adapter {
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         names.declare_unique("domain", given.domains.iter().map(|domain| &domain.name))?;
         names.declare_unique("member", given.members.iter().map(|member| &member.name))?;
-        names.declare_unique(
-            "API server",
-            given
-                .api_servers
-                .iter()
-                .flatten()
-                .map(|server| &server.name),
-        )?;
+        let api_servers = given.api_servers.iter().flatten();
+        names.declare_unique("API server", api_servers.map(|server| &server.name))?;
         for action in actions {
             if let Action::AddMember(member) = action {
                 names.declare("member", &member.name);
@@ -75,15 +69,13 @@ impl ModelAdapter for Adapter {
 
         let mut members = Vec::new();
         for member in &given.members {
-            let constructor = if member.learner {
-                Member::learner
+            let name = member.name.as_str();
+            let dependencies = resolve_needs(&member.needs, &domain_names)?;
+            members.push(if member.learner {
+                Member::learner(name, dependencies)
             } else {
-                Member::voter
-            };
-            members.push(constructor(
-                member.name.as_str(),
-                resolve_needs(&member.needs, &domain_names)?,
-            ));
+                Member::voter(name, dependencies)
+            });
         }
         let links = given
             .links
@@ -97,17 +89,14 @@ impl ModelAdapter for Adapter {
         let placement = Placement::new(domains, members, links.collect::<Result<_>>()?)
             .map_err(|error| given.location.error(placement_error(&error)))?;
 
-        let settings = given
-            .settings
-            .as_ref()
-            .map(settings)
-            .transpose()?
-            .unwrap_or_default();
-        let leader = given
-            .leader
-            .as_ref()
-            .map(|name| find_id("member", name, &member_names))
-            .transpose()?;
+        let settings = match &given.settings {
+            Some(settings) => resolve_settings(settings)?,
+            None => Settings::default(),
+        };
+        let leader = match &given.leader {
+            Some(name) => Some(find_id("member", name, &member_names)?),
+            None => None,
+        };
         let world = World::new(placement, settings, leader).map_err(|_| {
             let location = given
                 .leader
@@ -121,11 +110,9 @@ impl ModelAdapter for Adapter {
         };
         let mut servers = Vec::new();
         for server in api_servers {
-            let endpoints = server.asks.iter().map(|name| {
-                Ok((
-                    find_id("member", name, &member_names)?,
-                    Dependencies::default(),
-                ))
+            let endpoints = server.etcd_servers.iter().map(|name| {
+                let member = find_id("member", name, &member_names)?;
+                Ok((member, Dependencies::default()))
             });
             servers.push(ApiServer {
                 name: server.name.as_str().into(),
@@ -147,13 +134,13 @@ impl ModelAdapter for Adapter {
                 Command::Repair(resolve_domains(context, domains, all_domains)?)
             }
             Action::LoseDisk { member } => Command::LoseDisk(member_id(member)?),
-            Action::Write { via, reaches } => {
-                let reaches = reaches
+            Action::Write { via, replicate_to } => {
+                let replicate_to = replicate_to
                     .as_ref()
                     .map(|names| names.iter().map(member_id).collect::<Result<Members>>());
                 Command::Write {
                     via: member_id(via)?,
-                    replicate_to: reaches.transpose()?,
+                    replicate_to: replicate_to.transpose()?,
                 }
             }
             Action::AddMember(member) => {
@@ -176,7 +163,7 @@ impl ModelAdapter for Adapter {
         })
     }
 
-    fn created(events: &[Event]) -> Option<MemberId> {
+    fn created_id(events: &[Event]) -> Option<MemberId> {
         events.iter().find_map(|event| match event {
             Event::MemberAdded { member, .. } => Some(*member),
             _ => None,
@@ -217,9 +204,8 @@ fn resolve_link(
             find_id("member", b, member_names)?,
         ),
         _ => {
-            return Err(link
-                .location
-                .error("a link must have either two `domains` or two `members`"));
+            let message = "a link must have either two `domains` or two `members`";
+            return Err(link.location.error(message));
         }
     };
     let round_trip = link.round_trip.map_or(Millis::ZERO, |duration| duration.0);
@@ -230,7 +216,7 @@ fn resolve_link(
     })
 }
 
-fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
+fn resolve_settings(input: &Spanned<input::Settings>) -> Result<Settings> {
     let defaults = Settings::default();
     let timers = Timers {
         heartbeat: input
@@ -241,16 +227,19 @@ fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
             .map_or(defaults.timers.election, |duration| duration.0),
     };
     let timers = timers.validate().map_err(|_| {
-        input
-            .location
-            .error("etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` and at most 50s")
+        input.location.error(
+            "etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` \
+             and at most 50s",
+        )
     })?;
     Ok(Settings {
         strict_reconfig: input
             .strict_reconfig_check
             .unwrap_or(defaults.strict_reconfig),
         pre_vote: input.pre_vote.unwrap_or(defaults.pre_vote),
-        continuous_writes: input.traffic.unwrap_or(defaults.continuous_writes),
+        continuous_writes: input
+            .continuous_writes
+            .unwrap_or(defaults.continuous_writes),
         timers,
         ..defaults
     })

@@ -58,7 +58,7 @@ impl ModelAdapter for Adapter {
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         for action in actions {
-            if let Action::Claim(claim) = action {
+            if let Action::CreateClaim(claim) = action {
                 names.declare("claim", &claim.name);
             }
         }
@@ -72,11 +72,11 @@ impl ModelAdapter for Adapter {
             if template.runtime == Runtime::Gvisor
                 && template.propagation == MountPropagation::Bidirectional
             {
-                return Err(changes
-                    .location
-                    .error("gVisor does not support `Bidirectional` mount propagation"));
+                let message = "gVisor does not support `Bidirectional` mount propagation";
+                return Err(changes.location.error(message));
             }
         }
+
         let nodes = given.nodes.iter().map(|node| Node {
             daemon_running: node.daemon.unwrap_or(true),
             shared_mounts: node.shared_mounts.unwrap_or(true),
@@ -97,8 +97,9 @@ impl ModelAdapter for Adapter {
                 mount_method: Keyword::or(given.storage.mount, MountMethod::Nfs),
             },
         });
+
         world.run_until_stable();
-        for guard in given.passed.iter() {
+        for guard in given.bypassed_guards.iter() {
             // This command is never rejected.
             let _ = world.apply(&Command::BypassGuard {
                 guard: guard.0,
@@ -116,11 +117,11 @@ impl ModelAdapter for Adapter {
         let sandbox_id = |name| resolve_sandbox(context, name);
         let volume_id = |name| resolve_volume(context, name);
         Ok(match action {
-            Action::Pass { guard } => Command::BypassGuard {
+            Action::BypassGuard { guard } => Command::BypassGuard {
                 guard: guard.0,
                 bypass: true,
             },
-            Action::Heed { guard } => Command::BypassGuard {
+            Action::EnforceGuard { guard } => Command::BypassGuard {
                 guard: guard.0,
                 bypass: false,
             },
@@ -136,18 +137,18 @@ impl ModelAdapter for Adapter {
                 strategy: Keyword::or(*update_strategy, world.pool().strategy),
             },
             Action::DeletePool {} => Command::DeletePool,
-            Action::Claim(claim) => Command::CreateClaim {
+            Action::CreateClaim(claim) => Command::CreateClaim {
                 spec: claim_spec(claim),
             },
-            Action::Provision(volume) => Command::CreateVolume {
+            Action::CreateVolume(volume) => Command::CreateVolume {
                 spec: volume_spec(volume)?,
             },
-            Action::Select { claim, volume } => Command::SelectVolume {
+            Action::SelectVolume { claim, volume } => Command::SelectVolume {
                 claim: claim_id(claim)?,
                 volume: volume_id(volume)?,
             },
-            Action::Protect { pod } => Command::AddFinalizer { pod: pod_id(pod)? },
-            Action::Bind {
+            Action::AddFinalizer { pod } => Command::AddFinalizer { pod: pod_id(pod)? },
+            Action::BindMount {
                 pod,
                 volume,
                 mode,
@@ -158,32 +159,32 @@ impl ModelAdapter for Adapter {
                 mode: Keyword::or(*mode, MountMode::ReadWrite),
                 target: Keyword::or(*target, MountTarget::Subdirectory),
             },
-            Action::Signal { pod, into } => Command::SignalReady {
+            Action::SignalReady { pod, location } => Command::SignalReady {
                 pod: pod_id(pod)?,
-                location: Keyword::or(*into, ReadyLocation::Directory),
+                location: Keyword::or(*location, ReadyLocation::Directory),
             },
-            Action::Verify { pod } => Command::VerifyMount { pod: pod_id(pod)? },
+            Action::VerifyMount { pod } => Command::VerifyMount { pod: pod_id(pod)? },
             Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
                 claim: claim_id(claim)?,
                 cascade: Keyword::or(*cascade, Cascade::Background),
             },
             Action::StopAgent { pod } => Command::StopAgent { pod: pod_id(pod)? },
-            Action::Unbind { pod, lazy } => Command::Unmount {
+            Action::Unmount { pod, lazy } => Command::Unmount {
                 pod: pod_id(pod)?,
                 lazy: *lazy,
             },
-            Action::Release { claim } => Command::RemoveFinalizers {
+            Action::RemoveFinalizers { claim } => Command::RemoveFinalizers {
                 claim: claim_id(claim)?,
             },
-            Action::ReleasePod { pod } => Command::RemovePodFinalizer { pod: pod_id(pod)? },
+            Action::RemovePodFinalizer { pod } => Command::RemovePodFinalizer { pod: pod_id(pod)? },
             Action::DeleteVolume { volume } => Command::DeleteVolume {
                 volume: volume_id(volume)?,
             },
             Action::Write { pod } => Command::Write { pod: pod_id(pod)? },
             Action::RemoveFiles { pod } => Command::RemoveFiles { pod: pod_id(pod)? },
-            Action::Tamper { pod, how } => Command::Tamper {
+            Action::Tamper { pod, action } => Command::Tamper {
                 pod: pod_id(pod)?,
-                action: how.0,
+                action: action.0,
             },
             Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
             Action::Suspend { sandbox } => Command::Suspend {
@@ -210,13 +211,13 @@ impl ModelAdapter for Adapter {
             },
             Action::Evict { pod } => Command::Evict { pod: pod_id(pod)? },
             Action::Restart { pod } => Command::RestartContainer { pod: pod_id(pod)? },
-            Action::Kill { node } => Command::PowerOff {
+            Action::PowerOff { node } => Command::PowerOff {
                 node: node_id(node)?,
             },
-            Action::CutOff { node } => Command::Disconnect {
+            Action::Disconnect { node } => Command::Disconnect {
                 node: node_id(node)?,
             },
-            Action::Revive { node } => Command::RestoreNode {
+            Action::RestoreNode { node } => Command::RestoreNode {
                 node: node_id(node)?,
             },
             Action::Fence { node } => Command::Fence {
@@ -233,39 +234,43 @@ impl ModelAdapter for Adapter {
             Action::BindClaim { volume } => Command::BindVolume {
                 volume: volume_id(volume)?,
             },
-            Action::Pick { claim, waited } => Command::PickSandbox {
+            Action::PickSandbox { claim, waited } => Command::PickSandbox {
                 claim: claim_id(claim)?,
                 waited: *waited,
             },
-            Action::Adopt { claim } => Command::AdoptSandbox {
+            Action::AdoptSandbox { claim } => Command::AdoptSandbox {
                 claim: claim_id(claim)?,
             },
-            Action::Refill {} => Command::RefillPool,
-            Action::Drop { sandbox } => Command::DeletePoolMember {
+            Action::RefillPool {} => Command::RefillPool,
+            Action::DeletePoolMember { sandbox } => Command::DeletePoolMember {
                 sandbox: sandbox_id(sandbox)?,
             },
-            Action::GiveUp { sandbox } => Command::ReplacePoolMember {
+            Action::ReplacePoolMember { sandbox } => Command::ReplacePoolMember {
                 sandbox: sandbox_id(sandbox)?,
             },
-            Action::MakePod { sandbox } => Command::CreatePod {
+            Action::CreatePod { sandbox } => Command::CreatePod {
                 sandbox: sandbox_id(sandbox)?,
             },
-            Action::Place { pod, node } => Command::SchedulePod {
+            Action::SchedulePod { pod, node } => Command::SchedulePod {
                 pod: pod_id(pod)?,
                 node: node_id(node)?,
             },
-            Action::Run { pod } => Command::StartContainers { pod: pod_id(pod)? },
-            Action::Wake { pod } => Command::WakeAgent { pod: pod_id(pod)? },
-            Action::Collect { sandbox } => Command::CollectSandbox {
+            Action::StartContainers { pod } => Command::StartContainers { pod: pod_id(pod)? },
+            Action::WakeAgent { pod } => Command::WakeAgent { pod: pod_id(pod)? },
+            Action::CollectSandbox { sandbox } => Command::CollectSandbox {
                 sandbox: sandbox_id(sandbox)?,
             },
-            Action::Finish { claim } => Command::FinishClaimDeletion {
+            Action::FinishClaimDeletion { claim } => Command::FinishClaimDeletion {
                 claim: claim_id(claim)?,
             },
-            Action::Stop { pod } => Command::StopContainers { pod: pod_id(pod)? },
-            Action::RemoveDir { pod } => Command::BeginEmptyDirRemoval { pod: pod_id(pod)? },
-            Action::EndRemoval { pod } => Command::FinishEmptyDirRemoval { pod: pod_id(pod)? },
-            Action::Forget { pod } => Command::RemovePod { pod: pod_id(pod)? },
+            Action::StopContainers { pod } => Command::StopContainers { pod: pod_id(pod)? },
+            Action::BeginEmptyDirRemoval { pod } => {
+                Command::BeginEmptyDirRemoval { pod: pod_id(pod)? }
+            }
+            Action::FinishEmptyDirRemoval { pod } => {
+                Command::FinishEmptyDirRemoval { pod: pod_id(pod)? }
+            }
+            Action::RemovePod { pod } => Command::RemovePod { pod: pod_id(pod)? },
         })
     }
 
@@ -311,7 +316,7 @@ fn edit_template(base: Template, changes: &input::Template) -> Template {
         runtime: Keyword::or(changes.runtime, base.runtime),
         propagation: Keyword::or(changes.mount_propagation, base.propagation),
         force_shared: changes.force_shared.unwrap_or(base.force_shared),
-        gvisor_mount_hint: changes.hint.unwrap_or(base.gvisor_mount_hint),
+        gvisor_mount_hint: changes.gvisor_mount_hint.unwrap_or(base.gvisor_mount_hint),
         privileged: changes.privileged.unwrap_or(base.privileged),
         sticky: changes.sticky.unwrap_or(base.sticky),
         disk: changes
@@ -335,7 +340,7 @@ fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
     Ok(VolumeSpec {
         binding: Keyword::or(volume.volume_binding_mode, defaults.binding),
         reclaim: Keyword::or(volume.reclaim_policy, defaults.reclaim),
-        owner: Keyword::or(volume.files_of, defaults.owner),
+        owner: Keyword::or(volume.files_owner, defaults.owner),
         files: bounded(volume.files.as_ref(), defaults.files)?,
         nested: volume.nested.unwrap_or(defaults.nested),
         ..defaults
@@ -347,30 +352,21 @@ fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
     let claims = world
         .claim_ids()
         .zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
-    context.resolve_latest(
-        "claim",
-        name,
-        world.claim_named(&name.get()),
-        claims,
-        || Some(ClaimId::UNKNOWN),
-    )
+    let found = world.claim_named(&name.get());
+    context.resolve_latest("claim", name, found, claims, || Some(ClaimId::UNKNOWN))
 }
 
 fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
     let world = context.world;
-    let sandboxes = world.sandbox_ids().zip(
-        world
-            .sandboxes()
-            .iter()
-            .map(|sandbox| sandbox.name.as_str()),
-    );
-    context.resolve_latest(
-        "sandbox",
-        name,
-        world.sandbox_named(&name.get()),
-        sandboxes,
-        || Some(SandboxId::UNKNOWN),
-    )
+    let found = world.sandbox_named(&name.get());
+    let names = world
+        .sandboxes()
+        .iter()
+        .map(|sandbox| sandbox.name.as_str());
+    let sandboxes = world.sandbox_ids().zip(names);
+    context.resolve_latest("sandbox", name, found, sandboxes, || {
+        Some(SandboxId::UNKNOWN)
+    })
 }
 
 fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
@@ -381,19 +377,13 @@ fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
     let world = context.world;
-    let volumes = world.volume_ids().zip(
-        world
-            .volumes()
-            .iter()
-            .map(|volume| volume.spec.name.as_str()),
-    );
-    context.resolve_latest(
-        "volume",
-        name,
-        world.volume_named(&name.get()),
-        volumes,
-        || Some(VolumeId::UNKNOWN),
-    )
+    let found = world.volume_named(&name.get());
+    let names = world
+        .volumes()
+        .iter()
+        .map(|volume| volume.spec.name.as_str());
+    let volumes = world.volume_ids().zip(names);
+    context.resolve_latest("volume", name, found, volumes, || Some(VolumeId::UNKNOWN))
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {

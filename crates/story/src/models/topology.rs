@@ -35,19 +35,20 @@ pub(super) fn id_from_index<Id: Numbered>(index: usize) -> Id {
 pub(super) fn find_id<Id: Numbered>(kind: &str, name: &NameRef, known: &[&str]) -> Result<Id> {
     match known.iter().position(|other| *other == name.as_str()) {
         Some(index) => Ok(id_from_index(index)),
-        None => Err(name
-            .location
-            .error(unknown(kind, name.as_str(), known.iter().copied()))),
+        None => {
+            let message = unknown(kind, name.as_str(), known.iter().copied());
+            Err(name.location.error(message))
+        }
     }
 }
 
+/// Resolves the names in a `needs` list, given all domain names in ID order.
 pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Result<Dependencies> {
     let mut needs = Vec::new();
     for group in groups {
         if group.is_empty() {
-            return Err(group
-                .location
-                .error("a group in `needs` must have at least one domain"));
+            let message = "a group in `needs` must have at least one domain";
+            return Err(group.location.error(message));
         }
         let mut domains = Domains::EMPTY;
         for name in group.iter() {
@@ -58,7 +59,7 @@ pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Res
     Ok(Dependencies(needs))
 }
 
-/// Resolves the domains that an action names, given all domains of the world in ID order.
+/// Resolves the domains that an action names, given all domains in ID order.
 pub(super) fn resolve_domains<'a, M: ModelAdapter>(
     context: &Context<'a, M>,
     names: &[NameRef],

@@ -6,7 +6,7 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names, Zone};
-use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo, SetupAction};
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
 use tsunagu_i18n::{Lang, volume as messages};
@@ -30,7 +30,7 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "volume";
     const ACTORS: &'static [&'static str] = &["person", "attach-detach", "kubelet"];
-    const CREATES: Option<Creates> = Some(Creates {
+    const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "request",
         kind: "claim",
     });
@@ -48,7 +48,7 @@ impl ModelAdapter for Adapter {
         names.declare_unique("node", given.nodes.iter().map(|node| &node.name))?;
         names.declare_unique("claim", given.claims.iter().map(|entry| &entry.claim.name))?;
         for action in actions {
-            if let Action::Request(claim) = action {
+            if let Action::CreateClaim(claim) = action {
                 names.declare("claim", &claim.name);
             }
         }
@@ -56,14 +56,14 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        Ok(model_given(given, Vec::new())?.initial_state())
+        Ok(initial_state(given, Vec::new())?.initial_state())
     }
 
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {
         let requests = given.claims.iter().map(|entry| SetupAction {
             location: entry.location,
             name: "request",
-            action: Action::Request(entry.claim.clone()),
+            action: Action::CreateClaim(entry.claim.clone()),
             alias: entry.alias.clone(),
         });
         requests.collect()
@@ -73,7 +73,7 @@ impl ModelAdapter for Adapter {
         let claim_id = |name| resolve_claim(context, name);
         let node_id = |name| resolve_node(context, name);
         Ok(match action {
-            Action::Request(claim) => Command::CreateClaim(claim_spec(claim, context)?),
+            Action::CreateClaim(claim) => Command::CreateClaim(claim_spec(claim, context)?),
             Action::Attach { claim, node } => Command::Attach {
                 claim: claim_id(claim)?,
                 node: node_id(node)?,
@@ -108,7 +108,7 @@ impl ModelAdapter for Adapter {
         })
     }
 
-    fn created(events: &[Event]) -> Option<ClaimId> {
+    fn created_id(events: &[Event]) -> Option<ClaimId> {
         events.iter().find_map(|event| match event {
             Event::ClaimCreated { claim, .. } => Some(*claim),
             _ => None,
@@ -129,7 +129,7 @@ impl ModelAdapter for Adapter {
 }
 
 /// Converts `given` to the simulator's initial state, followed by the `setup` commands.
-pub(crate) fn model_given(
+pub(crate) fn initial_state(
     given: &Spanned<Given>,
     setup: Vec<Command>,
 ) -> Result<model::InitialState> {
@@ -143,9 +143,8 @@ pub(crate) fn model_given(
         zone: node.zone.as_ref().map(Zone::get),
     });
     model::InitialState::new(classes.collect(), nodes.collect(), setup).map_err(|duplicate| {
-        given
-            .location
-            .error(format!("duplicate name `{}`", duplicate.0))
+        let message = format!("duplicate name `{}`", duplicate.0);
+        given.location.error(message)
     })
 }
 
@@ -153,9 +152,8 @@ fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
     context.check_declared("class", &claim.storage_class_name)?;
     let [Keyword(mode)] = claim.access_modes;
     let too_large = |_| {
-        context
-            .location
-            .error(format!("`storage` must be at most {}Gi", u32::MAX))
+        let message = format!("`storage` must be at most {}Gi", u32::MAX);
+        context.location.error(message)
     };
     Ok(ClaimSpec {
         name: claim.name.get(),
@@ -178,11 +176,12 @@ fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<
         | Command::DeleteClaim { claim } => Some(*claim),
         Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
     };
-    let existing = claim.filter(|claim| world.claim(*claim).is_some());
-    existing
-        .map(|claim| messages::verdict(world, claim, lang).full_text(lang))
-        .into_iter()
-        .collect()
+    match claim {
+        Some(claim) if world.claim(claim).is_some() => {
+            vec![messages::verdict(world, claim, lang).full_text(lang)]
+        }
+        _ => Vec::new(),
+    }
 }
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
@@ -222,8 +221,8 @@ fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<V
     })
 }
 
-/// Builds a world with more PVCs and PVs than the story can create, so that its last IDs are
-/// unknown to the story's world. This simulator has no other way to construct such IDs.
+/// Builds a cluster with more PVCs and PVs than the story can create, so that its last IDs are
+/// unknown to the story's cluster. This simulator has no other way to construct such IDs.
 fn larger_world(context: &Context<'_>) -> Option<World> {
     let name = |index: usize| Name::new(&format!("n{index}")).ok();
     let class = StorageClass {
@@ -231,14 +230,11 @@ fn larger_world(context: &Context<'_>) -> Option<World> {
         binding_mode: VolumeBindingMode::Immediate,
         reclaim_policy: ReclaimPolicy::Delete,
     };
-    let mut world = World::new(
-        [class],
-        [Node {
-            name: name(0)?,
-            zone: None,
-        }],
-    )
-    .ok()?;
+    let node = Node {
+        name: name(0)?,
+        zone: None,
+    };
+    let mut world = World::new([class], [node]).ok()?;
     for index in 0..=context.action_count {
         let spec = ClaimSpec::new(name(index)?, name(0)?, 1, AccessMode::ReadWriteOnce);
         world.apply(&Command::CreateClaim(spec)).ok()?;

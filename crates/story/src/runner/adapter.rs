@@ -36,7 +36,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     const ACTORS: &'static [&'static str];
     const NARRATOR: Narrator<Self::World>;
     /// The action that accepts `as`, if there is one.
-    const CREATES: Option<Creates> = None;
+    const ALIASED_ACTION: Option<AliasedAction> = None;
     /// The keys of `given` that [`ModelAdapter::setup`] turns into actions.
     const SETUP_KEYS: &'static [&'static str] = &[];
     /// A story runs once per variant and must pass in all of them. The report narrates the first.
@@ -65,8 +65,8 @@ pub(crate) trait ModelAdapter: Sized + 'static {
         context: &Context<'_, Self>,
     ) -> Result<<Self::World as Model>::Command>;
 
-    /// Returns the object that the action in [`ModelAdapter::CREATES`] created.
-    fn created(_events: &[<Self::World as Model>::Event]) -> Option<Self::AliasId> {
+    /// Returns the object that the action in [`ModelAdapter::ALIASED_ACTION`] created.
+    fn created_id(_events: &[<Self::World as Model>::Event]) -> Option<Self::AliasId> {
         None
     }
 
@@ -93,9 +93,9 @@ pub(crate) struct Narrator<W: Model> {
 }
 
 /// An action whose result can be named with `as`.
-pub(crate) struct Creates {
+pub(crate) struct AliasedAction {
     pub(crate) action: &'static str,
-    /// The kind of object that it creates.
+    /// The kind of object that it aliased.
     pub(crate) kind: &'static str,
 }
 
@@ -146,23 +146,27 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         candidates: impl Iterator<Item = &'a str>,
         nonexistent: impl FnOnce() -> Option<Id>,
     ) -> Result<Id> {
-        let fallback = || {
-            is_expected_unknown(self.expected_outcome, kind)
-                .then(nonexistent)
-                .flatten()
-        };
-        found.or_else(fallback).ok_or_else(|| {
-            let mut candidates: BTreeSet<&str> = candidates.collect();
-            if M::CREATES.is_some_and(|creates| creates.kind == kind) {
-                candidates.extend(self.aliases.keys().map(String::as_str));
-            }
-            let declared_later = self.names.check(kind, name.as_str(), name.location).is_ok();
-            name.location.error(if declared_later {
-                format!("{kind} `{}` does not exist at this step", name.as_str())
-            } else {
-                unknown(kind, name.as_str(), candidates)
-            })
-        })
+        if let Some(id) = found {
+            return Ok(id);
+        }
+        if is_expected_unknown(self.expected_outcome, kind)
+            && let Some(id) = nonexistent()
+        {
+            return Ok(id);
+        }
+
+        let is_declared = self.names.check(kind, name.as_str(), name.location).is_ok();
+        if is_declared {
+            let message = format!("{kind} `{}` does not exist at this step", name.as_str());
+            return Err(name.location.error(message));
+        }
+        let mut candidates: BTreeSet<&str> = candidates.collect();
+        if M::ALIASED_ACTION.is_some_and(|aliased| aliased.kind == kind) {
+            candidates.extend(self.aliases.keys().map(String::as_str));
+        }
+        Err(name
+            .location
+            .error(unknown(kind, name.as_str(), candidates)))
     }
 
     /// Like [`Context::resolve`], but falls back to the last of `objects` that had the name, so
@@ -180,12 +184,7 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
             .iter()
             .rfind(|(_, other)| *other == name.as_str())
             .map(|(id, _)| *id);
-        self.resolve(
-            kind,
-            name,
-            found.or(latest),
-            objects.iter().map(|(_, name)| *name),
-            nonexistent,
-        )
+        let candidates = objects.iter().map(|(_, name)| *name);
+        self.resolve(kind, name, found.or(latest), candidates, nonexistent)
     }
 }

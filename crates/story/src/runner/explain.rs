@@ -49,80 +49,68 @@ impl Report {
             lines: Vec::new(),
             lang,
         };
-        writer.introduction(self);
+        writer.push_introduction(self);
         for step in &self.steps {
-            writer.step(step);
+            writer.push_step(step);
         }
-        writer.conclusion(self);
+        writer.push_conclusion(self);
         writer.lines
     }
 }
 
+/// Accumulates the lines of an explanation.
 struct Writer {
     lines: Vec<Line>,
     lang: Lang,
 }
 
 impl Writer {
-    fn introduction(&mut self, report: &Report) {
-        self.unlabeled(LineKind::Title, report.title.text(self.lang));
-        self.unlabeled(
-            LineKind::Note,
-            format!("{} ({})", report.file, report.model),
-        );
-        self.because(report.because.as_ref());
+    fn push_introduction(&mut self, report: &Report) {
+        self.push_unlabeled(LineKind::Title, report.title.text(self.lang));
+        let subtitle = format!("{} ({})", report.file, report.model);
+        self.push_unlabeled(LineKind::Note, subtitle);
+        self.push_because(report.because.as_ref());
         if !report.given.is_empty() || !report.setup.is_empty() {
-            self.unlabeled(LineKind::Heading, Phrase::Given.text(self.lang));
+            self.push_unlabeled(LineKind::Heading, Phrase::Given.text(self.lang));
         }
         for object in &report.given {
-            self.unlabeled(LineKind::Plain, object);
+            self.push_unlabeled(LineKind::Plain, object);
         }
         for step in &report.setup {
-            self.events(step);
+            self.push_events(step);
         }
     }
 
-    fn step(&mut self, step: &StepReport) {
-        self.unlabeled(
-            LineKind::Heading,
-            format!("{}. {}", step.number, step.action),
-        );
+    fn push_step(&mut self, step: &StepReport) {
+        let heading = format!("{}. {}", step.number, step.action);
+        self.push_unlabeled(LineKind::Heading, heading);
         if let Some(time) = step.time {
-            self.labeled(
-                LineKind::Plain,
-                LinePrefix::Time,
-                Unit::Milliseconds.format(time.0),
-            );
+            let time = Unit::Milliseconds.format(time.0);
+            self.push_labeled(LineKind::Plain, LinePrefix::Time, time);
         }
-        self.events(step);
+        self.push_events(step);
         if let Some(Rejection { message, rule }) = &step.rejection {
-            self.labeled(LineKind::Failure, LinePrefix::Rejected, message);
-            self.labeled(
-                LineKind::Rule,
-                LinePrefix::Rule,
-                format!("{}  {}", rule.slug, rule.description),
-            );
-            self.labeled(
-                LineKind::Note,
-                LinePrefix::Source,
-                format!("{}, {}", rule.source.document, rule.source.location),
-            );
+            self.push_labeled(LineKind::Failure, LinePrefix::Rejected, message);
+            let description = format!("{}  {}", rule.slug, rule.description);
+            self.push_labeled(LineKind::Rule, LinePrefix::Rule, description);
+            let source = format!("{}, {}", rule.source.document, rule.source.location);
+            self.push_labeled(LineKind::Note, LinePrefix::Source, source);
         }
         for state in &step.state {
-            self.labeled(LineKind::Plain, LinePrefix::Now, state);
+            self.push_labeled(LineKind::Plain, LinePrefix::Now, state);
         }
-        self.checks(&step.checks);
+        self.push_checks(&step.checks);
         match (&step.because, &step.rejection) {
             // The rule was already shown above.
             (Some(Because::Rule(slug)), Some(rejection)) if slug == rejection.rule.slug => {}
-            (because, _) => self.because(because.as_ref()),
+            (because, _) => self.push_because(because.as_ref()),
         }
     }
 
-    fn conclusion(&mut self, report: &Report) {
+    fn push_conclusion(&mut self, report: &Report) {
         if !report.final_checks.is_empty() {
-            self.unlabeled(LineKind::Heading, Phrase::End.text(self.lang));
-            self.checks(&report.final_checks);
+            self.push_unlabeled(LineKind::Heading, Phrase::End.text(self.lang));
+            self.push_checks(&report.final_checks);
         }
         let (passed, failed) = report.count();
         if passed + failed > 0 {
@@ -131,52 +119,43 @@ impl Writer {
             } else {
                 LineKind::SummaryFailed
             };
-            self.unlabeled(kind, explain::summary(passed, failed, self.lang));
+            self.push_unlabeled(kind, explain::summary(passed, failed, self.lang));
         }
     }
 
-    fn events(&mut self, step: &StepReport) {
-        self.labeled(LineKind::Plain, LinePrefix::Actor, step.actor);
+    fn push_events(&mut self, step: &StepReport) {
+        self.push_labeled(LineKind::Plain, LinePrefix::Actor, step.actor);
         for event in &step.events {
-            self.labeled(LineKind::Plain, LinePrefix::Outcome, event);
+            self.push_labeled(LineKind::Plain, LinePrefix::Outcome, event);
         }
     }
 
-    fn checks(&mut self, checks: &[Check]) {
-        for Check {
-            path,
-            expected,
-            actual,
-            passed,
-            ..
-        } in checks
-        {
-            if *passed {
-                self.labeled(
-                    LineKind::Success,
-                    LinePrefix::Expected,
-                    format!("✓ {path}: {expected}"),
-                );
+    fn push_checks(&mut self, checks: &[Check]) {
+        for check in checks {
+            let Check { path, expected, .. } = check;
+            let (kind, text) = if check.passed {
+                (LineKind::Success, format!("✓ {path}: {expected}"))
             } else {
-                let mismatch = explain::mismatch(expected, actual, self.lang);
-                self.labeled(
-                    LineKind::Failure,
-                    LinePrefix::Expected,
-                    format!("✗ {path}: {mismatch}"),
-                );
-            }
+                let mismatch = explain::mismatch(expected, &check.actual, self.lang);
+                (LineKind::Failure, format!("✗ {path}: {mismatch}"))
+            };
+            self.push_labeled(kind, LinePrefix::Expected, text);
         }
     }
 
-    fn because(&mut self, because: Option<&Because>) {
+    fn push_because(&mut self, because: Option<&Because>) {
         match because {
-            Some(Because::Rule(slug)) => self.labeled(LineKind::Rule, LinePrefix::Because, slug),
-            Some(Because::Text(text)) => self.labeled(LineKind::Plain, LinePrefix::Because, text),
+            Some(Because::Rule(slug)) => {
+                self.push_labeled(LineKind::Rule, LinePrefix::Because, slug)
+            }
+            Some(Because::Text(text)) => {
+                self.push_labeled(LineKind::Plain, LinePrefix::Because, text)
+            }
             None => {}
         }
     }
 
-    fn labeled(&mut self, kind: LineKind, label: LinePrefix, text: impl Into<String>) {
+    fn push_labeled(&mut self, kind: LineKind, label: LinePrefix, text: impl Into<String>) {
         self.lines.push(Line {
             kind,
             label: label.text(self.lang),
@@ -184,7 +163,7 @@ impl Writer {
         });
     }
 
-    fn unlabeled(&mut self, kind: LineKind, text: impl Into<String>) {
+    fn push_unlabeled(&mut self, kind: LineKind, text: impl Into<String>) {
         self.lines.push(Line {
             kind,
             label: "",

@@ -33,7 +33,7 @@ impl<M: ModelAdapter> Scenario<M> {
         }
         let mut checks = Vec::new();
         for (number, step) in (1..).zip(&self.steps) {
-            checks.extend(run.step(number, step)?);
+            checks.extend(run.run_step(number, step)?);
         }
         checks.extend(run.check_facts(self.expect.as_ref(), None));
         Ok(Trace {
@@ -55,7 +55,7 @@ impl<M: ModelAdapter> Runnable for Scenario<M> {
         }
         let mut steps = Vec::new();
         for (number, step) in (1..).zip(&self.steps) {
-            let checks = run.step(number, step)?;
+            let checks = run.run_step(number, step)?;
             steps.extend(run.narrate(number, step, checks, &rules, lang));
         }
         let mut final_checks = run.check_facts(self.expect.as_ref(), None);
@@ -105,19 +105,18 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     fn set_up(&mut self, step: &Step<M::Action>) -> Result<()> {
         self.apply(step)?;
         if let Some(last) = self.timeline.last()
-            && let Some(refusal) = last.rejection()
+            && let Some(rejection) = last.rejection()
         {
-            let reason = (M::NARRATOR.rejection)(self.timeline.now(), refusal, Lang::En);
-            return Err(step.location.error(format!(
-                "this entry of `given` is rejected ({}): {reason}",
-                last.slug()
-            )));
+            let reason = (M::NARRATOR.rejection)(self.timeline.now(), rejection, Lang::En);
+            let slug = last.slug();
+            let message = format!("this entry of `given` is rejected ({slug}): {reason}");
+            return Err(step.location.error(message));
         }
         Ok(())
     }
 
     /// Applies a step and checks its expectations.
-    fn step(&mut self, number: usize, step: &Step<M::Action>) -> Result<Vec<Check>> {
+    fn run_step(&mut self, number: usize, step: &Step<M::Action>) -> Result<Vec<Check>> {
         self.apply(step)?;
         let mut checks = Vec::new();
         if let Some(last) = self.timeline.last() {
@@ -126,14 +125,17 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
                 ("actor", &step.actor, M::actor(&last.command)),
             ];
             for (path, expected, actual) in results {
-                checks.extend(expected.as_ref().map(|expected| Check {
+                let Some(expected) = expected else {
+                    continue;
+                };
+                checks.push(Check {
                     step: Some(number),
                     location: expected.location,
                     path: path.to_owned(),
                     expected: expected.value.clone(),
                     actual: actual.to_owned(),
                     passed: expected.value == actual,
-                }));
+                });
             }
         }
         checks.sort_by_key(|check| check.location);
@@ -151,12 +153,9 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             expected_outcome: step.outcome.as_ref().map(|outcome| outcome.as_str()),
         };
         let command = M::command(&step.action, &context)?;
-        let events = self
-            .timeline
-            .apply(command)
-            .outcome
-            .as_deref()
-            .unwrap_or_default();
+        let outcome = &self.timeline.apply(command).outcome;
+        let events = outcome.as_deref().unwrap_or_default();
+
         self.event_count += events.len();
         if self.event_count > MAX_EVENTS {
             let message = format!(
@@ -164,15 +163,19 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             );
             return Err(step.location.error(message));
         }
-        self.aliases
-            .extend(step.alias.clone().zip(M::created(events)));
+        if let Some(alias) = &step.alias
+            && let Some(id) = M::created_id(events)
+        {
+            self.aliases.insert(alias.clone(), id);
+        }
         Ok(())
     }
 
     fn check_facts(&self, expected: Option<&Matcher>, step: Option<usize>) -> Vec<Check> {
-        expected.map_or_else(Vec::new, |matcher| {
-            matcher.check(&M::observe(self.timeline.now(), &self.aliases), step)
-        })
+        match expected {
+            Some(matcher) => matcher.check(&M::observe(self.timeline.now(), &self.aliases), step),
+            None => Vec::new(),
+        }
     }
 
     /// Describes the step that was applied last.
@@ -189,6 +192,13 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         let last = self.timeline.last()?;
         let events = last.outcome.as_deref().unwrap_or_default();
         let rule = rules.iter().find(|rule| rule.slug == last.slug());
+        let rejection = last
+            .rejection()
+            .zip(rule)
+            .map(|(rejection, rule)| Rejection {
+                message: (narrator.rejection)(world, rejection, lang),
+                rule: rule.clone(),
+            });
         Some(StepReport {
             number,
             location: step.location,
@@ -199,10 +209,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
                 .iter()
                 .map(|event| (narrator.event)(world, event, lang))
                 .collect(),
-            rejection: last.rejection().zip(rule).map(|(refusal, rule)| Rejection {
-                message: (narrator.rejection)(world, refusal, lang),
-                rule: rule.clone(),
-            }),
+            rejection,
             state: (narrator.state)(world, &last.command, lang),
             time: M::time(world),
             checks,

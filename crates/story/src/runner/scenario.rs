@@ -3,7 +3,7 @@
 use super::adapter::ModelAdapter;
 use crate::error::{Location, Result, unknown};
 use crate::expect::{Matcher, Pattern, Scope};
-use crate::format::{self, Because, Document, Names, STEP_FIELDS, Sentence, Title};
+use crate::format::{self, Because, Document, Names, STEP_FIELDS, ShortText, Title};
 use crate::limits::MAX_STEPS;
 use crate::yaml::{self, Node, Spanned};
 use tsunagu_i18n::Lang;
@@ -24,6 +24,7 @@ pub(crate) struct Scenario<M: ModelAdapter> {
     pub(super) expect: Option<Matcher>,
 }
 
+/// A validated step or setup action.
 pub(super) struct Step<Action> {
     pub(super) location: Location,
     pub(super) arguments_location: Location,
@@ -60,13 +61,11 @@ impl<M: ModelAdapter> Scenario<M> {
         let mut names = Names::default();
         let actions: Vec<_> = document.steps.iter().map(|step| &step.action).collect();
         M::declare_names(&document.given, &actions, &mut names)?;
-        if let Some(creates) = M::CREATES {
+        if let Some(aliased) = M::ALIASED_ACTION {
             let setup_aliases = setup.iter().map(|entry| &entry.alias);
-            for alias in setup_aliases
-                .chain(document.steps.iter().map(|step| &step.alias))
-                .flatten()
-            {
-                names.declare_alias(creates.kind, alias)?;
+            let step_aliases = document.steps.iter().map(|step| &step.alias);
+            for alias in setup_aliases.chain(step_aliases).flatten() {
+                names.declare_alias(aliased.kind, alias)?;
             }
         }
 
@@ -86,9 +85,11 @@ impl<M: ModelAdapter> Scenario<M> {
             .get("steps")
             .and_then(Node::as_list)
             .unwrap_or_default();
-        let steps = document.steps.value.into_iter().zip(step_nodes);
-        let steps =
-            steps.map(|(step, node)| Self::validate_step(step.value, node, &names, &outcomes));
+        let mut steps = Vec::new();
+        for (step, node) in document.steps.value.into_iter().zip(step_nodes) {
+            steps.push(Self::validate_step(step.value, node, &names, &outcomes)?);
+        }
+
         let scope = Scope {
             names: &names,
             outcome: None,
@@ -98,7 +99,7 @@ impl<M: ModelAdapter> Scenario<M> {
             title: document.title.into(),
             given_lines: root.get("given").map(Self::given_lines).unwrap_or_default(),
             setup: setup.collect(),
-            steps: steps.collect::<Result<_>>()?,
+            steps,
             expect: document
                 .expect
                 .map(|facts| facts.compile(facts.location, &scope))
@@ -122,12 +123,12 @@ impl<M: ModelAdapter> Scenario<M> {
             .find(|(key, _)| !STEP_FIELDS.contains(key))
             .unwrap_or(("", node));
         if let Some(alias) = &step.alias
-            && M::CREATES.is_none_or(|creates| creates.action != name)
+            && M::ALIASED_ACTION.is_none_or(|aliased| aliased.action != name)
         {
-            return Err(alias
-                .location
-                .error(format!("`as` cannot be used with `{name}`")));
+            let message = format!("`as` cannot be used with `{name}`");
+            return Err(alias.location.error(message));
         }
+
         let mut validated = Step {
             location: node.location,
             arguments_location: arguments.location,
@@ -145,11 +146,11 @@ impl<M: ModelAdapter> Scenario<M> {
         if let Some(expect) = step.expect {
             validated.outcome = expect
                 .outcome
-                .map(|word| one_of("outcome", word, outcomes))
+                .map(|word| require_one_of("outcome", word, outcomes))
                 .transpose()?;
             validated.actor = expect
                 .actor
-                .map(|word| one_of("actor", word, M::ACTORS))
+                .map(|word| require_one_of("actor", word, M::ACTORS))
                 .transpose()?;
             let scope = Scope {
                 names,
@@ -163,10 +164,10 @@ impl<M: ModelAdapter> Scenario<M> {
     /// Formats `given` with one line per value or list item, such as `nodes {name: node-a}`.
     fn given_lines(given: &Node) -> Vec<String> {
         let mut lines = Vec::new();
-        for (key, value) in given
-            .entries()
-            .filter(|(key, _)| !M::SETUP_KEYS.contains(key))
-        {
+        for (key, value) in given.entries() {
+            if M::SETUP_KEYS.contains(&key) {
+                continue;
+            }
             let items = value.as_list().unwrap_or(std::slice::from_ref(value));
             lines.extend(items.iter().map(|item| format!("{key} {item}")));
         }
@@ -174,28 +175,30 @@ impl<M: ModelAdapter> Scenario<M> {
     }
 }
 
-fn one_of(kind: &str, word: Spanned<String>, allowed: &[&str]) -> Result<Spanned<String>> {
+fn require_one_of(kind: &str, word: Spanned<String>, allowed: &[&str]) -> Result<Spanned<String>> {
     if allowed.contains(&word.as_str()) {
         Ok(word)
     } else {
-        Err(word
-            .location
-            .error(unknown(kind, &word, allowed.iter().copied())))
+        let message = unknown(kind, &word, allowed.iter().copied());
+        Err(word.location.error(message))
     }
 }
 
-/// Text that looks like a slug must name a rule, so that typos are caught.
-fn validate_because(text: Spanned<Sentence>, outcomes: &[&str]) -> Result<Because> {
+/// Classifies a `because` value. Text that looks like a slug must name a rule, so that typos are
+/// caught.
+fn validate_because(text: Spanned<ShortText>, outcomes: &[&str]) -> Result<Because> {
     let text = Spanned {
         location: text.location,
         value: text.value.0,
     };
-    if !text
+    let is_slug = text
         .bytes()
-        .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'))
-    {
+        .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
+    if !is_slug {
         return Ok(Because::Text(text.value));
     }
     // The first outcome is `ok`, which is not a rule.
-    Ok(Because::Rule(one_of("rule", text, &outcomes[1..])?.value))
+    Ok(Because::Rule(
+        require_one_of("rule", text, &outcomes[1..])?.value,
+    ))
 }

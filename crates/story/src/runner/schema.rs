@@ -2,7 +2,7 @@
 
 use super::adapter::ModelAdapter;
 use super::scenario::outcomes;
-use crate::format::{Name, Sentence, TitleField};
+use crate::format::{Name, ShortText, TitleField};
 use crate::limits::MAX_STEPS;
 use schemars::generate::SchemaSettings;
 use schemars::transform::{RecursiveTransform, Transform};
@@ -17,7 +17,7 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
 
     let outcomes = outcomes::<M>();
     let free_text =
-        json!({ "allOf": [generator.subschema_for::<Sentence>(), { "pattern": "[^a-z0-9-]" }] });
+        json!({ "allOf": [generator.subschema_for::<ShortText>(), { "pattern": "[^a-z0-9-]" }] });
     let because = json!({ "anyOf": [{ "enum": outcomes[1..] }, free_text] });
 
     let mut step_expect = M::Facts::json_schema(&mut generator).to_value();
@@ -35,10 +35,10 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
     );
     step_fields.insert("expect".to_owned(), step_expect);
     step_fields.insert("because".to_owned(), because.clone());
-    let alias_condition = M::CREATES.map_or(
-        json!(false),
-        |creates| json!({ "required": [creates.action] }),
-    );
+    let alias_condition = match M::ALIASED_ACTION {
+        Some(aliased) => json!({ "required": [aliased.action] }),
+        None => json!(false),
+    };
     let step = json!({
         "type": "object",
         "properties": step_fields,
@@ -67,12 +67,8 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
 /// Converts the schema of an action enum to a map from each action's name to its arguments.
 fn actions(schema: &Schema) -> Map<String, Value> {
     let mut actions = Map::new();
-    for variant in schema
-        .get("oneOf")
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten()
-    {
+    let variants = schema.get("oneOf").and_then(Value::as_array);
+    for variant in variants.into_iter().flatten() {
         for (name, arguments) in variant["properties"].as_object().into_iter().flatten() {
             let mut arguments = arguments.clone();
             arguments["description"] = variant["description"].clone();
@@ -82,7 +78,7 @@ fn actions(schema: &Schema) -> Map<String, Value> {
     actions
 }
 
-/// Matches the deserializer, which rejects nulls and unknown fields.
+/// Makes a schema as strict as the deserializer, which rejects nulls and unknown fields.
 fn make_strict(schema: &mut Schema) {
     let Some(object) = schema.as_object_mut() else {
         return;
@@ -95,20 +91,22 @@ fn make_strict(schema: &mut Schema) {
         alternatives.retain(|alternative| alternative["type"] != "null");
     }
     // Remove combinators that have only one operand.
-    while let Some(keyword) = ["anyOf", "allOf"].into_iter().find(|keyword| {
-        object
-            .get(*keyword)
-            .and_then(Value::as_array)
-            .is_some_and(|operands| operands.len() == 1)
-    }) {
-        if let Some(Value::Object(operand)) = object
+    while let Some(keyword) = single_operand_combinator(object) {
+        let operand = object
             .remove(keyword)
-            .map(|mut operands| operands[0].take())
-        {
+            .map(|mut operands| operands[0].take());
+        if let Some(Value::Object(operand)) = operand {
             object.extend(operand);
         }
     }
     if object.get("type").is_some_and(|name| name == "object") {
         object.entry("additionalProperties").or_insert(false.into());
     }
+}
+
+fn single_operand_combinator(object: &Map<String, Value>) -> Option<&'static str> {
+    ["anyOf", "allOf"].into_iter().find(|keyword| {
+        let operands = object.get(*keyword).and_then(Value::as_array);
+        operands.is_some_and(|operands| operands.len() == 1)
+    })
 }

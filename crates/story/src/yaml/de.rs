@@ -147,6 +147,7 @@ impl<'a> Deserializer<'a> {
         }
     }
 
+    /// Runs `seed` on this node, and attaches the node's location to an error that has none.
     fn apply<'de, S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, Error> {
         seed.deserialize(self)
             .map_err(|error| error.or_at(self.node))
@@ -168,24 +169,17 @@ impl<'a> Deserializer<'a> {
     }
 
     fn deny_unknown_keys(self, known: &[&str]) -> Result<(), Error> {
-        match self
-            .mapping()?
+        let entries = self.mapping()?;
+        let Some((key, _)) = entries.iter().find(|(key, _)| !is_one_of(key, known)) else {
+            return Ok(());
+        };
+        let candidates = known
             .iter()
-            .find(|(key, _)| !is_one_of(key, known))
-        {
-            Some((key, _)) => {
-                let candidates = known
-                    .iter()
-                    .chain(self.siblings)
-                    .copied()
-                    .filter(|name| !name.starts_with('$'));
-                Err(Error::at(
-                    key,
-                    unknown("field", key.as_str().unwrap_or_default(), candidates),
-                ))
-            }
-            None => Ok(()),
-        }
+            .chain(self.siblings)
+            .copied()
+            .filter(|name| !name.starts_with('$'));
+        let message = unknown("field", key.as_str().unwrap_or_default(), candidates);
+        Err(Error::at(key, message))
     }
 
     /// Selects an enum variant and the node that holds its content.
@@ -212,7 +206,7 @@ impl<'a> Deserializer<'a> {
             }
             _ if variants.contains(&"$value") => "$value",
             Some(unknown_name) => unknown_name,
-            None => return Err(Error::at(self.node, self.node.not_a_string())),
+            None => return Err(Error::at(self.node, self.node.string_mismatch())),
         };
         Ok(Variant {
             name,
@@ -266,11 +260,10 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
     }
 
     fn deserialize_string<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_str(
-            self.node
-                .as_str()
-                .ok_or_else(|| Error::at(self.node, self.node.not_a_string()))?,
-        )
+        match self.node.as_str() {
+            Some(text) => visitor.visit_str(text),
+            None => Err(Error::at(self.node, self.node.string_mismatch())),
+        }
     }
 
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
@@ -287,16 +280,13 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
         visitor: V,
     ) -> Result<V::Value, Error> {
         if name == "$Set" {
-            let mut verdicts = BTreeSet::new();
-            if let Some(item) = self
-                .list()?
-                .iter()
-                .find(|item| !verdicts.insert(item.to_string()))
-            {
-                return Err(Error::at(
-                    item,
-                    format!("duplicate item {}", quote(&item.to_string())),
-                ));
+            let mut seen = BTreeSet::new();
+            for item in self.list()? {
+                let text = item.to_string();
+                if seen.contains(&text) {
+                    return Err(Error::at(item, format!("duplicate item {}", quote(&text))));
+                }
+                seen.insert(text);
             }
         }
         visitor.visit_newtype_struct(self)
@@ -333,11 +323,11 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        visitor.visit_map(Entries::new(
-            self.mapping()?
-                .iter()
-                .map(|(key, value)| (key, Deserializer::new(value))),
-        ))
+        let entries = self
+            .mapping()?
+            .iter()
+            .map(|(key, value)| (key, Deserializer::new(value)));
+        visitor.visit_map(Entries::new(entries))
     }
 
     fn deserialize_struct<V: Visitor<'de>>(
@@ -350,6 +340,8 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
             self.deny_unknown_keys(fields)?;
             return self.deserialize_map(visitor);
         }
+
+        // Present the keys that match no field as one mapping under the key `$flatten`.
         let (own, rest): (Vec<_>, Vec<_>) = self
             .mapping()?
             .iter()
@@ -366,14 +358,11 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
         let own = own
             .into_iter()
             .map(|(key, value)| (key, Deserializer::new(value)));
-        let flattened = (
-            &key,
-            Deserializer {
-                node: &rest,
-                siblings: fields,
-            },
-        );
-        visitor.visit_map(Entries::new([flattened].into_iter().chain(own)))
+        let flattened = Deserializer {
+            node: &rest,
+            siblings: fields,
+        };
+        visitor.visit_map(Entries::new([(&key, flattened)].into_iter().chain(own)))
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -472,10 +461,8 @@ impl<'de> de::EnumAccess<'de> for Variant<'_> {
     type Variant = Self;
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self), Error> {
-        Ok((
-            seed.deserialize(de::value::StrDeserializer::<Error>::new(self.name))?,
-            self,
-        ))
+        let name = de::value::StrDeserializer::<Error>::new(self.name);
+        Ok((seed.deserialize(name)?, self))
     }
 }
 

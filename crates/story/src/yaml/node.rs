@@ -76,7 +76,7 @@ impl Node {
     }
 
     /// Formats the message for a node that should have been a string.
-    pub(super) fn not_a_string(&self) -> String {
+    pub(super) fn string_mismatch(&self) -> String {
         let advice = if matches!(self.value, Value::Scalar(..)) {
             "; put it in quotes"
         } else {

@@ -16,7 +16,11 @@ use std::fmt;
 pub(crate) fn parse(bytes: &[u8]) -> Result<Node> {
     let source = decode(bytes)?;
     let options = serde_saphyr::options! {
-        budget: serde_saphyr::budget! { max_depth: MAX_DEPTH, max_nodes: MAX_NODES, enforce_alias_anchor_ratio: false },
+        budget: serde_saphyr::budget! {
+            max_depth: MAX_DEPTH,
+            max_nodes: MAX_NODES,
+            enforce_alias_anchor_ratio: false,
+        },
         merge_keys: MergeKeyPolicy::Error,
         reject_unsupported_tags: true,
         with_snippet: false,
@@ -33,9 +37,8 @@ pub(crate) fn parse(bytes: &[u8]) -> Result<Node> {
 /// Validates the encoding, strips a byte order mark and normalizes line endings.
 fn decode(bytes: &[u8]) -> Result<String> {
     if bytes.len() > MAX_BYTES {
-        return Err(
-            Location::START.error(format!("the file is larger than {} KiB", MAX_BYTES / 1024))
-        );
+        let message = format!("the file is larger than {} KiB", MAX_BYTES / 1024);
+        return Err(Location::START.error(message));
     }
     if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
         return Err(Location::START.error("the file is UTF-16; save it as UTF-8"));
@@ -70,6 +73,7 @@ fn convert_location(location: serde_saphyr::Location) -> Location {
     }
 }
 
+/// Converts a parser error, improving the location or the wording where it would mislead.
 fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
     // The parser reports some errors on the line after the last one.
     let location = error.location().map_or(Location::START, convert_location);
@@ -94,13 +98,18 @@ fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
         && let Some(offset) = lines.last().and_then(|line| line.find('\t'))
         && offset < location.column
     {
-        return Location {
+        let location = Location {
             column: offset + 1,
             ..location
-        }
-        .error("indent with spaces, not tabs");
+        };
+        return location.error("indent with spaces, not tabs");
     }
-    location.error(match error {
+    location.error(describe_error(error))
+}
+
+/// Returns the message for a parser error, without its location.
+fn describe_error(error: &YamlError) -> String {
+    match error {
         YamlError::ExternalMessage { msg, .. } => format!("invalid YAML: {msg}"),
         YamlError::DuplicateMappingKey { key: Some(key), .. } => {
             format!("duplicate key {}", quote(key))
@@ -126,7 +135,7 @@ fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
                 .map_or(&*message, |(message, _)| message)
                 .to_owned()
         }
-    })
+    }
 }
 
 fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
@@ -135,9 +144,10 @@ fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
         RawValue::String(text) => Value::Scalar(ScalarType::String, text),
         RawValue::Typed(scalar_type) => {
             let span = raw.defined.span();
-            let text = span.byte_offset().zip(span.byte_len());
-            let text =
-                text.and_then(|(start, len)| source.get(start as usize..(start + len) as usize));
+            let text = span
+                .byte_offset()
+                .zip(span.byte_len())
+                .and_then(|(start, len)| source.get(start as usize..(start + len) as usize));
             match text.unwrap_or_default() {
                 // Booleans according to YAML 1.1, but most parsers read them as strings.
                 text @ ("y" | "Y" | "n" | "N") => {
@@ -157,9 +167,8 @@ fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
             for (key, value) in raw_entries {
                 let key = convert(key, source)?;
                 if key.as_str().is_none() {
-                    return Err(key
-                        .location
-                        .error(format!("invalid key: {}", key.not_a_string())));
+                    let message = format!("invalid key: {}", key.string_mismatch());
+                    return Err(key.location.error(message));
                 }
                 entries.push((key, convert(value, source)?));
             }
@@ -282,10 +291,8 @@ mod tests {
             "infinity",
             "nan",
         ];
-        for text in plain
-            .into_iter()
-            .chain(["'on'", "\"1.0\"", "!!str on", "'~'"])
-        {
+        let explicit = ["'on'", "\"1.0\"", "!!str on", "'~'"];
+        for text in plain.into_iter().chain(explicit) {
             assert!(
                 matches!(scalar(text), Some((ScalarType::String, _))),
                 "{text}"

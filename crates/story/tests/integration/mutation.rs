@@ -23,12 +23,10 @@ fn value_range(text: &str, location: Location) -> Range<usize> {
         .take(location.line - 1)
         .map(str::len)
         .sum();
-    let start = line_start
-        + text[line_start..]
-            .char_indices()
-            .nth(location.column - 1)
-            .unwrap()
-            .0;
+    let mut characters = text[line_start..].char_indices();
+    let (column_offset, _) = characters.nth(location.column - 1).unwrap();
+    let start = line_start + column_offset;
+
     let mut depth = 0;
     for (offset, character) in text[start..].char_indices() {
         match character {
@@ -80,10 +78,10 @@ fn every_expectation_fails_when_mutated() {
             if mutant.checks().nth(index).unwrap().passed || !reported {
                 problems.push(format!("{name} still passes after mutation"));
             }
-            if mutant
+            let others_fail = mutant
                 .checks()
-                .any(|other| !other.passed && other.location != check.location)
-            {
+                .any(|other| !other.passed && other.location != check.location);
+            if others_fail {
                 problems.push(format!("{name} makes other checks fail"));
             }
         }

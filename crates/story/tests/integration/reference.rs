@@ -43,68 +43,65 @@ impl Chapter<'_> {
         let step = &fields["steps"]["items"]["properties"];
 
         self.text += &format!("\n## Reference: `{name}`\n\n### `given`\n\n");
-        self.fields(&fields["given"], 0);
+        self.write_fields(&fields["given"], 0);
 
         self.text += "\n### Actions\n\n";
-        for (action, arguments) in sorted(step) {
+        for (action, arguments) in sorted_entries(step) {
             if !["as", "expect", "because"].contains(&action) {
-                self.field(action, arguments, false, 0);
+                self.write_field(action, arguments, false, 0);
             }
         }
 
         self.text += "\n### `expect`\n\n";
-        let actors = one_of(
-            step["expect"]["properties"]["actor"]["enum"]
-                .as_array()
-                .unwrap(),
-        );
-        self.item(&format!("`actor` ({actors}): Only in a step."), 0);
-        self.fields(&fields["expect"], 0);
+        let actors = &step["expect"]["properties"]["actor"]["enum"];
+        let actors = format_alternatives(actors.as_array().unwrap());
+        self.write_item(&format!("`actor` ({actors}): Only in a step."), 0);
+        self.write_fields(&fields["expect"], 0);
 
         self.text += "\n### Types\n\n";
-        for (type_name, definition) in sorted(&self.model["$defs"]) {
+        for (type_name, definition) in sorted_entries(&self.model["$defs"]) {
             match definition["enum"].as_array() {
                 Some(values) if values.len() > MAX_INLINE_VALUES => {
-                    self.item(&format!("**{type_name}**: {}", one_of(values)), 0);
+                    self.write_item(
+                        &format!("**{type_name}**: {}", format_alternatives(values)),
+                        0,
+                    );
                 }
                 None if definition["type"] == "object" && type_name != "Translations" => {
-                    self.item(&format!("**{type_name}**"), 0);
-                    self.fields(definition, 1);
+                    self.write_item(&format!("**{type_name}**"), 0);
+                    self.write_fields(definition, 1);
                 }
                 _ => {}
             }
         }
     }
 
-    fn fields(&mut self, object: &Value, depth: usize) {
+    fn write_fields(&mut self, object: &Value, depth: usize) {
         let required = object["required"].as_array().map_or(&[][..], Vec::as_slice);
-        for (name, schema) in sorted(&object["properties"]) {
-            self.field(name, schema, required.contains(&name.into()), depth);
+        for (name, schema) in sorted_entries(&object["properties"]) {
+            self.write_field(name, schema, required.contains(&name.into()), depth);
         }
     }
 
-    fn field(&mut self, name: &str, schema: &Value, required: bool, depth: usize) {
+    fn write_field(&mut self, name: &str, schema: &Value, required: bool, depth: usize) {
         let is_inline_object = schema["additionalProperties"] == false;
         let mut line = format!("`{name}`");
         if !is_inline_object {
-            line += &format!(
-                " ({}{})",
-                self.type_name(schema),
-                if required { ", required" } else { "" }
-            );
+            let suffix = if required { ", required" } else { "" };
+            line += &format!(" ({}{suffix})", self.type_name(schema));
         }
         if let Some(description) = schema["description"].as_str() {
             line += &format!(": {}", description.replace('\n', " "));
         }
-        self.item(&line, depth);
-        self.fields(schema, depth + 1);
+        self.write_item(&line, depth);
+        self.write_fields(schema, depth + 1);
     }
 
     fn type_name(&self, schema: &Value) -> String {
         if let Some(reference) = schema["$ref"].as_str() {
             let name = reference.rsplit('/').next().unwrap();
             return match self.model["$defs"][name]["enum"].as_array() {
-                Some(values) if values.len() <= MAX_INLINE_VALUES => one_of(values),
+                Some(values) if values.len() <= MAX_INLINE_VALUES => format_alternatives(values),
                 _ => name.to_owned(),
             };
         }
@@ -118,17 +115,18 @@ impl Chapter<'_> {
             }
             "array" => format!("list of {}", self.type_name(&schema["items"])),
             "object" if schema["properties"].is_object() => {
-                let fields = sorted(&schema["properties"]).into_iter();
-                let fields =
-                    fields.map(|(name, field)| format!("`{name}`: {}", self.type_name(field)));
-                format!("{{{}}}", fields.collect::<Vec<_>>().join("; "))
+                let fields: Vec<String> = sorted_entries(&schema["properties"])
+                    .into_iter()
+                    .map(|(name, field)| format!("`{name}`: {}", self.type_name(field)))
+                    .collect();
+                format!("{{{}}}", fields.join("; "))
             }
             "object" => format!("map of {}", self.type_name(&schema["additionalProperties"])),
             scalar => scalar.to_owned(),
         }
     }
 
-    fn item(&mut self, text: &str, depth: usize) {
+    fn write_item(&mut self, text: &str, depth: usize) {
         let first_line = format!("{}- ", "  ".repeat(depth));
         let other_lines = "  ".repeat(depth + 1);
         let options = textwrap::Options::new(100)
@@ -140,7 +138,7 @@ impl Chapter<'_> {
     }
 }
 
-fn sorted(object: &Value) -> BTreeMap<&str, &Value> {
+fn sorted_entries(object: &Value) -> BTreeMap<&str, &Value> {
     object
         .as_object()
         .into_iter()
@@ -149,7 +147,7 @@ fn sorted(object: &Value) -> BTreeMap<&str, &Value> {
         .collect()
 }
 
-fn one_of(values: &[Value]) -> String {
+fn format_alternatives(values: &[Value]) -> String {
     let values: Vec<String> = values
         .iter()
         .map(|value| format!("`{}`", value.as_str().unwrap()))

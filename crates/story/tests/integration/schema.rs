@@ -82,11 +82,9 @@ fn mutations(value: &Value) -> Vec<Value> {
                 mutants.push(replace_entry(None));
                 mutants.push(replace_entry(Some(("attach", child.clone()))));
                 mutants.push(replace_entry(Some(("typo", child.clone()))));
-                mutants.extend(
-                    mutations(child)
-                        .into_iter()
-                        .map(|child| replace_entry(Some((key, child)))),
-                );
+                for mutant in mutations(child) {
+                    mutants.push(replace_entry(Some((key, mutant))));
+                }
             }
         }
         Value::Array(items) => {

@@ -136,55 +136,45 @@ enum RecoveryStep {
 }
 
 pub(super) fn observe(world: &World) -> Fact {
-    let Some(answer) = world.report() else {
+    let Some(report) = world.report() else {
         return Fact::Record(Vec::new());
     };
     let layout = world.layout();
     let machine_name = |index: usize| layout.machines()[index].name.as_str();
 
-    let (from, to) = recovery_times(answer.write_recovery);
-    let writes = [
-        ("from", from),
-        ("to", to),
-        (
-            "dark",
-            Fact::Bool(answer.during_outage.quorum.leader().is_some()),
-        ),
-    ];
+    let (from, to) = recovery_times(report.write_recovery);
+    let has_leader = report.during_outage.quorum.leader().is_some();
+    let writes = [("from", from), ("to", to), ("dark", Fact::Bool(has_leader))];
     let api_servers = layout
         .machines_with_role(MachineRole::ControlPlane)
-        .zip(&answer.api_servers)
+        .zip(&report.api_servers)
         .map(|(index, serves)| {
-            (
-                machine_name(index),
-                phases(serves, |serves| Fact::Bool(*serves)),
-            )
+            let facts = phases(serves, |serves| Fact::Bool(*serves));
+            (machine_name(index), facts)
         });
-    let load_balancers = answer.balancers.iter().map(|balancer| {
-        (
-            machine_name(balancer.machine),
-            observe_load_balancer(layout, answer, balancer),
-        )
+    let load_balancers = report.balancers.iter().map(|balancer| {
+        let facts = observe_load_balancer(layout, report, balancer);
+        (machine_name(balancer.machine), facts)
     });
     let workloads = layout
         .workloads()
         .iter()
-        .zip(&answer.apps)
-        .map(|(workload, app)| (workload.name.as_str(), observe_workload(answer, app)));
-    let volumes = answer.volumes.iter().filter_map(|volume| {
-        let name = answer.end.cluster.volume(volume.volume)?.spec.name.as_str();
-        Some((name, observe_volume(layout, answer, volume)))
+        .zip(&report.apps)
+        .map(|(workload, app)| (workload.name.as_str(), observe_workload(report, app)));
+    let volumes = report.volumes.iter().filter_map(|volume| {
+        let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
+        Some((name, observe_volume(layout, report, volume)))
     });
-    let sessions = (1..).zip(&answer.sessions).map(|(number, session)| {
-        (
-            format!("session-{number}"),
-            observe_session(answer, session),
-        )
+    let sessions = (1..).zip(&report.sessions).map(|(number, session)| {
+        let facts = observe_session(report, session);
+        (format!("session-{number}"), facts)
     });
-    let tainted = answer.steps.iter().filter_map(|step| match step {
-        RunbookStep::Taint { node, .. } => Some(node_name(answer, *node)),
+    let tainted = report.steps.iter().filter_map(|step| match step {
+        RunbookStep::Taint { node, .. } => Some(node_name(report, *node)),
         _ => None,
     });
+    let steps = report.steps.iter().map(|step| step.as_str());
+
     Fact::record([
         ("writes", Fact::record(writes)),
         ("apiServers", Fact::record(api_servers)),
@@ -192,10 +182,7 @@ pub(super) fn observe(world: &World) -> Fact {
         ("workloads", Fact::record(workloads)),
         ("volumes", Fact::record(volumes)),
         ("sessions", Fact::record(sessions)),
-        (
-            "steps",
-            Fact::texts(answer.steps.iter().map(|step| step.as_str())),
-        ),
+        ("steps", Fact::texts(steps)),
         ("taints", Fact::List(tainted.collect())),
     ])
 }
@@ -219,35 +206,30 @@ fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
 
 fn observe_load_balancer(
     layout: &Layout,
-    answer: &OutageReport,
+    report: &OutageReport,
     balancer: &LoadBalancerReport,
 ) -> Fact {
-    let during_outage = |(time, _): &&(Millis, Availability)| {
-        *time < answer.during_outage.at || answer.outage.duration.is_none()
+    let is_during_outage = |(time, _): &&(Millis, Availability)| {
+        *time < report.during_outage.at || report.outage.duration.is_none()
     };
     let served = |entry: Option<&(Millis, Availability)>| {
         Fact::optional(entry.map(|(_, served)| served.as_str()))
     };
-    Fact::record(
-        layout
-            .workloads()
-            .iter()
-            .zip(&balancer.served)
-            .map(|(workload, history)| {
-                let dark = history.iter().rfind(during_outage).or(history.first());
-                let rule = dark.and_then(|(_, served)| served.rule());
-                let facts = Fact::record([
-                    ("first", served(history.first())),
-                    ("dark", served(dark)),
-                    ("end", served(history.last())),
-                    ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
-                ]);
-                (workload.name.as_str(), facts)
-            }),
-    )
+    let histories = layout.workloads().iter().zip(&balancer.served);
+    Fact::record(histories.map(|(workload, history)| {
+        let during_outage = history.iter().rfind(is_during_outage).or(history.first());
+        let rule = during_outage.and_then(|(_, served)| served.rule());
+        let facts = Fact::record([
+            ("first", served(history.first())),
+            ("dark", served(during_outage)),
+            ("end", served(history.last())),
+            ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
+        ]);
+        (workload.name.as_str(), facts)
+    }))
 }
 
-fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
+fn observe_workload(report: &OutageReport, app: &WorkloadReport) -> Fact {
     let min_working = app
         .working
         .iter()
@@ -256,18 +238,14 @@ fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
         .unwrap_or_default();
     let (one_from, one_to) = recovery_times(app.first_pod_recovery);
     let (all_from, all_to) = recovery_times(app.all_pods_recovery);
+    let runs_on = phases(&app.nodes, |nodes| node_names(report, nodes));
+    let waits_for = phases(&app.blockers, |blockers| {
+        Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
+    });
     Fact::record([
         ("least", Fact::count(min_working as usize)),
-        (
-            "runsOn",
-            phases(&app.nodes, |nodes| node_names(answer, nodes)),
-        ),
-        (
-            "waitsFor",
-            phases(&app.blockers, |causes| {
-                Fact::optional(causes.last().map(|cause| cause.rule.as_str()))
-            }),
-        ),
+        ("runsOn", runs_on),
+        ("waitsFor", waits_for),
         ("oneFrom", one_from),
         ("oneTo", one_to),
         ("allFrom", all_from),
@@ -275,48 +253,32 @@ fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
     ])
 }
 
-fn observe_volume(layout: &Layout, answer: &OutageReport, volume: &VolumeReport) -> Fact {
+fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport) -> Fact {
+    let store = volume.store.map(|index| &layout.machines()[index].name);
+    let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
+    let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
     Fact::record([
-        (
-            "store",
-            Fact::optional(volume.store.map(|index| &layout.machines()[index].name)),
-        ),
-        (
-            "attached",
-            phases(&volume.attached, |nodes| node_names(answer, nodes)),
-        ),
-        (
-            "risk",
-            phases(&volume.risk, |risk| Fact::text(risk.as_str())),
-        ),
+        ("store", Fact::optional(store)),
+        ("attached", attached),
+        ("risk", risk),
     ])
 }
 
-fn observe_session(answer: &OutageReport, session: &SessionReport) -> Fact {
-    Fact::record([
-        (
-            "node",
-            session
-                .node
-                .map_or(Fact::Absent, |node| node_name(answer, node)),
-        ),
-        (
-            "standing",
-            phases(&session.status, |status| Fact::text(status.as_str())),
-        ),
-        (
-            "why",
-            phases(&session.status, |status| {
-                Fact::optional(status.rule().map(|rule| rule.as_str()))
-            }),
-        ),
-    ])
+fn observe_session(report: &OutageReport, session: &SessionReport) -> Fact {
+    let node = session
+        .node
+        .map_or(Fact::Absent, |node| node_name(report, node));
+    let status = phases(&session.status, |status| Fact::text(status.as_str()));
+    let rule = phases(&session.status, |status| {
+        Fact::optional(status.rule().map(|rule| rule.as_str()))
+    });
+    Fact::record([("node", node), ("standing", status), ("why", rule)])
 }
 
-fn node_name(answer: &OutageReport, id: NodeId) -> Fact {
-    Fact::optional(answer.end.cluster.node(id).map(|node| &node.spec.name))
+fn node_name(report: &OutageReport, id: NodeId) -> Fact {
+    Fact::optional(report.end.cluster.node(id).map(|node| &node.spec.name))
 }
 
-fn node_names(answer: &OutageReport, ids: &[NodeId]) -> Fact {
-    Fact::List(ids.iter().map(|&id| node_name(answer, id)).collect())
+fn node_names(report: &OutageReport, ids: &[NodeId]) -> Fact {
+    Fact::List(ids.iter().map(|&id| node_name(report, id)).collect())
 }

@@ -15,7 +15,8 @@ vocabulary! {
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Given {
     /// A predefined cluster, as an alternative to the other fields.
-    pub(super) town: Option<Keyword<Example>>,
+    #[serde(rename = "town")]
+    pub(super) example: Option<Keyword<Example>>,
     /// The failure domains. Each machine is also a domain, and each site is a zone.
     #[serde(default)]
     pub(super) domains: Vec<Domain>,
@@ -24,8 +25,8 @@ pub(crate) struct Given {
     #[serde(default)]
     pub(super) links: Vec<Spanned<Link>>,
     /// The workloads.
-    #[serde(default)]
-    pub(super) works: Vec<Spanned<Workload>>,
+    #[serde(default, rename = "works")]
+    pub(super) workloads: Vec<Spanned<Workload>>,
     /// The number of agent sessions that run in warm sandboxes. Defaults to 0.
     #[serde(default)]
     pub(super) sessions: u32,
@@ -35,7 +36,8 @@ pub(crate) struct Given {
 pub(crate) struct Machine {
     pub(super) name: Name,
     /// The role of the machine.
-    pub(super) part: Keyword<MachineRole>,
+    #[serde(rename = "part")]
+    pub(super) role: Keyword<MachineRole>,
     /// Groups of domains, such as `[[site-a], [pdu-a, pdu-b]]`. The machine is up if at least one
     /// domain of every group is up.
     pub(super) needs: DomainGroups,
@@ -60,8 +62,8 @@ pub(crate) struct Workload {
     /// Defaults to 1.
     pub(super) replicas: Option<u32>,
     /// Whether the workload uses a ReadWriteOnce volume.
-    #[serde(default)]
-    pub(super) disk: bool,
+    #[serde(default, rename = "disk")]
+    pub(super) has_volume: bool,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -74,10 +76,12 @@ pub(crate) enum WorkloadKind {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Action {
     /// Simulates an outage. Every step starts again from the healthy cluster.
-    Lose {
+    #[serde(rename = "lose")]
+    SimulateOutage {
         /// The domains that fail simultaneously.
         domains: Set<Name>,
         /// The duration of the outage. By default, it is permanent.
-        lasts: Option<Duration>,
+        #[serde(rename = "lasts")]
+        duration: Option<Duration>,
     },
 }

@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Snapshot,
     SnapshotId, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
-use tsunagu_model::place::{self, NodeId};
+use tsunagu_model::place::NodeId;
 
 vocabulary! {
     "Rule" => Rule,
@@ -63,7 +63,7 @@ facts! {
         running_since: Time,
         /// The number of nodes that each scheduling rule excludes.
         unschedulable: Map<Name, Count>,
-        /// The words that the pod reads from each of its PVCs.
+        /// The records that the pod reads from each of its PVCs.
         sees: Map<Name, List<Name>>,
         /// The number of Multi-Attach events.
         multi_attach: Count,
@@ -118,7 +118,7 @@ facts! {
         csi_mode: Is<CsiAccessMode>,
         /// The rule that prevents the volume from being deleted.
         kept_by: RuleSlug,
-        /// The words on the disk.
+        /// The records on the disk.
         contents: List<Name>,
         /// The number of processes that can currently write to the volume.
         writers: Count,
@@ -133,7 +133,7 @@ facts! {
         terminating: bool,
         /// The source PV.
         volume: Name,
-        /// The words in the snapshot.
+        /// The records in the snapshot.
         contents: List<Name>,
         /// The minimum size of a volume that is restored from the snapshot.
         restore_size: Quantity,
@@ -229,12 +229,12 @@ enum Damage {
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
-    let named = world.pods().map(|(id, pod)| (pod.name.as_str(), id, pod));
-    let aliased = aliases
+    let by_name = world.pods().map(|(id, pod)| (pod.name.as_str(), id, pod));
+    let by_alias = aliases
         .iter()
         .filter_map(|(alias, id)| Some((alias.as_str(), *id, world.pod(*id)?)));
-    let pods = named
-        .chain(aliased)
+    let pods = by_name
+        .chain(by_alias)
         .map(|(name, id, pod)| (name, observe_pod(world, id, pod)));
     let nodes = world
         .nodes()
@@ -246,16 +246,12 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
         .volumes()
         .map(|(id, volume)| (volume.spec.name.as_str(), observe_volume(world, id, volume)));
     let snapshots = world.snapshots().map(|(id, snapshot)| {
-        (
-            snapshot.spec.name.as_str(),
-            observe_snapshot(world, id, snapshot),
-        )
+        let facts = observe_snapshot(world, id, snapshot);
+        (snapshot.spec.name.as_str(), facts)
     });
     let workloads = world.workloads().map(|(id, workload)| {
-        (
-            workload.name().as_str(),
-            observe_workload(world, id, workload),
-        )
+        let facts = observe_workload(world, id, workload);
+        (workload.name().as_str(), facts)
     });
     Fact::record([
         ("time", Fact::time(world.now())),
@@ -269,9 +265,9 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
     ])
 }
 
-/// Returns the facts about why an object is blocked. The last of `causes` is the root cause.
-fn observe_blockers(world: &World, causes: &[Blocker]) -> [(&'static str, Fact); 4] {
-    let root_cause = causes.last();
+/// Returns the facts about why an object is blocked. The last of `blockers` is the root cause.
+fn observe_blockers(world: &World, blockers: &[Blocker]) -> [(&'static str, Fact); 4] {
+    let root_cause = blockers.last();
     let remaining = root_cause.map_or(Fact::Absent, |cause| match cause.resolution {
         Resolution::Never | Resolution::WithNext => Fact::Never,
         Resolution::Between(from, to) => Fact::Interval(
@@ -280,23 +276,16 @@ fn observe_blockers(world: &World, causes: &[Blocker]) -> [(&'static str, Fact);
             (to - world.now()).0,
         ),
     });
+    let root_rule = root_cause.map(|cause| cause.rule);
+    let code = root_rule.and_then(|rule| rule.code());
+    let rules = blockers.iter().map(|blocker| blocker.rule.as_str());
     [
         (
             "waitsFor",
-            Fact::optional(root_cause.map(|cause| cause.rule.as_str())),
+            Fact::optional(root_rule.map(|rule| rule.as_str())),
         ),
-        (
-            "why",
-            Fact::texts(causes.iter().map(|cause| cause.rule.as_str())),
-        ),
-        (
-            "code",
-            Fact::optional(
-                root_cause
-                    .and_then(|cause| cause.rule.code())
-                    .map(|code| code.as_str()),
-            ),
-        ),
+        ("why", Fact::texts(rules)),
+        ("code", Fact::optional(code.map(|code| code.as_str()))),
         ("waitEnds", remaining),
     ]
 }
@@ -308,18 +297,14 @@ fn observe_node(world: &World, id: NodeId, node: &Node) -> Fact {
     let running = world
         .pods()
         .filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
+    let in_use = node.volumes_in_use.iter().copied();
+    let attached = node.volumes_attached.iter().copied();
     Fact::record([
         ("ready", Fact::Bool(node.ready())),
         ("unreachable", Fact::Bool(node.no_execute_since.is_some())),
         ("outOfService", Fact::Bool(node.out_of_service.is_some())),
-        (
-            "volumesInUse",
-            volume_names(world, node.volumes_in_use.iter().copied()),
-        ),
-        (
-            "volumesAttached",
-            volume_names(world, node.volumes_attached.iter().copied()),
-        ),
+        ("volumesInUse", volume_names(world, in_use)),
+        ("volumesAttached", volume_names(world, attached)),
         ("processes", Fact::texts(running.map(|(_, pod)| &pod.name))),
     ])
 }
@@ -340,44 +325,30 @@ fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
         .unschedulable
         .iter()
         .map(|(rule, nodes)| (rule.as_str(), Fact::count(*nodes as usize)));
-    let contents = |claim: &place::Name| {
-        Some((
-            claim.to_string(),
-            Fact::texts(world.visible_records(id, claim)?),
-        ))
-    };
+    let contents = pod.spec.claims.iter().filter_map(|claim| {
+        let records = world.visible_records(id, claim)?;
+        Some((claim.to_string(), Fact::texts(records)))
+    });
+    let running_since = pod.running_since.filter(|_| pod.ready);
+    let event_count = pod.multi_attach_events as usize;
     let events_visible = pod
         .last_multi_attach_at
         .is_some_and(|time| time + EVENT_TTL > world.now());
+    let visible_event_count = if events_visible { event_count } else { 0 };
+
     let fields = [
         ("status", Fact::text(status)),
         ("node", node_name(world, pod.node_id())),
         ("ready", Fact::Bool(pod.ready)),
         ("processRuns", Fact::Bool(pod.process_running)),
-        (
-            "runningSince",
-            Fact::time(pod.running_since.filter(|_| pod.ready)),
-        ),
+        ("runningSince", Fact::time(running_since)),
         ("unschedulable", Fact::record(excluded_nodes)),
-        (
-            "sees",
-            Fact::record(pod.spec.claims.iter().filter_map(contents)),
-        ),
-        ("multiAttach", Fact::count(pod.multi_attach_events as usize)),
-        (
-            "multiAttachShown",
-            Fact::count(if events_visible {
-                pod.multi_attach_events as usize
-            } else {
-                0
-            }),
-        ),
+        ("sees", Fact::record(contents)),
+        ("multiAttach", Fact::count(event_count)),
+        ("multiAttachShown", Fact::count(visible_event_count)),
     ];
-    Fact::record(
-        fields
-            .into_iter()
-            .chain(observe_blockers(world, &world.pod_blockers(id))),
-    )
+    let blockers = observe_blockers(world, &world.pod_blockers(id));
+    Fact::record(fields.into_iter().chain(blockers))
 }
 
 fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
@@ -396,34 +367,26 @@ fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
     let volume = claim
         .volume
         .filter(|_| claim.bound)
-        .and_then(|id| world.volume(id));
+        .and_then(|id| world.volume(id))
+        .map(|volume| &volume.spec.name);
     let excluded = world
         .mismatched_volumes(id)
         .map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
+    let condition = claim.resize_condition().map(|condition| condition.as_str());
+    let class = claim.spec.class.as_ref();
+
     let fields = [
         ("phase", Fact::text(phase)),
         ("passesOver", Fact::record(excluded)),
-        (
-            "volume",
-            Fact::optional(volume.map(|volume| &volume.spec.name)),
-        ),
+        ("volume", Fact::optional(volume)),
         ("storage", Fact::text(&claim.spec.size)),
-        (
-            "condition",
-            Fact::optional(claim.resize_condition().map(|condition| condition.as_str())),
-        ),
+        ("condition", Fact::optional(condition)),
         ("capacity", Fact::optional(claim.capacity.as_ref())),
-        (
-            "storageClassName",
-            Fact::optional(claim.spec.class.as_ref()),
-        ),
+        ("storageClassName", Fact::optional(class)),
         ("selectedNode", node_name(world, claim.selected_node)),
     ];
-    Fact::record(
-        fields
-            .into_iter()
-            .chain(observe_blockers(world, &world.claim_blockers(id))),
-    )
+    let blockers = observe_blockers(world, &world.claim_blockers(id));
+    Fact::record(fields.into_iter().chain(blockers))
 }
 
 fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
@@ -440,75 +403,49 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
             .filter(move |entry| entry.confirmed == confirmed)
             .map(|entry| entry.node)
     };
-    let csi_states =
-        world
-            .nodes()
-            .filter_map(|(node_id, node)| match world.csi_state(id, node_id) {
-                Some(VolumeState::Created) => None,
-                state => Some((
-                    node.spec.name.as_str(),
-                    Fact::text(state.map_or("none", |state| state.as_str())),
-                )),
-            });
+    let attachments = world.attachments_of(id).map(|attachment| attachment.node);
+    let csi_states = world.nodes().filter_map(|(node_id, node)| {
+        let state = match world.csi_state(id, node_id) {
+            Some(VolumeState::Created) => return None,
+            Some(state) => state.as_str(),
+            None => "none",
+        };
+        Some((node.spec.name.as_str(), Fact::text(state)))
+    });
     let csi_mode = world
         .driver_of(id)
-        .and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok());
+        .and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok())
+        .map(|mode| mode.as_str());
     let bound_claim = volume
         .claim
         .and_then(|id| world.claim(id))
         .map(|claim| &claim.spec.name);
     let claim = bound_claim.or(volume.spec.claim_ref.as_ref().map(|claim| &claim.name));
+    let terminating = volume.deletion_timestamp.is_some();
+    let topology_values = volume
+        .spec
+        .requirements()
+        .flat_map(|requirement| &requirement.values);
+    let delete_blocker = volume.delete_blocker.map(|rule| rule.as_str());
+    let writers = volume.writes.iter().filter(|session| session.end.is_none());
+    let damage = volume.damage().map_or("none", |damage| damage.as_str());
+
     Fact::record([
         ("phase", Fact::text(phase)),
         ("capacity", Fact::text(&volume.spec.size)),
         ("claim", Fact::optional(claim)),
-        (
-            "terminating",
-            Fact::Bool(volume.deletion_timestamp.is_some()),
-        ),
+        ("terminating", Fact::Bool(terminating)),
         ("attached", node_names(world, attached_nodes(true))),
         ("uncertain", node_names(world, attached_nodes(false))),
-        (
-            "attachments",
-            node_names(
-                world,
-                world.attachments_of(id).map(|attachment| attachment.node),
-            ),
-        ),
-        (
-            "places",
-            Fact::texts(
-                volume
-                    .spec
-                    .requirements()
-                    .flat_map(|requirement| &requirement.values),
-            ),
-        ),
+        ("attachments", node_names(world, attachments)),
+        ("places", Fact::texts(topology_values)),
         ("csi", Fact::record(csi_states)),
-        (
-            "csiMode",
-            Fact::optional(csi_mode.map(|mode| mode.as_str())),
-        ),
-        (
-            "keptBy",
-            Fact::optional(volume.delete_blocker.map(|rule| rule.as_str())),
-        ),
+        ("csiMode", Fact::optional(csi_mode)),
+        ("keptBy", Fact::optional(delete_blocker)),
         ("contents", Fact::texts(world.contents(id))),
-        (
-            "writers",
-            Fact::count(
-                volume
-                    .writes
-                    .iter()
-                    .filter(|session| session.end.is_none())
-                    .count(),
-            ),
-        ),
+        ("writers", Fact::count(writers.count())),
         ("mostWriters", Fact::count(volume.max_concurrent_writers())),
-        (
-            "damage",
-            Fact::text(volume.damage().map_or("none", |damage| damage.as_str())),
-        ),
+        ("damage", Fact::text(damage)),
     ])
 }
 
@@ -517,31 +454,22 @@ fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact 
         return Fact::Absent;
     }
     let content = snapshot.content.as_ref();
-    let source = content.and_then(|content| world.volume(content.volume));
+    let source = content
+        .and_then(|content| world.volume(content.volume))
+        .map(|volume| &volume.spec.name);
+    let records = content.map_or(&[][..], |content| &content.records);
+    let restore_size = content.map(|content| &content.size);
+    let terminating = snapshot.deletion_timestamp.is_some();
+
     let fields = [
         ("readyToUse", Fact::Bool(snapshot.ready)),
-        (
-            "terminating",
-            Fact::Bool(snapshot.deletion_timestamp.is_some()),
-        ),
-        (
-            "volume",
-            Fact::optional(source.map(|volume| &volume.spec.name)),
-        ),
-        (
-            "contents",
-            Fact::texts(content.map_or(&[][..], |content| &content.records)),
-        ),
-        (
-            "restoreSize",
-            Fact::optional(content.map(|content| &content.size)),
-        ),
+        ("terminating", Fact::Bool(terminating)),
+        ("volume", Fact::optional(source)),
+        ("contents", Fact::texts(records)),
+        ("restoreSize", Fact::optional(restore_size)),
     ];
-    Fact::record(
-        fields
-            .into_iter()
-            .chain(observe_blockers(world, &world.snapshot_blockers(id))),
-    )
+    let blockers = observe_blockers(world, &world.snapshot_blockers(id));
+    Fact::record(fields.into_iter().chain(blockers))
 }
 
 fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact {
@@ -555,18 +483,13 @@ fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact 
             .filter_map(|&id| world.pod(id))
             .filter(|pod| pod.is_active())
     };
+    let ready = active().filter(|pod| pod.ready).count();
     let fields = [
         ("pods", Fact::count(active().count())),
-        (
-            "ready",
-            Fact::count(active().filter(|pod| pod.ready).count()),
-        ),
+        ("ready", Fact::count(ready)),
     ];
-    Fact::record(
-        fields
-            .into_iter()
-            .chain(observe_blockers(world, &world.workload_blockers(id))),
-    )
+    let blockers = observe_blockers(world, &world.workload_blockers(id));
+    Fact::record(fields.into_iter().chain(blockers))
 }
 
 fn node_name(world: &World, id: Option<NodeId>) -> Fact {
@@ -578,8 +501,6 @@ fn node_names(world: &World, ids: impl Iterator<Item = NodeId>) -> Fact {
 }
 
 fn volume_names(world: &World, ids: impl Iterator<Item = VolumeId>) -> Fact {
-    Fact::texts(
-        ids.filter_map(|id| world.volume(id))
-            .map(|volume| &volume.spec.name),
-    )
+    let volumes = ids.filter_map(|id| world.volume(id));
+    Fact::texts(volumes.map(|volume| &volume.spec.name))
 }

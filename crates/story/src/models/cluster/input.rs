@@ -110,13 +110,14 @@ pub(crate) enum Action {
         #[serde(rename = "as")]
         phase: Option<FinalPhase>,
     },
-    /// A pod writes a word to one of its volumes.
+    /// A pod writes a record to one of its volumes.
     Write {
         #[serde(default)]
         namespace: Namespace,
         pod: NameRef,
         claim: Name,
-        word: Name,
+        #[serde(rename = "word")]
+        record: Name,
         /// Whether the write is flushed to disk.
         #[serde(default)]
         sync: bool,
@@ -204,19 +205,23 @@ pub(crate) enum Action {
     /// Restarts kube-controller-manager, which loses its in-memory state.
     RestartControllers {},
     /// The API server stops accepting writes, as when etcd loses its quorum.
-    LoseWrites {},
+    #[serde(rename = "lose-writes")]
+    StartApiOutage {},
     /// The API server accepts writes again.
-    RegainWrites {},
+    #[serde(rename = "regain-writes")]
+    EndApiOutage {},
     /// Detaches a volume manually and deletes its VolumeAttachment, including the finalizers.
     RemoveAttachment { volume: NameRef, node: NameRef },
     /// The scheduler misses the event that would make a pod schedulable.
-    MissEvent {
+    #[serde(rename = "miss-event")]
+    DropSchedulerEvent {
         #[serde(default)]
         namespace: Namespace,
         pod: NameRef,
     },
     /// The CSI call in progress succeeds, but its response is lost.
-    LoseAnswer { volume: NameRef, node: NameRef },
+    #[serde(rename = "lose-answer")]
+    DropCallResponse { volume: NameRef, node: NameRef },
     /// The CSI call in progress fails without any effect.
     FailCall { volume: NameRef, node: NameRef },
 

@@ -28,10 +28,10 @@ pub(crate) struct Namespace(Option<Name>);
 
 impl Namespace {
     pub(super) fn get(&self) -> place::Name {
-        self.0.as_ref().map_or_else(
-            || place::Name::new("default").expect("a valid name"),
-            Name::get,
-        )
+        match &self.0 {
+            Some(name) => name.get(),
+            None => place::Name::new("default").expect("`default` is a valid name"),
+        }
     }
 }
 
@@ -87,8 +87,8 @@ pub(crate) struct CsiDriver {
     #[serde(rename = "provisions")]
     has_provisioner: Option<bool>,
     /// Whether detaching from a machine that no longer exists returns an error.
-    #[serde(default)]
-    fails_when_machine_is_gone: bool,
+    #[serde(rename = "failsWhenMachineIsGone", default)]
+    fails_on_missing_node: bool,
     /// Support for volume expansion. Defaults to `Online`, or to `None` for `local` drivers.
     expansion: Option<Expansion>,
     /// Whether expansion calls `ControllerExpandVolume`. Defaults to `true`.
@@ -101,11 +101,11 @@ pub(crate) struct CsiDriver {
     /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
     snapshots: Option<bool>,
     /// Whether a snapshot can only be restored in the topology of its source volume.
-    #[serde(default)]
-    snapshots_stay_in_place: bool,
+    #[serde(rename = "snapshotsStayInPlace", default)]
+    restores_in_source_topology: bool,
     /// Whether a volume cannot be deleted while it has snapshots.
-    #[serde(default)]
-    snapshots_hold_disk: bool,
+    #[serde(rename = "snapshotsHoldDisk", default)]
+    snapshots_block_delete: bool,
     /// Whether cloning is supported. Defaults to `true`, except for `local` drivers.
     clones: Option<bool>,
     /// Whether the driver uses `NodeStageVolume`. Defaults to `true` for `disk` drivers.
@@ -151,11 +151,13 @@ impl CsiDriver {
             Some(DriverKind::File) => model::CsiDriver::file(self.name.get()),
             Some(DriverKind::Local) => model::CsiDriver::local(self.name.get()),
         };
-        driver.topology_key = self
-            .topology_key
-            .as_ref()
-            .map(|key| key.0.as_str().into())
-            .or(driver.topology_key);
+
+        if let Some(key) = &self.topology_key {
+            driver.topology_key = Some(key.0.as_str().into());
+        }
+        if let Some(size) = &self.max_size {
+            driver.max_size = Some(size.get());
+        }
         driver.multi_node = match self.multi_node {
             Some(MultiNodeSupport::Never) => model::MultiNodeSupport::Never,
             Some(MultiNodeSupport::Block) => model::MultiNodeSupport::Block,
@@ -170,21 +172,16 @@ impl CsiDriver {
         };
         driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
         driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
-        driver.max_size = self
-            .max_size
-            .as_ref()
-            .map(Quantity::get)
-            .or(driver.max_size);
         driver.snapshots = self.snapshots.unwrap_or(driver.snapshots);
         driver.clones = self.clones.unwrap_or(driver.clones);
-        driver.cross_zone_restore = !self.snapshots_stay_in_place;
-        driver.snapshots_block_delete = self.snapshots_hold_disk;
+        driver.cross_zone_restore = !self.restores_in_source_topology;
+        driver.snapshots_block_delete = self.snapshots_block_delete;
         driver.stage_unstage = self.stages.unwrap_or(driver.stage_unstage);
         driver.multi_writer = self.single_node_multi_writer;
         driver.strict_single_writer = self.strict_single_writer;
         driver.publish_read_only = self.controller_publish_read_only;
         driver.has_provisioner = self.has_provisioner.unwrap_or(true);
-        driver.detaches_from_missing_node = !self.fails_when_machine_is_gone;
+        driver.detaches_from_missing_node = !self.fails_on_missing_node;
         driver
     }
 }
@@ -233,7 +230,8 @@ pub(crate) struct Node {
     #[serde(default)]
     labels: Vec<Label>,
     /// The allocatable capacity, in abstract units. Defaults to 10.
-    room: Option<u32>,
+    #[serde(rename = "room")]
+    capacity: Option<u32>,
     /// The maximum number of attached volumes, per driver.
     #[serde(default)]
     volume_limits: Vec<VolumeLimit>,
@@ -251,8 +249,7 @@ struct VolumeLimit {
 
 impl Node {
     pub(super) fn to_model(&self) -> model::NodeSpec {
-        let limits = self.volume_limits.iter();
-        let limits = limits.map(|limit| model::VolumeLimit {
+        let limits = self.volume_limits.iter().map(|limit| model::VolumeLimit {
             driver: limit.driver.get(),
             advertised: limit.count,
             actual: limit.actual,
@@ -260,7 +257,7 @@ impl Node {
         model::NodeSpec {
             zone: self.zone.as_ref().map(Zone::get),
             labels: labels(&self.labels),
-            capacity: self.room.unwrap_or(10),
+            capacity: self.capacity.unwrap_or(10),
             limits: limits.collect(),
             ..model::NodeSpec::new(self.name.get())
         }
@@ -478,7 +475,8 @@ struct PodTemplate {
     #[serde(rename = "apart", default)]
     one_per_node: bool,
     /// The resource request, in the units of a node's `room`. Defaults to 1.
-    room: Option<u32>,
+    #[serde(rename = "room")]
+    capacity_request: Option<u32>,
     /// The scheduling priority. Defaults to 0.
     #[serde(default)]
     priority: u32,
@@ -492,15 +490,13 @@ struct PodTemplate {
 
 impl PodTemplate {
     fn to_model(&self) -> model::PodSpec {
-        let mut pod = model::PodSpec::new(
-            self.name.get(),
-            self.claims.iter().map(Name::get).collect::<Vec<_>>(),
-        );
+        let claims: Vec<_> = self.claims.iter().map(Name::get).collect();
+        let mut pod = model::PodSpec::new(self.name.get(), claims);
         pod.namespace = self.namespace.get();
         pod.read_only = self.read_only.iter().map(Name::get).collect();
         pod.node_selector = labels(&self.node_selector);
         pod.one_per_node = self.one_per_node;
-        pod.capacity_request = self.room.unwrap_or(1);
+        pod.capacity_request = self.capacity_request.unwrap_or(1);
         pod.priority = self.priority.min(MAX_PRIORITY).cast_signed();
         if self.tolerates_forever {
             pod.unreachable_toleration = NoExecuteToleration::Forever;
@@ -516,10 +512,11 @@ impl PodTemplate {
         kind: WorkloadKind,
         replicas: Option<&Spanned<u32>>,
     ) -> Result<model::WorkloadSpec> {
-        if let Some(replicas) = replicas.filter(|replicas| replicas.value > MAX_REPLICAS) {
-            return Err(replicas
-                .location
-                .error(format!("`replicas` must be at most {MAX_REPLICAS}")));
+        if let Some(replicas) = replicas
+            && replicas.value > MAX_REPLICAS
+        {
+            let message = format!("`replicas` must be at most {MAX_REPLICAS}");
+            return Err(replicas.location.error(message));
         }
         Ok(model::WorkloadSpec {
             kind,
@@ -621,18 +618,16 @@ struct RetentionPolicy {
 
 impl StatefulSet {
     pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
+        let workload = self
+            .template
+            .to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?;
+        let templates = &self.volume_claim_templates;
         let retention = &self.persistent_volume_claim_retention_policy;
         Ok(model::WorkloadSpec {
-            claim_templates: self
-                .volume_claim_templates
-                .iter()
-                .map(Claim::to_model)
-                .collect(),
+            claim_templates: templates.iter().map(Claim::to_model).collect(),
             when_scaled: Keyword::or(retention.when_scaled, ReclaimPolicy::Retain),
             when_deleted: Keyword::or(retention.when_deleted, ReclaimPolicy::Retain),
-            ..self
-                .template
-                .to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?
+            ..workload
         })
     }
 }

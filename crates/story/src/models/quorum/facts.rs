@@ -129,52 +129,34 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
     let cuts = placement.minimal_cuts(world.failed(), 2);
     let cuts_of_size = |size: usize| cuts.iter().copied().filter(move |cut| cut.len() == size);
-    let working = ClusterFunction::ALL
+    let single_points = cuts_of_size(1).fold(Domains::EMPTY, Domains::union);
+    let fatal_pairs = cuts_of_size(2).map(|pair| domain_names(world, pair));
+    let available_functions = ClusterFunction::ALL
         .iter()
-        .filter(|work| world.is_available(**work));
+        .filter(|function| world.is_available(**function))
+        .map(|function| function.as_str());
+    let leader_name = leader.map(|id| member_name(world, id));
+    let pause = leader.map(|_| world.pause().as_str());
+    let possible_leaders = member_names(world, reach.possible_leaders());
+    let split_brain_leaders = member_names(world, world.split_brain_leaders());
+    let committed_writes = world.committed_writes() as usize;
+    let snapshot_writes = world
+        .snapshot_writes()
+        .map_or(Fact::Absent, |writes| Fact::count(writes as usize));
+
     Fact::record([
-        (
-            "leader",
-            Fact::optional(leader.map(|id| member_name(world, id))),
-        ),
-        (
-            "pause",
-            Fact::optional(leader.map(|_| world.pause().as_str())),
-        ),
+        ("leader", Fact::optional(leader_name)),
+        ("pause", Fact::optional(pause)),
         ("outage", observe_outage(world)),
-        (
-            "possibleLeaders",
-            member_names(world, reach.possible_leaders()),
-        ),
+        ("possibleLeaders", possible_leaders),
         ("margin", margin.map_or(Fact::Absent, Fact::count)),
-        (
-            "singlePoints",
-            domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::union)),
-        ),
-        (
-            "fatalPairs",
-            Fact::List(
-                cuts_of_size(2)
-                    .map(|pair| domain_names(world, pair))
-                    .collect(),
-            ),
-        ),
-        (
-            "confirmedWrites",
-            Fact::count(world.committed_writes() as usize),
-        ),
-        (
-            "snapshotWrites",
-            world
-                .snapshot_writes()
-                .map_or(Fact::Absent, |writes| Fact::count(writes as usize)),
-        ),
-        (
-            "otherHistory",
-            member_names(world, world.split_brain_leaders()),
-        ),
+        ("singlePoints", domain_names(world, single_points)),
+        ("fatalPairs", Fact::List(fatal_pairs.collect())),
+        ("confirmedWrites", Fact::count(committed_writes)),
+        ("snapshotWrites", snapshot_writes),
+        ("otherHistory", split_brain_leaders),
         ("commitLatency", Fact::time(latency)),
-        ("goesOn", Fact::texts(working.map(|work| work.as_str()))),
+        ("goesOn", Fact::texts(available_functions)),
         ("siteChange", observe_site_change(world)),
         ("members", observe_members(world, aliases)),
         ("domains", observe_domains(world)),
@@ -206,15 +188,14 @@ fn observe_site_change(world: &World) -> Fact {
 }
 
 fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
-    let named = Members::first_n(world.placement().members().len())
+    let by_name = Members::first_n(world.placement().members().len())
         .iter()
         .map(|id| (member_name(world, id), id));
-    let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
-    Fact::record(
-        named
-            .chain(aliased)
-            .map(|(name, id)| (name, observe_member(world, id))),
-    )
+    let by_alias = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
+    let members = by_name
+        .chain(by_alias)
+        .map(|(name, id)| (name, observe_member(world, id)));
+    Fact::record(members)
 }
 
 fn observe_member(world: &World, id: MemberId) -> Fact {
@@ -224,6 +205,7 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
         Some(Role::Removed) | None => return Fact::Absent,
     };
     let endpoint = world.endpoint(id);
+    let writes = world.committed_writes_on(id) as usize;
     Fact::record([
         ("role", Fact::text(role)),
         ("up", Fact::Bool(endpoint.up)),
@@ -231,44 +213,32 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
         ("linearizable", Fact::Bool(endpoint.linearizable)),
         ("serializable", Fact::Bool(endpoint.serializable)),
         ("stale", Fact::Bool(endpoint.stale)),
-        (
-            "hasWrites",
-            Fact::count(world.committed_writes_on(id) as usize),
-        ),
+        ("hasWrites", Fact::count(writes)),
     ])
 }
 
 fn observe_domains(world: &World) -> Fact {
     let placement = world.placement();
     Fact::record(placement.domain_ids().iter().filter_map(|id| {
+        let weight = placement.voters_lost_with(world.failed(), id);
         let facts = Fact::record([
             ("failed", Fact::Bool(world.failed().contains(id))),
-            (
-                "weight",
-                Fact::count(placement.voters_lost_with(world.failed(), id)),
-            ),
+            ("weight", Fact::count(weight)),
         ]);
         Some((&*placement.domain(id)?.name, facts))
     }))
 }
 
 fn observe_api_servers(world: &World) -> Fact {
-    Fact::record(
-        world
-            .api_servers()
-            .iter()
-            .enumerate()
-            .map(|(index, server)| {
-                let status = world.api_server_status(index);
-                (
-                    &*server.name,
-                    Fact::record([
-                        ("up", Fact::Bool(status.up)),
-                        ("serves", Fact::Bool(status.serving)),
-                    ]),
-                )
-            }),
-    )
+    let servers = world.api_servers().iter().enumerate();
+    Fact::record(servers.map(|(index, server)| {
+        let status = world.api_server_status(index);
+        let facts = Fact::record([
+            ("up", Fact::Bool(status.up)),
+            ("serves", Fact::Bool(status.serving)),
+        ]);
+        (&*server.name, facts)
+    }))
 }
 
 fn member_name(world: &World, id: MemberId) -> &str {
@@ -283,10 +253,6 @@ fn member_names(world: &World, members: Members) -> Fact {
 }
 
 fn domain_names(world: &World, domains: Domains) -> Fact {
-    Fact::texts(
-        domains
-            .iter()
-            .filter_map(|id| world.placement().domain(id))
-            .map(|domain| &domain.name),
-    )
+    let domains = domains.iter().filter_map(|id| world.placement().domain(id));
+    Fact::texts(domains.map(|domain| &domain.name))
 }

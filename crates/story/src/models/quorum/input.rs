@@ -58,7 +58,8 @@ pub(crate) struct Settings {
     /// `--pre-vote`. Defaults to `true`.
     pub(super) pre_vote: Option<bool>,
     /// Whether clients write continuously. Defaults to `false`.
-    pub(super) traffic: Option<bool>,
+    #[serde(rename = "traffic")]
+    pub(super) continuous_writes: Option<bool>,
     /// `--heartbeat-interval`. Defaults to `100ms`.
     pub(super) heartbeat_interval: Option<Duration>,
     /// `--election-timeout`. Defaults to `1s`.
@@ -71,7 +72,8 @@ pub(crate) struct ApiServer {
     /// The groups of domains that the API server depends on, as for a member.
     pub(super) needs: DomainGroups,
     /// The members in its `--etcd-servers`.
-    pub(super) asks: Set<Name>,
+    #[serde(rename = "asks")]
+    pub(super) etcd_servers: Set<Name>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -89,7 +91,8 @@ pub(crate) enum Action {
         via: NameRef,
         /// The members to which the entry is replicated before the next step. Defaults to all that
         /// the leader can reach.
-        reaches: Option<Set<Name>>,
+        #[serde(rename = "reaches")]
+        replicate_to: Option<Set<Name>>,
     },
     /// Runs `etcdctl member add`. A voting member counts toward the quorum even before it starts.
     /// Accepts `as`.

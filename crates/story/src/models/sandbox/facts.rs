@@ -151,6 +151,7 @@ enum WipedData {
     All,
 }
 
+/// The keyword type of [`HARM_SLUGS`]. Only the slug is compared, so it carries no data.
 struct Harm;
 
 impl Vocabulary for Harm {
@@ -206,20 +207,14 @@ fn observe_claim(world: &World, claim: &Claim) -> Fact {
         None | Some(SandboxPhase::Deleted) => "Claiming",
         Some(_) => "Assigned",
     };
+    let sandbox_name = sandbox.map(|sandbox| &sandbox.name);
+    let volume_name = claim
+        .volume
+        .map(|id| &world.volumes()[id.index()].spec.name);
     Fact::record([
         ("phase", Fact::text(phase)),
-        (
-            "sandbox",
-            Fact::optional(sandbox.map(|sandbox| &sandbox.name)),
-        ),
-        (
-            "volume",
-            Fact::optional(
-                claim
-                    .volume
-                    .map(|id| &world.volumes()[id.index()].spec.name),
-            ),
-        ),
+        ("sandbox", Fact::optional(sandbox_name)),
+        ("volume", Fact::optional(volume_name)),
         ("finalizer", Fact::Bool(claim.finalizer)),
     ])
 }
@@ -235,12 +230,10 @@ fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
         SandboxOwner::Pool => None,
         SandboxOwner::Claim(claim) => Some(&world.claims()[claim.index()].spec.name),
     };
+    let launch_type = sandbox.warm.map(|warm| if warm { "warm" } else { "cold" });
     Fact::record([
         ("claim", Fact::optional(claim)),
-        (
-            "launchType",
-            Fact::optional(sandbox.warm.map(|warm| if warm { "warm" } else { "cold" })),
-        ),
+        ("launchType", Fact::optional(launch_type)),
         ("operatingMode", Fact::text(mode)),
         ("stale", Fact::Bool(sandbox.stale)),
     ])
@@ -277,20 +270,17 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
         MountView::Directory | MountView::Internal => None,
     };
     let volume_name = |id: VolumeId| &world.volumes()[id.index()].spec.name;
+    let node = pod.node.map(|node| &world.nodes()[node.index()].name);
+    let mounts = pod.mounts.iter().map(|mount| volume_name(mount.volume));
+
     Fact::record([
-        (
-            "node",
-            Fact::optional(pod.node.map(|node| &world.nodes()[node.index()].name)),
-        ),
+        ("node", Fact::optional(node)),
         ("containers", Fact::text(containers)),
         ("failed", Fact::Bool(pod.failed)),
         ("terminating", Fact::Bool(pod.terminating)),
         ("finalizer", Fact::Bool(pod.finalizer)),
         ("made", Fact::count(same_name.count())),
-        (
-            "mounts",
-            Fact::texts(pod.mounts.iter().map(|mount| volume_name(mount.volume))),
-        ),
+        ("mounts", Fact::texts(mounts)),
         ("sees", Fact::optional(visible_volume.map(volume_name))),
         ("ready", Fact::Bool(pod.has_ready_file)),
         ("agent", Fact::text(agent)),
@@ -312,18 +302,14 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         Wiped::Partly => "part",
         Wiped::All => "all",
     };
+    let sandbox = volume.owner.map(|id| &world.sandboxes()[id.index()].name);
+    let written_by = volume.written_by.iter().copied();
     Fact::record([
         ("phase", Fact::text(phase)),
-        (
-            "sandbox",
-            Fact::optional(volume.owner.map(|id| &world.sandboxes()[id.index()].name)),
-        ),
+        ("sandbox", Fact::optional(sandbox)),
         ("files", Fact::count(volume.initial_files as usize)),
         ("filesOf", Fact::text(volume.files_owner.as_str())),
-        (
-            "writtenBy",
-            unique_pod_names(world, volume.written_by.iter().copied()),
-        ),
+        ("writtenBy", unique_pod_names(world, written_by)),
         ("writers", unique_pod_names(world, world.writers(id))),
         ("ready", Fact::Bool(volume.has_ready_file)),
         ("wiped", Fact::text(wiped)),
@@ -331,8 +317,6 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
 }
 
 fn unique_pod_names(world: &World, pods: impl Iterator<Item = PodId>) -> Fact {
-    Fact::texts(
-        pods.map(|pod| world.pod_name(pod).as_str())
-            .collect::<BTreeSet<_>>(),
-    )
+    let names: BTreeSet<&str> = pods.map(|pod| world.pod_name(pod).as_str()).collect();
+    Fact::texts(names)
 }

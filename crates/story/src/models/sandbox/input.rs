@@ -47,8 +47,8 @@ pub(crate) struct Given {
     #[serde(default)]
     pub(super) storage: Storage,
     /// The guards that are disabled from the start.
-    #[serde(default)]
-    pub(super) passed: Set<Keyword<Rule>>,
+    #[serde(default, rename = "passed")]
+    pub(super) bypassed_guards: Set<Keyword<Rule>>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -82,7 +82,8 @@ pub(crate) struct Template {
     /// Whether the gVisor annotation that forces a shared mount is set. Defaults to `true`.
     pub(super) force_shared: Option<bool>,
     /// Whether gVisor gets a mount hint for the volume. Defaults to `true`.
-    pub(super) hint: Option<bool>,
+    #[serde(rename = "hint")]
+    pub(super) gvisor_mount_hint: Option<bool>,
     /// Whether the agent is allowed to unmount. Defaults to `false`.
     pub(super) privileged: Option<bool>,
     /// Whether the emptyDir has the sticky bit. Defaults to `false`.
@@ -125,7 +126,8 @@ pub(crate) struct Volume {
     /// The number of existing files. Defaults to 0.
     pub(super) files: Option<Spanned<u32>>,
     /// The owner of the existing files. Defaults to `root`.
-    pub(super) files_of: Option<Keyword<FileOwner>>,
+    #[serde(rename = "filesOf")]
+    pub(super) files_owner: Option<Keyword<FileOwner>>,
     /// Whether the existing files are in one subdirectory. Defaults to `true`.
     pub(super) nested: Option<bool>,
 }
@@ -134,9 +136,11 @@ pub(crate) struct Volume {
 #[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub(crate) enum Action {
     /// Disables a guard.
-    Pass { guard: Keyword<Rule> },
+    #[serde(rename = "pass")]
+    BypassGuard { guard: Keyword<Rule> },
     /// Enables a guard again.
-    Heed { guard: Keyword<Rule> },
+    #[serde(rename = "heed")]
+    EnforceGuard { guard: Keyword<Rule> },
     /// Runs the controllers until they have nothing left to do.
     Settle {},
     /// Updates the template. Omitted fields keep their values.
@@ -150,15 +154,20 @@ pub(crate) enum Action {
     DeletePool {},
 
     /// The orchestrator creates a SandboxClaim.
-    Claim(SandboxClaim),
+    #[serde(rename = "claim")]
+    CreateClaim(SandboxClaim),
     /// The orchestrator creates a PVC for a session.
-    Provision(Volume),
+    #[serde(rename = "provision")]
+    CreateVolume(Volume),
     /// The orchestrator assigns a volume to a claim.
-    Select { claim: NameRef, volume: NameRef },
+    #[serde(rename = "select")]
+    SelectVolume { claim: NameRef, volume: NameRef },
     /// The orchestrator adds its finalizer to a pod.
-    Protect { pod: NameRef },
-    /// The orchestrator has the storage daemon mount a volume into a running pod.
-    Bind {
+    #[serde(rename = "protect")]
+    AddFinalizer { pod: NameRef },
+    /// The orchestrator asks the storage daemon to mount a volume into a running pod.
+    #[serde(rename = "bind")]
+    BindMount {
         pod: NameRef,
         volume: NameRef,
         /// Defaults to `rw`.
@@ -166,14 +175,17 @@ pub(crate) enum Action {
         /// Defaults to `subdirectory`.
         target: Option<Keyword<MountTarget>>,
     },
-    /// The orchestrator has the `.ready` file written.
-    Signal {
+    /// The orchestrator requests that the `.ready` file be written.
+    #[serde(rename = "signal")]
+    SignalReady {
         pod: NameRef,
         /// Defaults to `directory`.
-        into: Option<Keyword<ReadyLocation>>,
+        #[serde(rename = "into")]
+        location: Option<Keyword<ReadyLocation>>,
     },
     /// The orchestrator checks from inside the container that the volume is mounted.
-    Verify { pod: NameRef },
+    #[serde(rename = "verify")]
+    VerifyMount { pod: NameRef },
     /// Deletes a SandboxClaim, to pause or end the session.
     DeleteClaim {
         claim: NameRef,
@@ -182,17 +194,20 @@ pub(crate) enum Action {
     },
     /// The orchestrator tells the agent to exit.
     StopAgent { pod: NameRef },
-    /// The orchestrator has the topmost mount unmounted.
-    Unbind {
+    /// The orchestrator requests that the topmost mount be unmounted.
+    #[serde(rename = "unbind")]
+    Unmount {
         pod: NameRef,
         /// Whether to use `umount -l`.
         #[serde(default)]
         lazy: bool,
     },
     /// The orchestrator removes its finalizers from a claim and its pod.
-    Release { claim: NameRef },
+    #[serde(rename = "release")]
+    RemoveFinalizers { claim: NameRef },
     /// The orchestrator removes its finalizer from a pod.
-    ReleasePod { pod: NameRef },
+    #[serde(rename = "release-pod")]
+    RemovePodFinalizer { pod: NameRef },
     /// Deletes the PVC of a volume.
     DeleteVolume { volume: NameRef },
 
@@ -203,7 +218,8 @@ pub(crate) enum Action {
     /// The agent modifies the mount point.
     Tamper {
         pod: NameRef,
-        how: Keyword<TamperAction>,
+        #[serde(rename = "how")]
+        action: Keyword<TamperAction>,
     },
     /// The agent unmounts the volume inside its container.
     UnmountInside { pod: NameRef },
@@ -232,11 +248,14 @@ pub(crate) enum Action {
     /// A pod's container crashes and is restarted.
     Restart { pod: NameRef },
     /// A node loses power.
-    Kill { node: NameRef },
+    #[serde(rename = "kill")]
+    PowerOff { node: NameRef },
     /// A node loses its network connection.
-    CutOff { node: NameRef },
+    #[serde(rename = "cut-off")]
+    Disconnect { node: NameRef },
     /// A node recovers.
-    Revive { node: NameRef },
+    #[serde(rename = "revive")]
+    RestoreNode { node: NameRef },
     /// Fences an unreachable node by powering it off.
     Fence { node: NameRef },
     /// The storage daemon on a node stops.
@@ -251,38 +270,53 @@ pub(crate) enum Action {
     /// The provisioner provisions a volume and binds its PVC.
     BindClaim { volume: NameRef },
     /// The claim controller chooses a sandbox for a claim.
-    Pick {
+    #[serde(rename = "pick")]
+    PickSandbox {
         claim: NameRef,
         /// Whether its two-second wait for a warm sandbox has elapsed.
         #[serde(default)]
         waited: bool,
     },
     /// The claim controller adopts the sandbox that it chose.
-    Adopt { claim: NameRef },
+    #[serde(rename = "adopt")]
+    AdoptSandbox { claim: NameRef },
     /// The pool controller creates a sandbox.
-    Refill {},
+    #[serde(rename = "refill")]
+    RefillPool {},
     /// The pool controller deletes a sandbox.
-    Drop { sandbox: NameRef },
+    #[serde(rename = "drop")]
+    DeletePoolMember { sandbox: NameRef },
     /// The pool controller replaces a sandbox that has not been ready for five minutes.
-    GiveUp { sandbox: NameRef },
+    #[serde(rename = "give-up")]
+    ReplacePoolMember { sandbox: NameRef },
     /// The sandbox controller creates the pod of a sandbox.
-    MakePod { sandbox: NameRef },
+    #[serde(rename = "make-pod")]
+    CreatePod { sandbox: NameRef },
     /// The scheduler assigns a pod to a node.
-    Place { pod: NameRef, node: NameRef },
+    #[serde(rename = "place")]
+    SchedulePod { pod: NameRef, node: NameRef },
     /// The kubelet starts a pod's containers.
-    Run { pod: NameRef },
+    #[serde(rename = "run")]
+    StartContainers { pod: NameRef },
     /// The agent finds `.ready` and starts working.
-    Wake { pod: NameRef },
+    #[serde(rename = "wake")]
+    WakeAgent { pod: NameRef },
     /// The garbage collector deletes a sandbox whose owner is deleted.
-    Collect { sandbox: NameRef },
+    #[serde(rename = "collect")]
+    CollectSandbox { sandbox: NameRef },
     /// The garbage collector completes the foreground deletion of a claim.
-    Finish { claim: NameRef },
+    #[serde(rename = "finish")]
+    FinishClaimDeletion { claim: NameRef },
     /// The kubelet stops a pod's containers.
-    Stop { pod: NameRef },
+    #[serde(rename = "stop")]
+    StopContainers { pod: NameRef },
     /// The kubelet starts removing a pod's emptyDir.
-    RemoveDir { pod: NameRef },
+    #[serde(rename = "remove-dir")]
+    BeginEmptyDirRemoval { pod: NameRef },
     /// The kubelet finishes removing a pod's emptyDir.
-    EndRemoval { pod: NameRef },
+    #[serde(rename = "end-removal")]
+    FinishEmptyDirRemoval { pod: NameRef },
     /// The Pod object is removed from the API server.
-    Forget { pod: NameRef },
+    #[serde(rename = "forget")]
+    RemovePod { pod: NameRef },
 }

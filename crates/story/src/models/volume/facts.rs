@@ -65,12 +65,12 @@ enum PvPhase {
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
-    let named = world
+    let by_name = world
         .claim_ids()
         .filter_map(|id| Some((world.claim(id)?.spec.name.as_str(), id)));
-    let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
-    let claims = named
-        .chain(aliased)
+    let by_alias = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
+    let claims = by_name
+        .chain(by_alias)
         .map(|(name, id)| (name, observe_claim(world, id)));
     let volumes = world
         .volumes()
@@ -127,29 +127,22 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
     let unconfirmed = unconfirmed
         .into_iter()
         .map(|(node, pods)| (node_name(node), Fact::texts(pods)));
+    let claim_name = claim_ref.map(|claim| &claim.spec.name);
+    let size = Fact::Number(Unit::Gibibytes, u64::from(volume.size_gib));
+    let class_name = world.class(volume.class).map(|class| &class.name);
+    let concurrent_writers = volume.may_have_concurrent_writers();
+
     Fact::record([
         ("phase", Fact::text(phase)),
-        (
-            "claim",
-            Fact::optional(claim_ref.map(|claim| &claim.spec.name)),
-        ),
+        ("claim", Fact::optional(claim_name)),
         ("attached", Fact::texts(attached)),
         ("pods", Fact::record(pods)),
         ("unconfirmed", Fact::record(unconfirmed)),
         ("zone", Fact::optional(volume.zone.as_ref())),
-        (
-            "storage",
-            Fact::Number(Unit::Gibibytes, u64::from(volume.size_gib)),
-        ),
+        ("storage", size),
         ("accessModes", Fact::texts([volume.mode.as_str()])),
         ("reclaimPolicy", Fact::text(volume.reclaim.as_str())),
-        (
-            "storageClassName",
-            Fact::optional(world.class(volume.class).map(|class| &class.name)),
-        ),
-        (
-            "twoMayWrite",
-            Fact::Bool(volume.may_have_concurrent_writers()),
-        ),
+        ("storageClassName", Fact::optional(class_name)),
+        ("twoMayWrite", Fact::Bool(concurrent_writers)),
     ])
 }
