@@ -25,7 +25,7 @@
 //! // The API never accepts writes again, but all pods keep running.
 //! let report = world.report().expect("an outage was simulated");
 //! assert_eq!(report.write_recovery, Recovery::Never);
-//! assert!(report.apps.iter().all(|app| app.all_pods_recovery == Recovery::Unaffected));
+//! assert!(report.workloads.iter().all(|w| w.all_pods_recovery == Recovery::Unaffected));
 //! ```
 //!
 //! # Simplifications

@@ -1,6 +1,9 @@
-//! Runs the guide's steps end to end: one session works on a volume and ends, and the next
-//! continues with that volume in another sandbox. One step can be skipped, or the node can be
-//! drained halfway.
+//! The `late-binding` lesson. It follows a guide to late binding in GKE Agent Sandbox ("the guide"
+//! below; see the README).
+//!
+//! The guide's steps run end to end: one session works on a volume and ends, and the next continues
+//! with that volume in another sandbox. One step can be skipped, or the node can be drained
+//! halfway.
 //!
 //! Controllers act immediately, with one exception. A container whose agent is still working gets
 //! its grace period, and the next session starts before that period ends.
@@ -192,11 +195,11 @@ impl GuideRun {
         }
         let mut frames = Vec::new();
         for step in GuideStep::ALL {
-            runner.step(step, variation);
-            frames.push(runner.frame());
+            runner.run_step(step, variation);
+            frames.push(runner.take_frame());
         }
-        runner.next_session();
-        frames.push(runner.frame());
+        runner.start_next_session();
+        frames.push(runner.take_frame());
         GuideRun { variation, frames }
     }
 
@@ -223,16 +226,19 @@ impl GuideRun {
     pub fn outcome(&self) -> Outcome {
         let worlds = || self.frames.iter().map(|frame| &frame.world);
         let has_harm = |harm: Harm| worlds().any(|world| world.harms().contains(&harm));
-        let first = self.final_state().claims().first();
-        match () {
-            () if has_harm(Harm::FilesWiped(VOLUME)) => Outcome::FilesWiped,
-            () if has_harm(Harm::ConcurrentWriters(VOLUME)) => Outcome::ConcurrentWriters,
-            () if has_harm(Harm::WorkLost(POD)) => Outcome::WorkLost,
-            () if !self.final_state().volume(VOLUME).written_by.contains(&POD) => {
-                Outcome::NeverStarted
-            }
-            () if first.is_some_and(|claim| !claim.removed) => Outcome::NeverTerminates,
-            () => Outcome::FilesKept,
+        let end = self.final_state();
+        if has_harm(Harm::FilesWiped(VOLUME)) {
+            Outcome::FilesWiped
+        } else if has_harm(Harm::ConcurrentWriters(VOLUME)) {
+            Outcome::ConcurrentWriters
+        } else if has_harm(Harm::WorkLost(POD)) {
+            Outcome::WorkLost
+        } else if !end.volume(VOLUME).written_by.contains(&POD) {
+            Outcome::NeverStarted
+        } else if end.claims().first().is_some_and(|claim| !claim.removed) {
+            Outcome::NeverTerminates
+        } else {
+            Outcome::FilesKept
         }
     }
 }
@@ -248,12 +254,8 @@ impl Model for GuideRun {
 
     fn apply(&mut self, variation: &Variation) -> Result<Vec<Event>, Infallible> {
         *self = GuideRun::new(*variation);
-        Ok(self
-            .frames
-            .iter()
-            .flat_map(|frame| &frame.events)
-            .cloned()
-            .collect())
+        let events = self.frames.iter().flat_map(|frame| &frame.events);
+        Ok(events.cloned().collect())
     }
 
     fn violated_invariant(&self) -> Option<&'static str> {
@@ -285,61 +287,52 @@ impl Runner {
 
     /// Runs all due actions, except stopping a container whose agent is still working.
     fn run_due_actions(&mut self) {
-        let in_grace_period = |world: &World, command: &Command| match *command {
-            Command::StopContainers { pod } => matches!(world.pod(pod).agent, Agent::Working(_)),
-            _ => false,
-        };
-        while let Some(command) = self
-            .world
-            .due_actions()
-            .into_iter()
-            .find(|due| !in_grace_period(&self.world, due))
-        {
+        while let Some(command) = self.next_due_action() {
             self.try_apply(&command);
         }
     }
 
-    fn frame(&mut self) -> Frame {
+    fn next_due_action(&self) -> Option<Command> {
+        let is_in_grace_period = |command: &Command| match *command {
+            Command::StopContainers { pod } => {
+                matches!(self.world.pod(pod).agent, Agent::Working(_))
+            }
+            _ => false,
+        };
+        self.world
+            .due_actions()
+            .into_iter()
+            .find(|command| !is_in_grace_period(command))
+    }
+
+    /// Returns the current state, with the events since the previous frame.
+    fn take_frame(&mut self) -> Frame {
         Frame {
             world: self.world.clone(),
             events: core::mem::take(&mut self.events),
         }
     }
 
-    fn step(&mut self, step: GuideStep, variation: Variation) {
+    fn run_step(&mut self, step: GuideStep, variation: Variation) {
         let performed = variation != Variation::Skipped(step);
-        match step {
-            GuideStep::ClaimFinalizer => self.claim(performed),
-            GuideStep::StopAgent => {
-                if variation == Variation::Drained {
-                    let node = self.world.pod(POD).node.unwrap_or(NodeId::from_index(0));
-                    self.try_apply(&Command::Drain { node });
-                    // The session was not meant to end, so nothing unmounts the volume within the
-                    // grace period.
-                    self.try_apply(&Command::Settle);
-                }
-                self.try_apply(&Command::DeleteClaim {
-                    claim: SESSION,
-                    cascade: Cascade::Background,
-                });
-                self.run_due_actions();
-            }
-            _ => {}
-        }
         let pod = POD;
+        let command = match step {
+            GuideStep::ClaimFinalizer => {
+                self.create_claim(performed);
+                return;
+            }
+            GuideStep::PodFinalizer => Command::AddFinalizer { pod },
+            GuideStep::Mount => mount_command(pod),
+            GuideStep::Ready => ready_command(pod),
+            GuideStep::StopAgent => {
+                self.end_session(variation);
+                Command::StopAgent { pod }
+            }
+            GuideStep::Unmount => Command::Unmount { pod, lazy: true },
+            GuideStep::Release => Command::RemoveFinalizers { claim: SESSION },
+        };
         if performed {
-            self.try_apply(&match step {
-                GuideStep::ClaimFinalizer => return,
-                GuideStep::PodFinalizer => Command::AddFinalizer { pod },
-                GuideStep::Mount => mount(pod),
-                GuideStep::Ready => Command::SignalReady {
-                    pod,
-                    location: ReadyLocation::Directory,
-                },
-                GuideStep::StopAgent => Command::StopAgent { pod },
-                GuideStep::Unmount => Command::Unmount { pod, lazy: true },
-                GuideStep::Release => Command::RemoveFinalizers { claim: SESSION },
-            });
+            self.try_apply(&command);
             self.run_due_actions();
         }
         if step == GuideStep::Ready {
@@ -347,15 +340,32 @@ impl Runner {
         }
     }
 
-    fn claim(&mut self, finalizer: bool) {
+    /// Deletes the first session's claim, after draining its node if the variation calls for it.
+    fn end_session(&mut self, variation: Variation) {
+        if variation == Variation::Drained {
+            let node = self.world.pod(POD).node.unwrap_or(NodeId::from_index(0));
+            self.try_apply(&Command::Drain { node });
+            // The session was not meant to end, so nothing unmounts the volume within the grace
+            // period.
+            self.try_apply(&Command::Settle);
+        }
+        self.try_apply(&Command::DeleteClaim {
+            claim: SESSION,
+            cascade: Cascade::Background,
+        });
+        self.run_due_actions();
+    }
+
+    /// Creates a session's claim and selects the volume for it. The first call also creates the
+    /// volume.
+    fn create_claim(&mut self, finalizer: bool) {
         let name = Name::numbered("session-", self.world.claims().len() + 1);
         let claim = ClaimId::from_index(self.world.claims().len() as u32);
-        self.try_apply(&Command::CreateClaim {
-            spec: ClaimSpec {
-                finalizer,
-                ..ClaimSpec::new(name)
-            },
-        });
+        let spec = ClaimSpec {
+            finalizer,
+            ..ClaimSpec::new(name)
+        };
+        self.try_apply(&Command::CreateClaim { spec });
         if self.world.volumes().is_empty() {
             let spec = VolumeSpec {
                 files: INITIAL_FILES,
@@ -371,18 +381,16 @@ impl Runner {
     }
 
     /// Resumes as the guide does, with a new claim and the same volume.
-    fn next_session(&mut self) {
-        self.claim(true);
+    fn start_next_session(&mut self) {
+        self.create_claim(true);
         let next = ClaimId::from_index(self.world.claims().len() as u32 - 1);
         if let Some(pod) = self.world.pod_of(next) {
-            for command in [
+            let commands = [
                 Command::AddFinalizer { pod },
-                mount(pod),
-                Command::SignalReady {
-                    pod,
-                    location: ReadyLocation::Directory,
-                },
-            ] {
+                mount_command(pod),
+                ready_command(pod),
+            ];
+            for command in commands {
                 self.try_apply(&command);
                 self.run_due_actions();
             }
@@ -390,7 +398,14 @@ impl Runner {
     }
 }
 
-fn mount(pod: PodId) -> Command {
+fn ready_command(pod: PodId) -> Command {
+    Command::SignalReady {
+        pod,
+        location: ReadyLocation::Directory,
+    }
+}
+
+fn mount_command(pod: PodId) -> Command {
     Command::BindMount {
         pod,
         volume: VOLUME,

@@ -57,9 +57,10 @@ impl LessonState {
         let valid_time = state.fix_delay_minutes() <= MAX_FIX_DELAY_MINUTES
             && state.outage.fix_delay == Millis::minutes(state.fix_delay_minutes().into());
         let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
-        (valid_time && valid_guess)
-            .then_some(state)
-            .ok_or(LinkError::InvalidState)
+        if !valid_time || !valid_guess {
+            return Err(LinkError::InvalidState);
+        }
+        Ok(state)
     }
 }
 
@@ -99,13 +100,12 @@ mod tests {
         let read =
             |state: LessonState| LessonState::parse_permalink(permalink::body(&state.permalink()));
         let valid = LessonState::default();
-        assert_eq!(
-            read(LessonState {
-                guess: Some(GUESSES.len()),
-                ..valid
-            }),
-            Err(LinkError::InvalidState)
-        );
+        let unknown_guess = LessonState {
+            guess: Some(GUESSES.len()),
+            ..valid
+        };
+        assert_eq!(read(unknown_guess), Err(LinkError::InvalidState));
+
         for fix_delay in [
             Millis::minutes(13),
             Millis::minutes(256),

@@ -85,10 +85,10 @@ pub fn encode(lesson: &str, body: &str) -> String {
 /// If the text is not a link, has an unsupported version, is too long or fails the checksum.
 pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
     let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
-    match prefix
+    let version = prefix
         .strip_prefix('v')
-        .and_then(|number| number.parse().ok())
-    {
+        .and_then(|number| number.parse().ok());
+    match version {
         Some(VERSION) if prefix == format!("v{VERSION}") => {}
         Some(version) if version > VERSION => {
             return Err(LinkError::UnsupportedVersion { version });
@@ -135,12 +135,12 @@ mod tests {
     #[test]
     fn every_truncation_and_changed_character_is_detected() {
         let link = create("volumes", &"some state of a lesson");
-        for at in 0..link.len() {
-            assert!(decode(&link[..at]).is_err(), "truncated at {at}");
+        for index in 0..link.len() {
+            assert!(decode(&link[..index]).is_err(), "truncated at {index}");
             let mut other = link.clone().into_bytes();
-            other[at] = if other[at] == b'z' { b'y' } else { b'z' };
+            other[index] = if other[index] == b'z' { b'y' } else { b'z' };
             let other = String::from_utf8(other).expect("ASCII");
-            assert!(decode(&other).is_err(), "changed at {at}: {other}");
+            assert!(decode(&other).is_err(), "changed at {index}: {other}");
         }
     }
 

@@ -76,8 +76,9 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         nodes: [node].into(),
         ..InitialState::default()
     };
-    // This cannot fail, because there are no duplicate or unknown names.
-    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    let mut world =
+        World::new(initial_state).unwrap_or_else(|_| unreachable!("the initial state is valid"));
+
     let write = Command::Write {
         pod: PodId::from_index(0),
         claim: Name::new_unchecked("data"),
@@ -85,8 +86,8 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         sync: true,
     };
     for command in [
-        Command::CreateClaim(claim()),
-        Command::CreatePod(pod()),
+        Command::CreateClaim(claim_spec()),
+        Command::CreatePod(pod_spec()),
         Command::Settle(SETTLE_TIME),
         write,
     ] {
@@ -95,7 +96,7 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
     world
 }
 
-fn claim() -> ClaimSpec {
+fn claim_spec() -> ClaimSpec {
     ClaimSpec {
         namespace: Name::new_unchecked("default"),
         name: Name::new_unchecked("data"),
@@ -111,7 +112,7 @@ fn claim() -> ClaimSpec {
     }
 }
 
-fn pod() -> PodSpec {
+fn pod_spec() -> PodSpec {
     PodSpec::new(
         Name::new_unchecked("web"),
         [Name::new_unchecked("data")].into(),
@@ -138,17 +139,24 @@ impl UserAction {
     /// events.
     pub fn apply(self, world: &mut World) -> Vec<Event> {
         let command = match self {
-            UserAction::ToggleClaim => {
-                current_claim(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim)
-            }
-            UserAction::TogglePod => {
-                current_pod(world).map_or(Command::CreatePod(pod()), Command::DeletePod)
-            }
+            UserAction::ToggleClaim => match current_claim(world) {
+                Some(claim) => Command::DeleteClaim(claim),
+                None => Command::CreateClaim(claim_spec()),
+            },
+            UserAction::TogglePod => match current_pod(world) {
+                Some(pod) => Command::DeletePod(pod),
+                None => Command::CreatePod(pod_spec()),
+            },
             UserAction::ClearClaimRef => Command::ClearClaimRef(ORIGINAL_VOLUME, false),
         };
         // A rejected command changes nothing, and the diagram still shows the current state.
-        let results = [command, Command::Settle(SETTLE_TIME)].map(|command| world.apply(&command));
-        results.into_iter().flatten().flatten().collect()
+        let mut events = world.apply(&command).unwrap_or_default();
+        events.extend(
+            world
+                .apply(&Command::Settle(SETTLE_TIME))
+                .unwrap_or_default(),
+        );
+        events
     }
 }
 
@@ -158,15 +166,12 @@ impl DataLocation {
     pub fn from_world(world: &World) -> DataLocation {
         let phase = world.volume(ORIGINAL_VOLUME).map(|volume| volume.phase);
         let claim = current_claim(world).and_then(|id| world.claim(id));
+        let terminating = claim.is_some_and(|claim| claim.deletion_timestamp.is_some());
         match phase {
             None | Some(VolumePhase::Deleted) => DataLocation::Deleted,
             Some(VolumePhase::Available) => DataLocation::Available,
             Some(VolumePhase::Released | VolumePhase::Failed) => DataLocation::Released,
-            Some(VolumePhase::Bound)
-                if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) =>
-            {
-                DataLocation::Terminating
-            }
+            Some(VolumePhase::Bound) if terminating => DataLocation::Terminating,
             Some(VolumePhase::Bound) => DataLocation::Claimed,
         }
     }
@@ -202,18 +207,10 @@ mod tests {
 
     #[test]
     fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
-        assert_eq!(
-            run_actions(ReclaimPolicy::Delete, &[]).1,
-            DataLocation::Claimed
-        );
-        assert_eq!(
-            run_actions(ReclaimPolicy::Delete, &[ToggleClaim]).1,
-            DataLocation::Terminating
-        );
-        assert_eq!(
-            run_actions(ReclaimPolicy::Delete, &[ToggleClaim, TogglePod]).1,
-            DataLocation::Deleted
-        );
+        let location = |actions: &[UserAction]| run_actions(ReclaimPolicy::Delete, actions).1;
+        assert_eq!(location(&[]), DataLocation::Claimed);
+        assert_eq!(location(&[ToggleClaim]), DataLocation::Terminating);
+        assert_eq!(location(&[ToggleClaim, TogglePod]), DataLocation::Deleted);
     }
 
     #[test]
@@ -246,21 +243,13 @@ mod tests {
         );
         assert_eq!(data, DataLocation::Claimed);
         let pod = current_pod(&world).expect("the pod exists");
-        assert_eq!(
-            world
-                .visible_records(pod, &Name::new_unchecked("data"))
-                .map(|records| records.len()),
-            Some(1)
-        );
+        let records = world.visible_records(pod, &Name::new_unchecked("data"));
+        assert_eq!(records.map(|records| records.len()), Some(1));
     }
 
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
-        let actions = [
-            UserAction::ToggleClaim,
-            UserAction::TogglePod,
-            UserAction::ClearClaimRef,
-        ];
+        let actions = [ToggleClaim, TogglePod, ClearClaimRef];
         let link = permalink(ReclaimPolicy::Retain, &actions);
         let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
         assert_eq!(

@@ -77,11 +77,10 @@ pub fn permalink(actions: &[UserAction]) -> String {
 /// [`LinkError::InvalidState`] if the body is malformed or an action is out of range.
 pub fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
     let actions: Vec<UserAction> = permalink::read(body)?;
-    actions
-        .iter()
-        .all(UserAction::is_valid)
-        .then_some(actions)
-        .ok_or(LinkError::InvalidState)
+    if !actions.iter().all(UserAction::is_valid) {
+        return Err(LinkError::InvalidState);
+    }
+    Ok(actions)
 }
 
 #[cfg(test)]

@@ -56,7 +56,7 @@ impl Name {
     /// Returns the first problem and its position.
     pub fn new(text: &str) -> Result<Name, InvalidName> {
         let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
-        check(text, Name::MAX, is_allowed)?;
+        validate_name(text, Name::MAX, is_allowed)?;
         Ok(Name::new_unchecked(text))
     }
 
@@ -76,8 +76,8 @@ impl Name {
     /// Returns the first numbered name, counting from `start`, that is not taken.
     #[must_use]
     pub fn first_unused(prefix: &str, start: usize, is_taken: impl Fn(&Name) -> bool) -> Name {
-        let mut names = (start..).map(|number| Name::numbered(prefix, number));
-        names
+        (start..)
+            .map(|number| Name::numbered(prefix, number))
             .find(|name| !is_taken(name))
             .unwrap_or_else(|| Name::new_unchecked(prefix))
     }
@@ -101,7 +101,7 @@ impl Zone {
     pub fn new(text: &str) -> Result<Zone, InvalidName> {
         let is_allowed =
             |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
-        check(text, Zone::MAX, is_allowed)?;
+        validate_name(text, Zone::MAX, is_allowed)?;
         Ok(Zone(Name::new_unchecked(text)))
     }
 
@@ -118,7 +118,8 @@ impl Zone {
     }
 }
 
-fn check(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), InvalidName> {
+/// Checks the length and characters of `text`, which must start and end with a letter or digit.
+fn validate_name(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), InvalidName> {
     let bytes = text.as_bytes();
     if bytes.is_empty() {
         return Err(InvalidName::Empty);
@@ -155,20 +156,19 @@ impl PartialOrd for Name {
 fn natural_sort_key(text: &str) -> impl Iterator<Item = (u8, u64)> {
     let mut rest = text.as_bytes();
     core::iter::from_fn(move || {
-        let (&first, mut tail) = rest.split_first()?;
-        let mut token = (first, 0);
-        if first.is_ascii_digit() {
-            token = (b'0', u64::from(first - b'0'));
-            while let [digit @ b'0'..=b'9', remaining @ ..] = tail {
-                token.1 = token
-                    .1
-                    .saturating_mul(10)
-                    .saturating_add(u64::from(digit - b'0'));
-                tail = remaining;
-            }
-        }
+        let (&first, tail) = rest.split_first()?;
         rest = tail;
-        Some(token)
+        if !first.is_ascii_digit() {
+            return Some((first, 0));
+        }
+        let mut value = u64::from(first - b'0');
+        while let [digit @ b'0'..=b'9', tail @ ..] = rest {
+            value = value
+                .saturating_mul(10)
+                .saturating_add(u64::from(digit - b'0'));
+            rest = tail;
+        }
+        Some((b'0', value))
     })
 }
 

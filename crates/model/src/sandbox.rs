@@ -1,4 +1,6 @@
-//! Simulates late binding, which mounts a volume into a sandbox that is already running.
+//! Simulates late binding, which mounts a volume into a sandbox that is already running. It
+//! follows a guide to late binding in GKE Agent Sandbox ("the guide" in this module; see the
+//! README).
 //!
 //! A pool keeps sandboxes warm. After a claim adopts one, a daemon on the node mounts the session's
 //! volume into the running pod, without Kubernetes knowing about it. The files are safe only if an

@@ -40,12 +40,6 @@ pub enum Pace {
 }
 
 impl Millis {
-    /// Returns the number of seconds, rounded up.
-    #[must_use]
-    pub const fn as_secs_ceil(self) -> u64 {
-        self.0.div_ceil(1000)
-    }
-
     /// A duration of zero, or the start of the simulation.
     pub const ZERO: Millis = Millis(0);
 
@@ -65,6 +59,12 @@ impl Millis {
     #[must_use]
     pub const fn hours(hours: u64) -> Millis {
         Millis::minutes(hours * 60)
+    }
+
+    /// Returns the number of seconds, rounded up.
+    #[must_use]
+    pub const fn as_secs_ceil(self) -> u64 {
+        self.0.div_ceil(1000)
     }
 }
 

@@ -29,8 +29,8 @@ impl<M: Model> Step<M> {
     }
 }
 
-/// A source of a timeline's initial state: the state itself, or anything that can rebuild it. A
-/// page that starts from its settings does not need the code to clone a state, which saves 0.7 kB.
+/// A source of a timeline's initial state: the state itself, or anything that can rebuild it.
+/// Rebuilding keeps the state's `Clone` code out of the WebAssembly bundle.
 pub trait Start<M> {
     /// Returns the state before the first step.
     fn initial_state(&self) -> M;

@@ -1,7 +1,7 @@
 //! Recommends what to do during an outage. Each fix is first simulated on a copy of the state.
 
 use super::layout::{Connectivity, Layout, MachineRole};
-use super::report::{OutageReport, Risk};
+use super::report::{OutageReport, Risk, is_owned_by};
 use super::sessions::SessionStatus;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
@@ -67,22 +67,27 @@ impl RunbookStep {
 /// How long to simulate after applying a fix.
 const OBSERVATION_PERIOD: Millis = Millis::hours(1);
 
+/// Returns the recommended steps as of the end of the outage.
 pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<RunbookStep> {
-    let (mut steps, during_outage) = (Vec::new(), &report.during_outage);
+    let during_outage = &report.during_outage;
     let connectivity = layout.connectivity(during_outage.failed);
     let writable = during_outage.quorum.leader().is_some();
+    let mut steps = Vec::new();
+
     if !writable {
-        steps.extend(match report.outage.duration {
-            Some(_) => Some(RunbookStep::WaitForQuorum),
-            None => restore_quorum_step(&during_outage.quorum),
-        });
+        match report.outage.duration {
+            Some(_) => steps.push(RunbookStep::WaitForQuorum),
+            None => steps.extend(restore_quorum_step(&during_outage.quorum)),
+        }
     }
+
     let mut balancers = layout
         .machines_with_role(MachineRole::LoadBalancer)
         .peekable();
     if balancers.peek().is_some() && !balancers.any(|balancer| connectivity.is_up(balancer)) {
         steps.push(RunbookStep::BypassLoadBalancers);
     }
+
     for (id, node) in during_outage.cluster.nodes() {
         if node.powered {
             if !node.connected && writable {
@@ -92,21 +97,14 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         }
         // If the node will return and none of its pods has been evicted yet, keep waiting as the
         // cluster does.
-        let evicted = |(_, pod): (_, &cluster::Pod)| {
+        let is_evicted = |(_, pod): (_, &cluster::Pod)| {
             pod.node_id() == Some(id) && pod.deletion_timestamp.is_some()
         };
-        if report.outage.duration.is_some() && !during_outage.cluster.pods().any(evicted) {
+        if report.outage.duration.is_some() && !during_outage.cluster.pods().any(is_evicted) {
             continue;
         }
         let recovered_workloads = workloads_recovered_by_taint(layout, &connectivity, report, id);
-        let sessions = report.sessions.iter().enumerate().filter(|(_, session)| {
-            session.node == Some(id)
-                && matches!(
-                    session.status.during_outage,
-                    SessionStatus::ResumableAfterFencing(_)
-                )
-        });
-        let sessions: Vec<usize> = sessions.map(|(index, _)| index).collect();
+        let sessions = sessions_resumable_after_fencing(report, id);
         if writable && !(recovered_workloads.is_empty() && sessions.is_empty()) {
             steps.push(RunbookStep::Taint {
                 node: id,
@@ -115,28 +113,43 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
             });
         }
     }
-    let stores = layout
-        .machines_with_role(MachineRole::Storage)
-        .filter(|&store| !connectivity.is_up(store));
-    steps.extend(stores.map(|machine| RunbookStep::RepairStorage { machine }));
-    let damaged = report
-        .volumes
-        .iter()
-        .filter(|volume| volume.risk.end >= Risk::UnflushedWritesLost);
-    steps.extend(damaged.map(|volume| RunbookStep::CheckFilesystem(volume.volume)));
+
+    for machine in layout.machines_with_role(MachineRole::Storage) {
+        if !connectivity.is_up(machine) {
+            steps.push(RunbookStep::RepairStorage { machine });
+        }
+    }
+    for volume in &report.volumes {
+        if volume.risk.end >= Risk::UnflushedWritesLost {
+            steps.push(RunbookStep::CheckFilesystem(volume.volume));
+        }
+    }
     steps
+}
+
+/// Returns the indices of the node's sessions that can resume once it is fenced.
+fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<usize> {
+    let mut indices = Vec::new();
+    for (index, session) in report.sessions.iter().enumerate() {
+        if session.node == Some(node)
+            && let SessionStatus::ResumableAfterFencing(_) = session.status.during_outage
+        {
+            indices.push(index);
+        }
+    }
+    indices
 }
 
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only
 /// an etcd snapshot can help, and snapshots are not modeled.
 fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
-    let alive = world
+    let survivors = world
         .reachability()
         .up
         .intersection(world.placement().voters());
-    alive.lowest().map(|from| RunbookStep::RestoreQuorum {
+    survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
         from,
-        has_all_writes: world.have_all_writes(alive),
+        has_all_writes: world.have_all_writes(survivors),
     })
 }
 
@@ -148,44 +161,27 @@ fn workloads_recovered_by_taint(
     report: &OutageReport,
     node: NodeId,
 ) -> Vec<WorkloadId> {
-    let running = |command: Option<Command>| {
-        let mut world = report.during_outage.cluster.clone();
-        for command in command
-            .into_iter()
-            .chain([Command::Advance(OBSERVATION_PERIOD)])
-        {
-            // While the API is not writable, the taint is rejected and has no effect.
-            let _ = world.apply(&command);
-        }
-        let count = |id: WorkloadId| {
-            let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == id);
-            let is_working = |pod: &cluster::Pod| {
-                pod.process_running
-                    && pod.ready
-                    && layout.reaches_storage(connectivity, &world, pod)
-            };
-            world
-                .pods()
-                .filter(|(_, pod)| is_owned(pod) && is_working(pod))
-                .count()
+    let mut untainted = report.during_outage.cluster.clone();
+    let mut tainted = untainted.clone();
+    // While the API is not writable, the taint is rejected and has no effect.
+    let _ = tainted.apply(&Command::TaintOutOfService(node, TaintEffect::NoExecute));
+    for world in [&mut untainted, &mut tainted] {
+        let _ = world.apply(&Command::Advance(OBSERVATION_PERIOD));
+    }
+
+    let working_pods = |world: &cluster::World, workload: WorkloadId| {
+        let is_working = |pod: &cluster::Pod| {
+            pod.process_running && pod.ready && layout.reaches_storage(connectivity, world, pod)
         };
-        report
-            .apps
-            .iter()
-            .map(|app| count(app.workload))
-            .collect::<Vec<_>>()
+        world
+            .pods()
+            .filter(|(_, pod)| is_owned_by(pod, workload) && is_working(pod))
+            .count()
     };
-    let (without, with) = (
-        running(None),
-        running(Some(Command::TaintOutOfService(
-            node,
-            TaintEffect::NoExecute,
-        ))),
-    );
-    let improved = report
+    report
         .apps
         .iter()
-        .zip(without.iter().zip(&with))
-        .filter(|(_, (without, with))| with > without);
-    improved.map(|(app, _)| app.workload).collect()
+        .map(|report| report.workload)
+        .filter(|&id| working_pods(&tainted, id) > working_pods(&untainted, id))
+        .collect()
 }

@@ -36,80 +36,41 @@ pub enum Example {
     ThreeSites,
 }
 
-type MachineTable = &'static [(
-    &'static str,
-    MachineRole,
-    &'static [&'static [&'static str]],
-)];
+/// The domains that a machine depends on, as groups of alternatives.
+type Location = &'static [&'static [&'static str]];
 
-/// The racks and power feeds belong to site A. Machines in `rack-a2` have redundant power.
+const HYPERVISOR_A: Location = &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]];
+const RACK_A1: Location = &[&["site-a"], &["rack-a1"], &["power-a"]];
+/// This rack has redundant power.
+const RACK_A2: Location = &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]];
+const SITE_B: Location = &[&["site-b"]];
+const SITE_C: Location = &[&["site-c"]];
+
+type MachineTable = &'static [(&'static str, MachineRole, Location)];
+
 const TWO_SITE_MACHINES: MachineTable = &[
-    (
-        "cp-1",
-        MachineRole::ControlPlane,
-        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
-    ),
-    (
-        "cp-2",
-        MachineRole::ControlPlane,
-        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
-    ),
-    ("cp-3", MachineRole::ControlPlane, &[&["site-b"]]),
-    (
-        "node-a1",
-        MachineRole::Node,
-        &[&["site-a"], &["rack-a1"], &["power-a"]],
-    ),
-    (
-        "node-a2",
-        MachineRole::Node,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    ("node-b1", MachineRole::Node, &[&["site-b"]]),
-    (
-        "lb-a",
-        MachineRole::LoadBalancer,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    (
-        "store-a",
-        MachineRole::Storage,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    ("store-b", MachineRole::Storage, &[&["site-b"]]),
+    ("cp-1", MachineRole::ControlPlane, HYPERVISOR_A),
+    ("cp-2", MachineRole::ControlPlane, HYPERVISOR_A),
+    ("cp-3", MachineRole::ControlPlane, SITE_B),
+    ("node-a1", MachineRole::Node, RACK_A1),
+    ("node-a2", MachineRole::Node, RACK_A2),
+    ("node-b1", MachineRole::Node, SITE_B),
+    ("lb-a", MachineRole::LoadBalancer, RACK_A2),
+    ("store-a", MachineRole::Storage, RACK_A2),
+    ("store-b", MachineRole::Storage, SITE_B),
 ];
 
 const THREE_SITE_MACHINES: MachineTable = &[
-    (
-        "cp-1",
-        MachineRole::ControlPlane,
-        &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]],
-    ),
-    ("cp-2", MachineRole::ControlPlane, &[&["site-b"]]),
-    ("cp-3", MachineRole::ControlPlane, &[&["site-c"]]),
-    (
-        "node-a1",
-        MachineRole::Node,
-        &[&["site-a"], &["rack-a1"], &["power-a"]],
-    ),
-    (
-        "node-a2",
-        MachineRole::Node,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    ("node-b1", MachineRole::Node, &[&["site-b"]]),
-    (
-        "lb-a",
-        MachineRole::LoadBalancer,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    ("lb-b", MachineRole::LoadBalancer, &[&["site-b"]]),
-    (
-        "store-a",
-        MachineRole::Storage,
-        &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]],
-    ),
-    ("store-b", MachineRole::Storage, &[&["site-b"]]),
+    ("cp-1", MachineRole::ControlPlane, HYPERVISOR_A),
+    ("cp-2", MachineRole::ControlPlane, SITE_B),
+    ("cp-3", MachineRole::ControlPlane, SITE_C),
+    ("node-a1", MachineRole::Node, RACK_A1),
+    ("node-a2", MachineRole::Node, RACK_A2),
+    ("node-b1", MachineRole::Node, SITE_B),
+    ("lb-a", MachineRole::LoadBalancer, RACK_A2),
+    ("lb-b", MachineRole::LoadBalancer, SITE_B),
+    ("store-a", MachineRole::Storage, RACK_A2),
+    ("store-b", MachineRole::Storage, SITE_B),
 ];
 
 type DomainTable = &'static [(&'static str, DomainKind)];
@@ -139,6 +100,7 @@ const THREE_SITE_DOMAINS: DomainTable = &[
     ("vpn-bc", DomainKind::Link),
 ];
 
+/// Each row holds two sites and the domain of the link between them.
 type LinkTable = &'static [(&'static str, &'static str, &'static str)];
 
 const TWO_SITE_LINKS: LinkTable = &[("site-a", "site-b", "vpn")];
@@ -160,11 +122,9 @@ impl Example {
 
     /// Returns the names of the failure domains in order. The machines come last.
     pub fn domains(self) -> impl Iterator<Item = &'static str> {
-        let (machines, domain_table, _) = self.tables();
-        domain_table
-            .iter()
-            .map(|domain| domain.0)
-            .chain(machines.iter().map(|row| row.0))
+        let (machines, domains, _) = self.tables();
+        let machine_names = machines.iter().map(|&(name, ..)| name);
+        domains.iter().map(|&(name, _)| name).chain(machine_names)
     }
 
     const fn tables(self) -> (MachineTable, DomainTable, LinkTable) {
@@ -179,16 +139,17 @@ impl Example {
     /// volume, in sites B and A respectively. Three sessions are active.
     #[must_use]
     pub fn layout(self) -> Layout {
-        let (machines, domain_table, links) = self.tables();
+        let (machines, domains, links) = self.tables();
         let id = |name: &str| {
-            let index = domain_table
-                .iter()
-                .position(|domain| domain.0 == name)
-                .unwrap_or_default();
-            DomainId::numbered(index as u8)
+            let index = domains.iter().position(|&(other, _)| other == name);
+            DomainId::numbered(index.unwrap_or_default() as u8)
+        };
+        let domain = |&(name, kind): &(&str, DomainKind)| Domain {
+            name: name.into(),
+            kind,
         };
         let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
-        let machine = |&(name, role, dependencies): &(&str, MachineRole, &[&[&str]])| Machine {
+        let machine = |&(name, role, dependencies): &(&str, MachineRole, Location)| Machine {
             name: Name::new_unchecked(name),
             role,
             dependencies: Dependencies(dependencies.iter().map(group).collect()),
@@ -198,33 +159,31 @@ impl Example {
             dependencies: Dependencies::all([id(via)]),
             round_trip: Millis(20),
         };
-        let workload = |(name, stateful, replicas, has_volume)| AppSpec {
+        let deployment = |name, replicas, has_volume| AppSpec {
             name: Name::new_unchecked(name),
-            stateful,
+            stateful: false,
             replicas,
             has_volume,
         };
         let workloads = [
-            ("web", false, 3, false),
-            ("db", true, 2, true),
-            ("shop", false, 1, true),
-            ("wiki", false, 1, true),
+            deployment("web", 3, false),
+            AppSpec {
+                stateful: true,
+                ..deployment("db", 2, true)
+            },
+            deployment("shop", 1, true),
+            deployment("wiki", 1, true),
         ];
-        let layout = Layout::new(
-            domain_table
-                .iter()
-                .map(|&(name, kind)| Domain {
-                    name: name.into(),
-                    kind,
-                })
-                .collect(),
+        let sessions = 3;
+
+        Layout::new(
+            domains.iter().map(domain).collect(),
             machines.iter().map(machine).collect(),
             links.iter().map(link).collect(),
-            workloads.map(workload).into(),
-            3,
-        );
-        // The tables above have no duplicate or unknown names.
-        layout.unwrap_or_else(|_| unreachable!())
+            workloads.into(),
+            sessions,
+        )
+        .unwrap_or_else(|_| unreachable!("the example layouts are valid"))
     }
 
     /// Returns the state before any outage.
@@ -237,36 +196,23 @@ impl Example {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use alloc::vec::Vec;
 
     #[test]
     fn all_domain_names_resolve() {
-        for (machines, domain_table, links) in [
-            (TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS),
-            (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS),
-        ] {
-            let known = |name: &str| domain_table.iter().any(|domain| domain.0 == name);
-            assert!(
-                machines
-                    .iter()
-                    .flat_map(|row| row.2)
-                    .flat_map(|group| *group)
-                    .all(|name| known(name))
-            );
-            assert!(
-                links
-                    .iter()
-                    .all(|&(a, b, via)| known(a) && known(b) && known(via))
-            );
+        for example in Example::ALL {
+            let (machines, domains, links) = example.tables();
+            let is_known = |name: &str| domains.iter().any(|&(other, _)| other == name);
+            for (_, _, location) in machines {
+                assert!(location.concat().into_iter().all(is_known));
+            }
+            for &(a, b, via) in links {
+                assert!(is_known(a) && is_known(b) && is_known(via));
+            }
+
+            let layout = example.layout();
+            let names = layout.domains().iter().map(|domain| &*domain.name);
+            assert!(example.domains().eq(names));
+            assert_eq!(layout.site(3), Some("site-a"));
         }
-        let all: Vec<Layout> = Example::ALL.map(Example::layout).into();
-        for (example, layout) in Example::ALL.iter().zip(&all) {
-            assert!(
-                example
-                    .domains()
-                    .eq(layout.domains().iter().map(|domain| &*domain.name))
-            );
-        }
-        assert!(all.iter().all(|layout| layout.site(3) == Some("site-a")));
     }
 }

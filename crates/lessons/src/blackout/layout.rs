@@ -3,10 +3,10 @@
 use alloc::vec::Vec;
 use strum::{VariantArray, VariantNames};
 use tsunagu_model::cluster::{self, VolumeSpec};
-use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
-    Members, Numbered, Placement, Reachability,
+    Numbered, Placement, Reachability,
 };
 use tsunagu_model::variants;
 
@@ -39,7 +39,7 @@ impl MachineRole {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    const fn kind(self) -> DomainKind {
+    const fn domain_kind(self) -> DomainKind {
         match self {
             MachineRole::ControlPlane | MachineRole::Node => DomainKind::Host,
             MachineRole::LoadBalancer => DomainKind::Switch,
@@ -109,36 +109,35 @@ impl Layout {
         workloads: Vec<AppSpec>,
         sessions: usize,
     ) -> Result<Layout, InvalidLayout> {
-        let mut network = Vec::new();
+        let mut members = Vec::new();
+        let mut voters = Vec::new();
         for machine in &mut machines {
             let own_domain = DomainId::numbered(u8::try_from(domains.len()).unwrap_or(u8::MAX));
             let name = machine.name.as_str();
             domains.push(Domain {
                 name: name.into(),
-                kind: machine.role.kind(),
+                kind: machine.role.domain_kind(),
             });
             machine.dependencies.0.push(Domains::singleton(own_domain));
-            network.push(match machine.role {
-                MachineRole::ControlPlane => Member::voter(name, machine.dependencies.clone()),
-                _ => Member::learner(name, machine.dependencies.clone()),
-            });
+            if machine.role == MachineRole::ControlPlane {
+                let voter = Member::voter(name, machine.dependencies.clone());
+                voters.push(voter.clone());
+                members.push(voter);
+            } else {
+                members.push(Member::learner(name, machine.dependencies.clone()));
+            }
         }
-        let voters = machines
-            .iter()
-            .zip(&network)
-            .filter(|(machine, _)| machine.role == MachineRole::ControlPlane);
-        let voters = voters.map(|(_, member)| member.clone()).collect();
         let etcd_placement = Placement::new(domains.clone(), voters, links.clone())
             .map_err(InvalidLayout::Placement)?;
-        let network = Placement::new(domains, network, links).map_err(InvalidLayout::Placement)?;
+        let network = Placement::new(domains, members, links).map_err(InvalidLayout::Placement)?;
+
         for (index, workload) in workloads.iter().enumerate() {
-            if workloads[..index]
-                .iter()
-                .any(|other| other.name == workload.name)
-            {
+            let earlier = &workloads[..index];
+            if earlier.iter().any(|other| other.name == workload.name) {
                 return Err(InvalidLayout::DuplicateName(workload.name.clone()));
             }
         }
+
         let layout = Layout {
             machines,
             workloads,
@@ -146,14 +145,12 @@ impl Layout {
             network,
             etcd_placement,
         };
-        let has_site = |index: &usize| {
-            let machine = &layout.machines[*index];
-            machine.role == MachineRole::ControlPlane || layout.site(*index).is_some()
-        };
-        match (0..layout.machines.len()).find(|index| !has_site(index)) {
-            Some(index) => Err(InvalidLayout::NoSite(layout.machines[index].name.clone())),
-            None => Ok(layout),
+        for (index, machine) in layout.machines.iter().enumerate() {
+            if machine.role != MachineRole::ControlPlane && layout.site(index).is_none() {
+                return Err(InvalidLayout::NoSite(machine.name.clone()));
+            }
         }
+        Ok(layout)
     }
 
     /// Returns the machines in order.
@@ -209,12 +206,10 @@ impl Layout {
     /// Returns the site that a machine depends on.
     #[must_use]
     pub fn site(&self, machine: usize) -> Option<&str> {
-        let sites = self.network.of_kind(DomainKind::Site).iter();
-        let mut bound = sites.filter(|&site| self.machines[machine].dependencies.requires(site));
-        bound
-            .next()
-            .and_then(|site| self.network.domain(site))
-            .map(|domain| &*domain.name)
+        let dependencies = &self.machines[machine].dependencies;
+        let sites = self.network.of_kind(DomainKind::Site);
+        let site = sites.iter().find(|&site| dependencies.requires(site))?;
+        self.network.domain(site).map(|domain| &*domain.name)
     }
 
     pub(super) fn zone(&self, machine: usize) -> Option<Zone> {
@@ -235,20 +230,20 @@ impl Layout {
     /// use the volume.
     pub(super) fn storage_of(&self, world: &cluster::World, volume: &VolumeSpec) -> Option<usize> {
         let is_usable_in = |site: Option<&str>| {
-            let site_nodes = self
-                .machines_with_role(MachineRole::Node)
+            self.machines_with_role(MachineRole::Node)
                 .zip(world.nodes())
-                .filter(|(index, _)| self.site(*index) == site);
-            site_nodes
-                .map(|(_, (_, node))| node)
-                .any(|node| volume.is_accessible_from(&node.labels))
+                .filter(|(index, _)| self.site(*index) == site)
+                .any(|(_, (_, node))| volume.is_accessible_from(&node.labels))
         };
         self.machines_with_role(MachineRole::Storage)
-            .find(|&store| is_usable_in(self.site(store)))
+            .find(|&storage| is_usable_in(self.site(storage)))
     }
-}
 
-impl Layout {
+    /// Returns the index of a worker node among the machines.
+    pub(super) fn node_machine(&self, node: NodeId) -> Option<usize> {
+        self.machines_with_role(MachineRole::Node).nth(node.index())
+    }
+
     /// Returns `true` if the pod's node can reach the storage backends of all its volumes.
     pub(super) fn reaches_storage(
         &self,
@@ -256,17 +251,14 @@ impl Layout {
         world: &cluster::World,
         pod: &cluster::Pod,
     ) -> bool {
-        let machine = pod
-            .node_id()
-            .and_then(|node| self.machines_with_role(MachineRole::Node).nth(node.index()));
-        pod.volumes.iter().flatten().all(|&volume| {
-            let store = world
-                .volume(volume)
-                .and_then(|volume| self.storage_of(world, &volume.spec));
-            machine
-                .zip(store)
-                .is_none_or(|(machine, store)| connectivity.can_reach(machine, store))
-        })
+        let Some(machine) = pod.node_id().and_then(|node| self.node_machine(node)) else {
+            return true;
+        };
+        pod.volumes
+            .iter()
+            .flatten()
+            .filter_map(|&id| self.storage_of(world, &world.volume(id)?.spec))
+            .all(|storage| connectivity.can_reach(machine, storage))
     }
 }
 
@@ -280,8 +272,8 @@ impl Connectivity {
 
     /// Returns `true` if both machines are up and have a network path between them.
     pub(super) fn can_reach(&self, from: usize, to: usize) -> bool {
-        let reached: Members = self.0.reachable_from(member(from));
-        self.is_up(from) && self.is_up(to) && reached.contains(member(to))
+        let reachable = self.0.reachable_from(member(from));
+        self.is_up(from) && self.is_up(to) && reachable.contains(member(to))
     }
 }
 

@@ -1,6 +1,6 @@
 //! The nesting of failure domains, which determines what fails together.
 
-use super::layout::Layout;
+use super::layout::{Layout, Machine};
 use alloc::vec::Vec;
 use tsunagu_model::quorum::{DomainId, DomainKind, Domains};
 
@@ -8,9 +8,8 @@ impl Layout {
     /// Returns the index of the machine if `domain` is a machine's own failure domain.
     #[must_use]
     pub fn machine_of(&self, domain: DomainId) -> Option<usize> {
-        domain
-            .index()
-            .checked_sub(self.domains().len() - self.machines().len())
+        let first_machine = self.domains().len() - self.machines().len();
+        domain.index().checked_sub(first_machine)
     }
 
     /// Returns the direct children of a domain, or the top-level domains for `None`. Larger domains
@@ -30,15 +29,14 @@ impl Layout {
     /// as one of several alternatives.
     #[must_use]
     pub fn contains(&self, parent: DomainId, inner: DomainId) -> bool {
-        let depends_on = |domain: DomainId, machine: usize| {
-            self.machines()[machine]
-                .dependencies
-                .0
-                .iter()
-                .any(|group| group.contains(domain))
+        let depends_on = |machine: &Machine, domain: DomainId| {
+            let groups = &machine.dependencies.0;
+            groups.iter().any(|group| group.contains(domain))
         };
-        (0..self.machines().len())
-            .all(|machine| !depends_on(inner, machine) || depends_on(parent, machine))
+        self.machines()
+            .iter()
+            .filter(|machine| depends_on(machine, inner))
+            .all(|machine| depends_on(machine, parent))
     }
 
     /// Returns the failed domains, their descendants, and the machines that cannot run without
@@ -75,6 +73,7 @@ impl Layout {
         }
     }
 
+    /// Returns the innermost domain that contains this one.
     fn parent(&self, id: DomainId) -> Option<DomainId> {
         let encloses = |&other: &DomainId| {
             !self.is_power_or_link(other)
@@ -90,8 +89,8 @@ impl Layout {
 
 #[cfg(test)]
 mod tests {
-    use super::super::Example;
     use super::*;
+    use crate::blackout::Example;
 
     fn names(layout: &Layout, ids: impl IntoIterator<Item = DomainId>) -> Vec<&str> {
         ids.into_iter()
@@ -102,30 +101,26 @@ mod tests {
     #[test]
     fn parent_is_the_smallest_enclosing_domain() {
         let layout = Example::TwoSites.layout();
-        let inside = |name| names(&layout, layout.children(layout.domain_named(name)));
+        let children_of = |name| names(&layout, layout.children(layout.domain_named(name)));
         assert_eq!(
             names(&layout, layout.children(None)),
             ["site-a", "site-b", "vpn"]
         );
         assert_eq!(
-            inside("site-a"),
+            children_of("site-a"),
             ["rack-a1", "rack-a2", "power-a", "power-b"]
         );
-        assert_eq!(inside("rack-a1"), ["hv-a", "node-a1"]);
-        assert_eq!(inside("hv-a"), ["cp-1", "cp-2"]);
-        assert_eq!(inside("node-a1"), [""; 0]);
+        assert_eq!(children_of("rack-a1"), ["hv-a", "node-a1"]);
+        assert_eq!(children_of("hv-a"), ["cp-1", "cp-2"]);
+        assert!(children_of("node-a1").is_empty());
     }
 
     #[test]
     fn redundant_power_survives_one_feed_failure() {
         let layout = Example::TwoSites.layout();
         let affected_by = |name| {
-            names(
-                &layout,
-                layout
-                    .affected_by(layout.domain_named(name).into_iter().collect())
-                    .iter(),
-            )
+            let failed = layout.domain_named(name).into_iter().collect();
+            names(&layout, layout.affected_by(failed).iter())
         };
         assert_eq!(
             affected_by("power-a"),

@@ -194,22 +194,16 @@ impl Recovery {
 
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
 fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
-    let from = series
+    let start = series
         .iter()
         .rposition(|(_, value)| !holds(value))
         .map_or(0, |index| index + 1);
-    series.get(from).map(|(index, _)| *index)
+    series.get(start).map(|(time, _)| *time)
 }
 
 /// Returns the time from which all pods of a workload stay working.
-fn all_pods_working_since(
-    run: &SimulationResult,
-    index: usize,
-    workload_spec: &AppSpec,
-) -> Option<Millis> {
-    holds_since(&run.working[index], |&working| {
-        working >= workload_spec.replicas
-    })
+fn all_pods_working_since(run: &SimulationResult, index: usize, spec: &AppSpec) -> Option<Millis> {
+    holds_since(&run.working[index], |&working| working >= spec.replicas)
 }
 
 /// Returns the time from which all requests are served, using the best load balancer at each
@@ -218,14 +212,14 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
     let all_series = || run.served.iter().map(|workloads| &workloads[index]);
     let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
-    let best = |from: Millis| {
+    let best_at = |from: Millis| {
         all_series()
             .filter_map(|series| value_at(series, from))
             .min()
     };
     let best: TimeSeries<Availability> = times
         .into_iter()
-        .filter_map(|from| Some((from, best(from)?)))
+        .filter_map(|from| Some((from, best_at(from)?)))
         .collect();
     // Without load balancers, there are no requests to fail.
     if best.is_empty() {
@@ -264,92 +258,38 @@ fn recovery_range(
 pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     let runs =
         [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
-    let workloads = layout.workloads().iter().enumerate();
-    let apps = workloads.filter_map(|(index, workload_spec)| {
-        let workload = runs[0].checkpoints[1].cluster.workloads().nth(index)?.0;
-        Some(WorkloadReport {
-            workload,
-            working: runs[0].working[index].clone(),
-            first_pod_recovery: recovery_range(&runs, |run| {
-                holds_since(&run.working[index], |&working| working > 0)
-            }),
-            all_pods_recovery: recovery_range(&runs, |run| {
-                all_pods_working_since(run, index, workload_spec)
-            }),
-            service_recovery: recovery_range(&runs, |run| {
-                all_pods_working_since(run, index, workload_spec)
-                    .zip(all_served_since(run, index))
-                    .map(|(all_pods_time, served)| all_pods_time.max(served))
-            }),
-            nodes: at_checkpoints(&runs[0], |checkpoint| checkpoint.running_nodes(workload)),
-            blockers: at_checkpoints(&runs[0], |checkpoint| {
-                missing_pod_blockers(&checkpoint.cluster, workload)
-            }),
-        })
+
+    let mut apps = Vec::new();
+    let workloads = runs[0].during_outage.cluster.workloads();
+    for (index, (spec, (id, _))) in layout.workloads().iter().zip(workloads).enumerate() {
+        apps.push(workload_report(&runs, index, spec, id));
+    }
+    let write_recovery = recovery_range(&runs, |run| {
+        holds_since(&run.writable, |&writable| writable)
     });
-    let balancers = layout
-        .machines_with_role(MachineRole::LoadBalancer)
-        .zip(&runs[0].served);
-    let balancers = balancers
-        .map(|(machine, served)| LoadBalancerReport {
-            machine,
-            served: served.clone(),
-        })
-        .collect();
-    let api_servers =
-        (0..layout.machines_with_role(MachineRole::ControlPlane).count()).map(|index| {
-            at_checkpoints(&runs[0], |checkpoint| {
+
+    // Everything else is reported with typical timing only.
+    let [mut typical, ..] = runs;
+    let api_server_count = layout.machines_with_role(MachineRole::ControlPlane).count();
+    let api_servers = (0..api_server_count)
+        .map(|index| {
+            at_checkpoints(&typical, |checkpoint| {
                 checkpoint.quorum.api_server_status(index).serving
             })
-        });
-    let volumes = runs[0].checkpoints[2]
-        .cluster
-        .volumes()
-        .map(|(id, volume)| {
-            let store = layout.storage_of(&runs[0].checkpoints[1].cluster, &volume.spec);
-            VolumeReport {
-                volume: id,
-                store,
-                attached: at_checkpoints(&runs[0], |checkpoint| checkpoint.attached(id)),
-                risk: at_checkpoints(&runs[0], |checkpoint| checkpoint.risk(layout, id, store)),
-            }
-        });
-    let sandbox = &runs[0].checkpoints[1].sandbox;
-    let sessions = sandbox
-        .claim_ids()
-        .zip(sandbox.volume_ids())
-        .take(layout.sessions());
-    let sessions = sessions.map(|(claim, volume)| SessionReport {
-        claim,
-        volume,
-        node: sandbox
-            .pod_of(claim)
-            .and_then(|pod| sandbox.pods()[pod.index()].node),
-        status: at_checkpoints(&runs[0], |checkpoint| {
-            match session_status(
-                &checkpoint.sandbox,
-                claim,
-                volume,
-                checkpoint.quorum.leader().is_some(),
-            ) {
-                // The sandbox model has a single file server and does not model the network path to
-                // it.
-                SessionStatus::Working if !checkpoint.reaches_storage(layout, claim) => {
-                    SessionStatus::Hung
-                }
-                status => status,
-            }
-        }),
-    });
-    let (apps, api_servers) = (apps.collect(), api_servers.collect());
-    let (volumes, sessions) = (volumes.collect(), sessions.collect());
-    let writes = recovery_range(&runs, |run| holds_since(&run.writable, |&writes| writes));
-    let [mut typical, ..] = runs;
+        })
+        .collect();
+    let volumes = volume_reports(layout, &typical);
+    let sessions = session_reports(layout, &typical);
+    let balancers = layout
+        .machines_with_role(MachineRole::LoadBalancer)
+        .zip(typical.served)
+        .map(|(machine, served)| LoadBalancerReport { machine, served })
+        .collect();
     typical.events.sort_by_key(|event| event.at);
-    let [before, during_outage, end] = typical.checkpoints;
+
     let mut report = OutageReport {
         outage,
-        write_recovery: writes,
+        write_recovery,
         api_servers,
         balancers,
         apps,
@@ -357,34 +297,95 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         sessions,
         steps: Vec::new(),
         events: typical.events,
-        before,
-        during_outage,
-        end,
+        before: typical.before,
+        during_outage: typical.during_outage,
+        end: typical.end,
     };
     report.steps = advice::runbook_steps(layout, &report);
     report
+}
+
+/// Builds the report of the workload at `index` in the layout. The first run has typical timing.
+fn workload_report(
+    runs: &[SimulationResult],
+    index: usize,
+    spec: &AppSpec,
+    workload: WorkloadId,
+) -> WorkloadReport {
+    let typical = &runs[0];
+    WorkloadReport {
+        workload,
+        working: typical.working[index].clone(),
+        first_pod_recovery: recovery_range(runs, |run| {
+            holds_since(&run.working[index], |&working| working > 0)
+        }),
+        all_pods_recovery: recovery_range(runs, |run| all_pods_working_since(run, index, spec)),
+        service_recovery: recovery_range(runs, |run| {
+            let working_since = all_pods_working_since(run, index, spec)?;
+            let served_since = all_served_since(run, index)?;
+            Some(working_since.max(served_since))
+        }),
+        nodes: at_checkpoints(typical, |checkpoint| checkpoint.running_nodes(workload)),
+        blockers: at_checkpoints(typical, |checkpoint| {
+            missing_pod_blockers(&checkpoint.cluster, workload)
+        }),
+    }
+}
+
+fn volume_reports(layout: &Layout, run: &SimulationResult) -> Vec<VolumeReport> {
+    let mut reports = Vec::new();
+    for (id, volume) in run.end.cluster.volumes() {
+        let storage = layout.storage_of(&run.during_outage.cluster, &volume.spec);
+        reports.push(VolumeReport {
+            volume: id,
+            store: storage,
+            attached: at_checkpoints(run, |checkpoint| checkpoint.attached_nodes(id)),
+            risk: at_checkpoints(run, |checkpoint| checkpoint.risk(layout, id, storage)),
+        });
+    }
+    reports
+}
+
+fn session_reports(layout: &Layout, run: &SimulationResult) -> Vec<SessionReport> {
+    let sandbox = &run.during_outage.sandbox;
+    sandbox
+        .claim_ids()
+        .zip(sandbox.volume_ids())
+        .take(layout.sessions())
+        .map(|(claim, volume)| SessionReport {
+            claim,
+            volume,
+            node: run.during_outage.session_node(claim),
+            status: at_checkpoints(run, |checkpoint| {
+                checkpoint.session_status(layout, claim, volume)
+            }),
+        })
+        .collect()
 }
 
 fn at_checkpoints<T>(
     run: &SimulationResult,
     observe: impl Fn(&Checkpoint) -> T,
 ) -> AtCheckpoints<T> {
-    let [_, during_outage, end] = &run.checkpoints;
     AtCheckpoints {
-        during_outage: observe(during_outage),
-        end: observe(end),
+        during_outage: observe(&run.during_outage),
+        end: observe(&run.end),
     }
+}
+
+/// Returns `true` if the pod belongs to the workload.
+pub(super) fn is_owned_by(pod: &cluster::Pod, workload: WorkloadId) -> bool {
+    pod.owner.is_some_and(|owner| owner.workload == workload)
 }
 
 /// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
 /// of them.
 fn missing_pod_blockers(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
     let blockers = world.workload_blockers(workload);
-    let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-    let mut stopped = world
+    let stopped = world
         .pods()
-        .filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
-    match stopped.next() {
+        .find(|(_, pod)| is_owned_by(pod, workload) && !pod.process_running && !pod.removed);
+    match stopped {
         Some((pod, _)) if blockers.is_empty() => world.pod_blockers(pod),
         _ => blockers,
     }
@@ -394,32 +395,46 @@ impl Checkpoint {
     /// Returns the nodes of the workload's pods whose processes are running.
     #[must_use]
     pub fn running_nodes(&self, workload: WorkloadId) -> Vec<NodeId> {
-        let is_owned =
-            |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-        let pods = self
-            .cluster
+        self.cluster
             .pods()
-            .filter(|(_, pod)| pod.process_running && is_owned(pod));
-        pods.filter_map(|(_, pod)| pod.node_id()).collect()
+            .filter(|(_, pod)| pod.process_running && is_owned_by(pod, workload))
+            .filter_map(|(_, pod)| pod.node_id())
+            .collect()
+    }
+
+    fn session_node(&self, claim: sandbox::ClaimId) -> Option<NodeId> {
+        self.sandbox.pod(self.sandbox.pod_of(claim)?).node
+    }
+
+    fn session_status(
+        &self,
+        layout: &Layout,
+        claim: sandbox::ClaimId,
+        volume: sandbox::VolumeId,
+    ) -> SessionStatus {
+        let writable = self.quorum.leader().is_some();
+        match session_status(&self.sandbox, claim, volume, writable) {
+            // The sandbox model has a single file server and does not model the network path to it.
+            SessionStatus::Working if !self.reaches_storage(layout, claim) => SessionStatus::Hung,
+            status => status,
+        }
     }
 
     /// Returns `true` if the session's node can reach the file server.
     fn reaches_storage(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
-        let pod = self.sandbox.pod_of(claim);
-        let node = pod.and_then(|pod| self.sandbox.pods()[pod.index()].node);
-        let machine = node.and_then(|node| {
-            layout
-                .machines_with_role(MachineRole::Node)
-                .nth(node.index())
-        });
-        let store = layout.machines_with_role(MachineRole::Storage).next();
-        let endpoints = machine.zip(store);
-        endpoints.is_none_or(|(machine, store)| {
-            layout.connectivity(self.failed).can_reach(machine, store)
-        })
+        let machine = self
+            .session_node(claim)
+            .and_then(|node| layout.node_machine(node));
+        let file_server = layout.machines_with_role(MachineRole::Storage).next();
+        let (Some(machine), Some(file_server)) = (machine, file_server) else {
+            return true;
+        };
+        layout
+            .connectivity(self.failed)
+            .can_reach(machine, file_server)
     }
 
-    fn attached(&self, volume: VolumeId) -> Vec<NodeId> {
+    fn attached_nodes(&self, volume: VolumeId) -> Vec<NodeId> {
         let entries = self.cluster.attach_detach().entries(volume);
         entries
             .filter(|entry| entry.confirmed)
@@ -427,7 +442,7 @@ impl Checkpoint {
             .collect()
     }
 
-    fn risk(&self, layout: &Layout, id: VolumeId, store: Option<usize>) -> Risk {
+    fn risk(&self, layout: &Layout, id: VolumeId, storage: Option<usize>) -> Risk {
         let volume = self.cluster.volume(id);
         let is_unreachable = |node: &NodeId| {
             self.cluster
@@ -437,10 +452,12 @@ impl Checkpoint {
         match volume.and_then(cluster::Volume::damage) {
             Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
             Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
-            None if store.is_some_and(|store| !layout.connectivity(self.failed).is_up(store)) => {
+            None if storage
+                .is_some_and(|storage| !layout.connectivity(self.failed).is_up(storage)) =>
+            {
                 Risk::StorageDown
             }
-            None if self.attached(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
+            None if self.attached_nodes(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
             None => Risk::None,
         }
     }

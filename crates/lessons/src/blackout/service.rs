@@ -37,6 +37,8 @@ impl Availability {
         }
     }
 
+    /// Derives the availability from a workload's pods. `reaches` returns whether the load balancer
+    /// has a network path to a pod.
     pub(super) fn from_endpoints(
         balancer_up: bool,
         pods: &[Endpoint],
@@ -48,15 +50,18 @@ impl Availability {
         let ready = || pods.iter().filter(|pod| pod.ready);
         let responding = ready().filter(|pod| pod.working && reaches(pod)).count();
         let any_hung = ready().any(|pod| pod.hung && reaches(pod));
-        match ready().count() {
-            total if total == responding && total > 0 => Availability::All,
-            _ if responding > 0 && any_hung => Availability::Some(Rule::StorageDown),
-            _ if responding > 0 => Availability::Some(Rule::StaleEndpoints),
-            _ if any_hung => Availability::None(Rule::StorageDown),
-            _ if pods.iter().any(|pod| pod.working && !reaches(pod)) => {
-                Availability::None(Rule::NoRoute)
-            }
-            _ => Availability::None(Rule::NoWorkingEndpoints),
+        if responding > 0 && responding == ready().count() {
+            Availability::All
+        } else if responding > 0 && any_hung {
+            Availability::Some(Rule::StorageDown)
+        } else if responding > 0 {
+            Availability::Some(Rule::StaleEndpoints)
+        } else if any_hung {
+            Availability::None(Rule::StorageDown)
+        } else if pods.iter().any(|pod| pod.working && !reaches(pod)) {
+            Availability::None(Rule::NoRoute)
+        } else {
+            Availability::None(Rule::NoWorkingEndpoints)
         }
     }
 }
@@ -106,19 +111,19 @@ impl OutageReport {
     /// the reason comes from a load balancer that is up, if there is one.
     #[must_use]
     pub fn service(&self, workload: usize) -> Availability {
-        let all = self
-            .balancers
+        self.balancers
             .iter()
-            .map(|balancer| self.served(balancer, workload));
-        all.min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served))
+            .map(|balancer| self.served(balancer, workload))
+            .min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served))
             .unwrap_or(Availability::All)
     }
 
     /// Returns the number of working pods of a workload at the end of the outage.
     #[must_use]
     pub fn working(&self, workload: usize) -> u32 {
-        let app = self.apps.get(workload);
-        app.and_then(|app| value_at(&app.working, self.just_before_recovery()))
+        self.apps
+            .get(workload)
+            .and_then(|report| value_at(&report.working, self.just_before_recovery()))
             .unwrap_or_default()
     }
 
@@ -130,16 +135,17 @@ impl OutageReport {
     /// Returns whether the API was writable and requests were served at the end of the outage.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
-        let (mut all, mut none) = (true, true);
-        for served in (0..self.apps.len()).map(|workload| self.service(workload)) {
-            all &= served == Availability::All;
-            none &= matches!(served, Availability::None(_));
+        let availabilities = || (0..self.apps.len()).map(|workload| self.service(workload));
+        let all_served = availabilities().all(|served| served == Availability::All);
+        let none_served = availabilities().all(|served| matches!(served, Availability::None(_)));
+        let has_quorum = self.during_outage.quorum.leader().is_some();
+        match (has_quorum, all_served, none_served) {
+            (true, true, _) => Outcome::QuorumAndService,
+            (true, false, false) => Outcome::QuorumAndPartialService,
+            (true, false, true) => Outcome::QuorumOnly,
+            (false, true, _) => Outcome::ServiceOnly,
+            (false, false, false) => Outcome::PartialServiceOnly,
+            (false, false, true) => Outcome::Neither,
         }
-        let service = if all { 0 } else { 1 + usize::from(none) };
-        Outcome::ALL[if self.during_outage.quorum.leader().is_some() {
-            service
-        } else {
-            3 + service
-        }]
     }
 }

@@ -5,7 +5,7 @@ use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
-    Agent, ClaimId, Command, ContainerState, Cwd, NodeHealth, Rule, Setup, VolumeId, World, presets,
+    ClaimId, ClaimSpec, Command, Node, NodeHealth, Rule, VolumeId, World, presets,
 };
 
 /// The status of a session.
@@ -58,20 +58,15 @@ const MAX_STEPS: usize = 16;
 /// Returns a sandbox model with the layout's number of active sessions. Each uses the volume with
 /// the same index.
 pub(super) fn with_active_sessions(layout: &Layout) -> World {
-    let defaults = presets::setup();
-    let node =
-        |index: usize| tsunagu_model::sandbox::Node::new(layout.machines()[index].name.clone());
-    let mut pool = defaults.pool.clone();
-    pool.replicas = layout.sessions() as u32;
-    let mut world = World::new(Setup {
-        nodes: layout
-            .machines_with_role(MachineRole::Node)
-            .map(node)
-            .collect(),
-        pool,
-        ..defaults
-    });
+    let mut setup = presets::setup();
+    setup.nodes = layout
+        .machines_with_role(MachineRole::Node)
+        .map(|index| Node::new(layout.machines()[index].name.clone()))
+        .collect();
+    setup.pool.replicas = layout.sessions() as u32;
+    let mut world = World::new(setup);
     world.run_until_stable();
+
     for session in 1..=layout.sessions() {
         for command in [presets::claim(session), presets::volume(session)] {
             let _ = world.apply(&command);
@@ -109,18 +104,17 @@ fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
     Ok(())
 }
 
+/// Returns `true` if the claim's agent is running in the volume and is not blocked.
 fn is_working(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
-    world.pod_of(claim).is_some_and(|pod| {
-        let pod = &world.pods()[pod.index()];
-        let inside =
-            matches!(pod.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume);
-        inside && world.is_running(pod) && !pod.write_blocked
+    world.pod_of(claim).is_some_and(|id| {
+        let pod = world.pod(id);
+        pod.works_in(volume) && world.is_running(pod) && !pod.write_blocked
     })
 }
 
 /// Returns the node of the session's pod if that node is not healthy.
 fn unreachable_node(world: &World, claim: ClaimId) -> Option<NodeId> {
-    let node = world.pods()[world.pod_of(claim)?.index()].node?;
+    let node = world.pod(world.pod_of(claim)?).node?;
     (world.nodes()[node.index()].health != NodeHealth::Up).then_some(node)
 }
 
@@ -141,6 +135,7 @@ pub(super) fn session_status(
     if !writable {
         return SessionStatus::ApiUnavailable;
     }
+
     let mut in_place = world.clone();
     if start_session(&mut in_place, claim, volume).is_ok() && is_working(&in_place, claim, volume) {
         return SessionStatus::Resumable;
@@ -148,26 +143,38 @@ pub(super) fn session_status(
     match resume_elsewhere(world, claim, volume) {
         Ok(true) => SessionStatus::Resumable,
         Ok(false) => SessionStatus::Pending,
-        Err(rule) => {
-            let mut fenced = world.clone();
-            let node = unreachable_node(world, claim)
-                .filter(|&node| fenced.apply(&Command::Fence { node }).is_ok());
-            fenced.run_until_stable();
-            match node.map(|_| resume_elsewhere(&fenced, claim, volume)) {
-                Some(Ok(true)) => SessionStatus::ResumableAfterFencing(rule),
-                Some(Err(other)) => SessionStatus::Blocked(other),
-                _ => SessionStatus::Blocked(rule),
-            }
-        }
+        Err(rule) => status_after_fencing(world, claim, volume, rule),
     }
 }
 
-/// Pauses the session and moves its volume to a new one. Returns whether the new session works.
+/// Returns the status of a session that `rule` blocks, by trying again with its node fenced.
+fn status_after_fencing(
+    world: &World,
+    claim: ClaimId,
+    volume: VolumeId,
+    rule: Rule,
+) -> SessionStatus {
+    let Some(node) = unreachable_node(world, claim) else {
+        return SessionStatus::Blocked(rule);
+    };
+    let mut fenced = world.clone();
+    if fenced.apply(&Command::Fence { node }).is_err() {
+        return SessionStatus::Blocked(rule);
+    }
+    fenced.run_until_stable();
+    match resume_elsewhere(&fenced, claim, volume) {
+        Ok(true) => SessionStatus::ResumableAfterFencing(rule),
+        Ok(false) => SessionStatus::Blocked(rule),
+        Err(other) => SessionStatus::Blocked(other),
+    }
+}
+
+/// Pauses the session and mounts its volume in a new session. Returns whether that one works.
 fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Rule> {
     let mut world = world.clone();
     pause_session(&mut world, claim)?;
     let name = Name::numbered("again-", claim.index() + 1);
-    let spec = tsunagu_model::sandbox::ClaimSpec::new(name);
+    let spec = ClaimSpec::new(name);
     world
         .apply(&Command::CreateClaim { spec })
         .map_err(|rejection| rejection.rule)?;
@@ -176,8 +183,5 @@ fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<b
         return Ok(false);
     };
     start_session(&mut world, new_claim, volume)?;
-    let is_running = |pod: tsunagu_model::sandbox::PodId| {
-        world.pods()[pod.index()].containers == ContainerState::Running
-    };
-    Ok(world.pod_of(new_claim).is_some_and(is_running) && is_working(&world, new_claim, volume))
+    Ok(is_working(&world, new_claim, volume))
 }

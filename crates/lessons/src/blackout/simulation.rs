@@ -1,7 +1,7 @@
 //! Simulates one outage with one timing. Failures are applied to each model, and the state is
 //! sampled after every change.
 
-use super::layout::{Connectivity, Layout, MachineRole};
+use super::layout::{AppSpec, Connectivity, Layout, MachineRole};
 use super::report::{Checkpoint, ModelEvent, TimedEvent};
 use super::service::Availability;
 use super::sessions;
@@ -13,7 +13,7 @@ use tsunagu_model::cluster::{
     self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
 };
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::quorum::{self, Domains, Event, Settings};
+use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_model::{Model, sandbox};
@@ -37,8 +37,12 @@ pub(super) struct SimulationResult {
     /// Availability, indexed by load balancer and then by workload.
     pub(super) served: Vec<Vec<TimeSeries<Availability>>>,
     pub(super) events: Vec<TimedEvent>,
-    /// The state before the outage, at the end of the outage, and at the end of the simulation.
-    pub(super) checkpoints: [Checkpoint; 3],
+    /// The state before the outage.
+    pub(super) before: Checkpoint,
+    /// The state at the end of the outage.
+    pub(super) during_outage: Checkpoint,
+    /// The state at the end of the simulation.
+    pub(super) end: Checkpoint,
 }
 
 /// A period during which the same domains are down.
@@ -47,8 +51,10 @@ struct Stage {
     failed: Domains,
 }
 
+/// The three models, kept in step with each other during an outage.
 pub(super) struct Simulation<'l> {
     layout: &'l Layout,
+    /// The machine index of each worker node.
     nodes: Vec<usize>,
     connectivity: Connectivity,
     failed: Domains,
@@ -71,10 +77,10 @@ pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> Simulati
         simulation.begin_stage(stage);
         simulation.advance_to(stages.get(index + 1).map_or(end_time, |next| next.at));
         if index == 0 {
-            simulation.run.checkpoints[1] = simulation.checkpoint();
+            simulation.run.during_outage = simulation.checkpoint();
         }
     }
-    simulation.run.checkpoints[2] = simulation.checkpoint();
+    simulation.run.end = simulation.checkpoint();
     simulation.run
 }
 
@@ -82,9 +88,11 @@ pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> Simulati
 /// it has booted. The cluster model handles the boot time of worker nodes.
 fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
     let connectivity = layout.connectivity(outage.failed);
-    let booting = (0..layout.machines().len())
-        .filter(|&at| layout.machines()[at].role != MachineRole::Node && !connectivity.is_up(at));
-    let booting: Domains = booting.map(|at| layout.machine_domain(at)).collect();
+    let booting: Domains = (0..layout.machines().len())
+        .filter(|&machine| layout.machines()[machine].role != MachineRole::Node)
+        .filter(|&machine| !connectivity.is_up(machine))
+        .map(|machine| layout.machine_domain(machine))
+        .collect();
     let mut stages = vec![Stage {
         at: Millis::ZERO,
         failed: outage.failed.union(booting),
@@ -108,14 +116,10 @@ fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
 impl<'l> Simulation<'l> {
     /// Creates a simulation of the healthy cluster.
     pub(super) fn new(layout: &'l Layout, pace: Pace) -> Simulation<'l> {
-        // A layout has at least one voting member, and without failures either all members reach a
-        // quorum or none does.
-        let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None);
-        let quorum = quorum.unwrap_or_else(|_| unreachable!());
-        let (cluster, sandbox) = (
-            steady_state(layout, pace),
-            sessions::with_active_sessions(layout),
-        );
+        let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
+            .unwrap_or_else(|_| unreachable!("no leader is requested"));
+        let cluster = steady_state(layout, pace);
+        let sandbox = sessions::with_active_sessions(layout);
         let checkpoint = Checkpoint {
             at: Millis::ZERO,
             failed: Domains::EMPTY,
@@ -141,7 +145,9 @@ impl<'l> Simulation<'l> {
                     layout.machines_with_role(MachineRole::LoadBalancer).count()
                 ],
                 events: Vec::new(),
-                checkpoints: [checkpoint.clone(), checkpoint.clone(), checkpoint],
+                before: checkpoint.clone(),
+                during_outage: checkpoint.clone(),
+                end: checkpoint,
             },
         };
         simulation.sample();
@@ -168,49 +174,24 @@ impl<'l> Simulation<'l> {
 
     /// Switches to the stage's set of failed domains.
     fn begin_stage(&mut self, stage: &Stage) {
-        let (newly_failed, restored) = (
-            stage.failed.difference(self.failed),
-            self.failed.difference(stage.failed),
-        );
+        let newly_failed = stage.failed.difference(self.failed);
+        let restored = self.failed.difference(stage.failed);
         self.failed = stage.failed;
         self.connectivity = self.layout.connectivity(stage.failed);
-        let commands = [
-            quorum::Command::Fail(newly_failed),
-            quorum::Command::Repair(restored),
-        ];
-        for (domains, command) in [newly_failed, restored].into_iter().zip(commands) {
-            if !domains.is_empty() {
-                self.apply_to_quorum(&command, stage.at);
-            }
+        if !newly_failed.is_empty() {
+            self.apply_to_quorum(&quorum::Command::Fail(newly_failed), stage.at);
         }
-        for index in 0..self.nodes.len() {
-            let (id, is_up) = (
-                NodeId::from_index(index as u32),
-                self.connectivity.is_up(self.nodes[index]),
-            );
-            if self
-                .cluster
-                .node(id)
-                .is_some_and(|node| node.powered != is_up)
-            {
-                self.apply_to_cluster(&if is_up {
-                    Command::PowerOn(id)
-                } else {
-                    Command::PowerOff(id)
-                });
-            }
+        if !restored.is_empty() {
+            self.apply_to_quorum(&quorum::Command::Repair(restored), stage.at);
         }
-        let pause = self
-            .quorum
-            .pause()
-            .duration(self.quorum.settings().timers)
-            .at(self.pace);
-        // The write pause caused by the last command. There is none if nothing changed for the
-        // voting members.
+        self.update_power();
+
+        // The quorum model reports the pause of its last command, which may be from an earlier
+        // stage.
         let pause = if newly_failed.is_empty() && restored.is_empty() {
             Millis::ZERO
         } else {
-            pause
+            self.pause_duration(self.quorum.pause())
         };
         let writable_at = stage.at + pause;
         match (self.quorum.leader(), self.cluster.api_outage_since()) {
@@ -222,9 +203,8 @@ impl<'l> Simulation<'l> {
             (Some(_), None) => {
                 self.update_connectivity();
                 if pause > Millis::ZERO {
-                    self.run
-                        .writable
-                        .extend([(stage.at, false), (writable_at, true)]);
+                    self.run.writable.push((stage.at, false));
+                    self.run.writable.push((writable_at, true));
                 }
             }
             (Some(_), Some(_)) => {
@@ -234,35 +214,52 @@ impl<'l> Simulation<'l> {
                 self.run.writable.push((writable_at, true));
             }
         }
+
         self.update_sandbox();
         self.sample();
+    }
+
+    fn pause_duration(&self, pause: WritePause) -> Millis {
+        pause.duration(self.quorum.settings().timers).at(self.pace)
     }
 
     fn apply_to_quorum(&mut self, command: &quorum::Command, at: Millis) {
         // This cannot fail, because the domains come from the layout.
         for event in self.quorum.apply(command).unwrap_or_default() {
-            let after = match event {
-                Event::Elected { pause, .. } => {
-                    pause.duration(self.quorum.settings().timers).at(self.pace)
-                }
+            let delay = match event {
+                Event::Elected { pause, .. } => self.pause_duration(pause),
                 _ => Millis::ZERO,
             };
-            self.record_event(at + after, ModelEvent::Quorum(event));
+            self.record_event(at + delay, ModelEvent::Quorum(event));
+        }
+    }
+
+    /// Powers the worker nodes on or off to match the failed domains.
+    fn update_power(&mut self) {
+        for index in 0..self.nodes.len() {
+            let id = NodeId::from_index(index as u32);
+            let is_up = self.connectivity.is_up(self.nodes[index]);
+            match self.cluster.node(id).map(|node| node.powered) {
+                Some(false) if is_up => self.apply_to_cluster(&Command::PowerOn(id)),
+                Some(true) if !is_up => self.apply_to_cluster(&Command::PowerOff(id)),
+                _ => {}
+            }
         }
     }
 
     /// Updates which nodes can reach a serving API server. Only called while one is serving.
     fn update_connectivity(&mut self) {
         for index in 0..self.nodes.len() {
-            let (id, machine) = (NodeId::from_index(index as u32), self.nodes[index]);
-            let reached = self.reaches_api(machine);
-            let changed = |node: &cluster::Node| node.powered && node.connected != reached;
-            if self.cluster.node(id).is_some_and(changed) {
-                self.apply_to_cluster(&if reached {
+            let id = NodeId::from_index(index as u32);
+            let connected = self.reaches_api(self.nodes[index]);
+            let is_outdated = |node: &cluster::Node| node.powered && node.connected != connected;
+            if self.cluster.node(id).is_some_and(is_outdated) {
+                let command = if connected {
                     Command::Connect(id)
                 } else {
                     Command::Disconnect(id)
-                });
+                };
+                self.apply_to_cluster(&command);
             }
         }
     }
@@ -313,10 +310,8 @@ impl<'l> Simulation<'l> {
         let writable = self.quorum.leader().is_some();
         let mut commands = Vec::new();
         for (index, &machine) in self.nodes.iter().enumerate() {
-            let (node, health) = (
-                NodeId::from_index(index as u32),
-                self.sandbox.nodes()[index].health,
-            );
+            let node = NodeId::from_index(index as u32);
+            let health = self.sandbox.nodes()[index].health;
             let is_up = self.connectivity.is_up(machine);
             commands.push(match (is_up, writable && self.reaches_api(machine)) {
                 (false, _) => SandboxCommand::PowerOff { node },
@@ -327,17 +322,16 @@ impl<'l> Simulation<'l> {
                 _ => continue,
             });
         }
-        let up = self
-            .layout
-            .machines_with_role(MachineRole::Storage)
-            .next()
-            .is_none_or(|store| self.connectivity.is_up(store));
-        commands.push(if up {
-            SandboxCommand::StorageUp
+        let file_server = self.layout.machines_with_role(MachineRole::Storage).next();
+        if file_server.is_none_or(|machine| self.connectivity.is_up(machine)) {
+            commands.push(SandboxCommand::StorageUp);
         } else {
-            SandboxCommand::StorageDown
-        });
-        commands.extend(writable.then_some(SandboxCommand::Settle));
+            commands.push(SandboxCommand::StorageDown);
+        }
+        if writable {
+            commands.push(SandboxCommand::Settle);
+        }
+
         for command in commands {
             for event in self.sandbox.apply(&command).unwrap_or_default() {
                 if event != sandbox::Event::NothingToDo {
@@ -363,24 +357,25 @@ impl<'l> Simulation<'l> {
         }
     }
 
+    /// Records the current number of working pods and the availability of each workload.
     fn sample(&mut self) {
         let now = self.now();
         let balancers: Vec<usize> = self
             .layout
             .machines_with_role(MachineRole::LoadBalancer)
             .collect();
-        for index in 0..self.layout.workloads().len() {
-            let pods: Vec<Endpoint> = self.endpoints(index);
+        for workload in 0..self.layout.workloads().len() {
+            let pods = self.endpoints(workload);
             let working = pods.iter().filter(|pod| pod.working).count() as u32;
-            record_change(&mut self.run.working[index], now, working);
-            for (number, &balancer) in balancers.iter().enumerate() {
+            record_change(&mut self.run.working[workload], now, working);
+            for (index, &balancer) in balancers.iter().enumerate() {
                 let is_up = self.connectivity.is_up(balancer);
                 let reaches = |pod: &Endpoint| {
                     self.connectivity
                         .can_reach(balancer, self.nodes[pod.node.index()])
                 };
                 let served = Availability::from_endpoints(is_up, &pods, reaches);
-                record_change(&mut self.run.served[number][index], now, served);
+                record_change(&mut self.run.served[index][workload], now, served);
             }
         }
     }
@@ -393,25 +388,25 @@ impl<'l> Simulation<'l> {
             .workloads()
             .nth(workload_index)
             .map(|(id, _)| id);
-        let owned = self
-            .cluster
-            .pods()
-            .filter(|(_, pod)| pod.owner.map(|owner| owner.workload) == workload);
-        let endpoints = owned.filter_map(|(_, pod)| {
-            let node = pod
-                .node_id()
-                .filter(|_| pod.process_running || !pod.removed)?;
+        let mut endpoints = Vec::new();
+        for (_, pod) in self.cluster.pods() {
+            let is_owned = pod.owner.map(|owner| owner.workload) == workload;
+            let is_gone = pod.removed && !pod.process_running;
+            if !is_owned || is_gone {
+                continue;
+            }
+            let Some(node) = pod.node_id() else { continue };
             let reaches_storage =
                 self.layout
                     .reaches_storage(&self.connectivity, &self.cluster, pod);
-            Some(Endpoint {
+            endpoints.push(Endpoint {
                 node,
                 ready: pod.ready && !pod.removed,
                 working: pod.process_running && reaches_storage,
                 hung: pod.process_running && !reaches_storage,
-            })
-        });
-        endpoints.collect()
+            });
+        }
+        endpoints
     }
 }
 
@@ -452,43 +447,48 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
         pace,
         ..InitialState::default()
     };
-    // Machine names are unique.
-    let mut world = cluster::World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    let mut world = cluster::World::new(initial_state)
+        .unwrap_or_else(|_| unreachable!("the machine names are unique"));
     for workload in layout.workloads() {
-        let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
-        let mounted = if workload.has_volume && !workload.stateful {
-            vec![claim.name.clone()]
-        } else {
-            Vec::new()
-        };
-        if !mounted.is_empty() {
+        let mut claim_names = Vec::new();
+        if workload.has_volume && !workload.stateful {
+            let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
+            claim_names.push(claim.name.clone());
             let _ = world.apply(&Command::CreateClaim(claim));
         }
-        let rolling = WorkloadKind::RollingUpdate {
-            max_surge: 1,
-            max_unavailable: 0,
-        };
-        let spec = WorkloadSpec {
-            kind: if workload.stateful {
-                WorkloadKind::StatefulSet
-            } else {
-                rolling
-            },
-            replicas: workload.replicas,
-            template: PodSpec::new(workload.name.clone(), mounted),
-            claim_templates: if workload.stateful && workload.has_volume {
-                vec![examples::claim("data")]
-            } else {
-                Vec::new()
-            },
-            when_deleted: ReclaimPolicy::Retain,
-            stateful_set_policy: Default::default(),
-            when_scaled: ReclaimPolicy::Retain,
-        };
-        let _ = world.apply(&Command::CreateWorkload(spec));
+        let _ = world.apply(&Command::CreateWorkload(workload_spec(
+            workload,
+            claim_names,
+        )));
         // Create the workloads one at a time, so that each is scheduled into the capacity that the
         // earlier ones left.
         let _ = world.apply(&Command::Settle(Millis::minutes(5)));
     }
     world
+}
+
+/// Returns the spec of a workload whose pods all mount the PVCs in `claim_names`.
+fn workload_spec(workload: &AppSpec, claim_names: Vec<Name>) -> WorkloadSpec {
+    let kind = if workload.stateful {
+        WorkloadKind::StatefulSet
+    } else {
+        WorkloadKind::RollingUpdate {
+            max_surge: 1,
+            max_unavailable: 0,
+        }
+    };
+    let claim_templates = if workload.stateful && workload.has_volume {
+        vec![examples::claim("data")]
+    } else {
+        Vec::new()
+    };
+    WorkloadSpec {
+        kind,
+        replicas: workload.replicas,
+        template: PodSpec::new(workload.name.clone(), claim_names),
+        claim_templates,
+        when_deleted: ReclaimPolicy::Retain,
+        stateful_set_policy: Default::default(),
+        when_scaled: ReclaimPolicy::Retain,
+    }
 }

@@ -55,8 +55,9 @@ pub type DomainName = &'static str;
 /// Deserializes a domain name, rejecting names that no example has.
 fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName, D::Error> {
     let name = String::deserialize(deserializer)?;
-    let mut known = Example::ALL.into_iter().flat_map(Example::domains);
-    known
+    Example::ALL
+        .into_iter()
+        .flat_map(Example::domains)
         .find(|known| *known == name)
         .ok_or_else(|| de::Error::custom("unknown failure domain"))
 }
@@ -102,29 +103,30 @@ impl LessonState {
             duration: OutageDuration::FifteenMinutes,
         };
         // Track the domain by name, so that the failure carries over to another cluster.
-        let mut name = "";
+        let mut failed = None;
         for action in self.actions.iter().take(count) {
             match *action {
                 UserAction::SelectExample(example) => scenario.example = example,
-                UserAction::ToggleFailure(other) => name = if name == other { "" } else { other },
+                UserAction::ToggleFailure(name) if failed == Some(name) => failed = None,
+                UserAction::ToggleFailure(name) => failed = Some(name),
                 UserAction::SetDuration(duration) => scenario.duration = duration,
             }
         }
-        scenario.failed_domain = scenario.example.domains().position(|domain| domain == name);
+        scenario.failed_domain = scenario
+            .example
+            .domains()
+            .position(|name| Some(name) == failed);
         scenario
     }
 
     /// Returns a link to the state after the first `count` actions.
     #[must_use]
     pub fn permalink(&self, count: usize) -> String {
-        let actions = self.actions.iter().copied().take(count).collect();
-        permalink::create(
-            LESSON,
-            &LessonState {
-                example: self.example,
-                actions,
-            },
-        )
+        let state = LessonState {
+            example: self.example,
+            actions: self.actions.iter().copied().take(count).collect(),
+        };
+        permalink::create(LESSON, &state)
     }
 
     /// Decodes the body of a link.
@@ -148,7 +150,7 @@ mod tests {
         })
     }
 
-    fn name(scenario: Scenario) -> Option<&'static str> {
+    fn failed_domain_name(scenario: Scenario) -> Option<&'static str> {
         scenario
             .failed_domain
             .and_then(|index| scenario.example.domains().nth(index))
@@ -156,11 +158,11 @@ mod tests {
 
     #[test]
     fn every_action_round_trips() {
-        let named = Example::ALL
+        let toggles = Example::ALL
             .into_iter()
             .flat_map(Example::domains)
             .map(UserAction::ToggleFailure);
-        let actions = named
+        let actions = toggles
             .chain(Example::ALL.map(UserAction::SelectExample))
             .chain(OutageDuration::ALL.map(UserAction::SetDuration));
         let state = LessonState {
@@ -184,11 +186,15 @@ mod tests {
         };
         let scenario = state.scenario(3);
         assert_eq!(
-            (name(scenario), scenario.example, scenario.duration),
+            (
+                failed_domain_name(scenario),
+                scenario.example,
+                scenario.duration
+            ),
             (Some("hv-a"), Example::ThreeSites, OutageDuration::Permanent)
         );
         assert_eq!(
-            name(state.scenario(4)),
+            failed_domain_name(state.scenario(4)),
             None,
             "a second click restores the domain"
         );
@@ -206,7 +212,7 @@ mod tests {
             actions,
         };
         assert_eq!(
-            [0, 1, 2, 3].map(|count| name(state.scenario(count))),
+            [0, 1, 2, 3].map(|count| failed_domain_name(state.scenario(count))),
             [None, Some("site-c"), None, Some("site-c")]
         );
     }

@@ -72,10 +72,8 @@ impl World {
         self.layout.domain_named(name).ok_or_else(missing)
     }
 
-    fn simulate(
-        &self,
-        Command::SimulateOutage(outage): &Command,
-    ) -> Result<OutageReport, Rejection> {
+    fn simulate(&self, command: &Command) -> Result<OutageReport, Rejection> {
+        let Command::SimulateOutage(outage) = command;
         if !outage.failed.is_subset(self.layout.domain_ids()) {
             return Err(Rejection::UnknownDomain { name: None });
         }

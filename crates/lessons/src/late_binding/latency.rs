@@ -1,6 +1,7 @@
 //! How long a session waits for its volume on the cold and the warm path, as a sum of named phases.
 //! The values are estimated ranges, and each phase names its basis.
 
+use alloc::vec;
 use alloc::vec::Vec;
 use tsunagu_model::sandbox::{MountMethod, ReadyLocation, Source};
 use tsunagu_model::time::{Millis, Timing};
@@ -83,7 +84,7 @@ const fn phase_latency(
 #[must_use]
 pub fn cold_start() -> Vec<PhaseLatency> {
     use Basis::{Illustrative, Reported};
-    [
+    vec![
         phase_latency(
             Phase::Schedule,
             millis(100, 800, 2_000),
@@ -113,7 +114,6 @@ pub fn cold_start() -> Vec<PhaseLatency> {
             "controller comment and issues: 2.5 to 8 s",
         ),
     ]
-    .into()
 }
 
 /// Returns the phases with a warm pool, from creating the claim until the agent works on its
@@ -128,7 +128,7 @@ pub fn warm_start(
     ready_location: ReadyLocation,
 ) -> Vec<PhaseLatency> {
     use Basis::{Illustrative, Measured, Reported};
-    let mut phases = Vec::from([
+    let mut phases = vec![
         phase_latency(
             Phase::Adopt,
             millis(77, 92, 376),
@@ -150,7 +150,7 @@ pub fn warm_start(
             "agent-sandbox",
             "one call to the node's local address",
         ),
-    ]);
+    ];
     phases.push(match method {
         MountMethod::Bind => phase_latency(
             Phase::Mount,
@@ -227,34 +227,29 @@ mod tests {
 
     #[test]
     fn warm_start_is_a_hundred_times_faster_than_cold_start() {
-        let (warm, cold) = (
-            total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)),
-            total(&cold_start()),
-        );
-        assert_eq!((warm.typical.0, cold.typical.0), (155, 17_300));
-        assert!(cold.typical.0 > 100 * warm.typical.0);
+        let typical_warm_start = |files, location| {
+            total(&warm_start(MountMethod::Nfs, files, location))
+                .typical
+                .0
+        };
+        let warm = typical_warm_start(0, ReadyLocation::Directory);
+        let cold = total(&cold_start()).typical.0;
+        assert_eq!((warm, cold), (155, 17_300));
+        assert!(cold > 100 * warm);
+
         // A large directory tree slows the warm path once. Writing `.ready` from another client
         // adds about 30 s every time.
         assert_eq!(
-            total(&warm_start(
-                MountMethod::Nfs,
-                100_000,
-                ReadyLocation::Directory
-            ))
-            .typical
-            .0,
-            155 + 30_000
+            typical_warm_start(100_000, ReadyLocation::Directory),
+            warm + 30_000
         );
-        assert_eq!(
-            total(&warm_start(MountMethod::Nfs, 0, ReadyLocation::Server))
-                .typical
-                .0,
-            155 + 27_000
-        );
-        for phase in warm_start(MountMethod::Bind, 10, ReadyLocation::Server)
-            .iter()
-            .chain(&super::cold_start())
-        {
+        assert_eq!(typical_warm_start(0, ReadyLocation::Server), warm + 27_000);
+    }
+
+    #[test]
+    fn every_phase_has_an_ordered_range_and_a_source() {
+        let warm = warm_start(MountMethod::Bind, 10, ReadyLocation::Server);
+        for phase in warm.iter().chain(&cold_start()) {
             let duration = phase.duration;
             assert!(
                 duration.earliest <= duration.typical && duration.typical <= duration.latest,

@@ -1,12 +1,14 @@
 //! Which finalizer helps on each path that terminates a pod. The table is computed by simulating
-//! the article's example.
+//! the guide's example.
 
+use alloc::vec;
+use alloc::vec::Vec;
 use strum::VariantArray;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, ContainerState, MountMode, MountTarget, PodId,
-    ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeId, VolumeSpec, Wiped, World, presets,
+    ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeSpec, Wiped, World, presets,
 };
 use tsunagu_model::variants;
 
@@ -69,6 +71,14 @@ pub struct MatrixRow {
     pub wiped_unmounted: bool,
 }
 
+/// How a session is set up before a termination path.
+#[derive(Clone, Copy)]
+struct SessionSetup {
+    claim_finalizer: bool,
+    pod_finalizer: bool,
+    unmounted: bool,
+}
+
 /// The state of a session after a termination path.
 #[derive(Clone, Copy)]
 struct SessionState {
@@ -84,51 +94,75 @@ impl TerminationPath {
     /// Computes the table row for this path.
     #[must_use]
     pub fn row(self) -> MatrixRow {
-        let no_finalizer = self.simulate(false, false, false);
-        let claim = self.simulate(true, false, false);
-        let both = self.simulate(true, true, false);
+        let mounted = |claim_finalizer, pod_finalizer| {
+            self.simulate(SessionSetup {
+                claim_finalizer,
+                pod_finalizer,
+                unmounted: false,
+            })
+        };
+        let no_finalizer = mounted(false, false);
+        let claim_only = mounted(true, false);
+        let both = mounted(true, true);
+
         // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
         // unmounted runs.
-        let [unprotected, protected] =
-            [false, true].map(|finalizer| self.simulate(true, finalizer, true));
+        let unmounted = |pod_finalizer| {
+            self.simulate(SessionSetup {
+                claim_finalizer: true,
+                pod_finalizer,
+                unmounted: true,
+            })
+        };
+        let unprotected = unmounted(false);
+        let protected = unmounted(true);
+
+        let claim = if no_finalizer.running {
+            FinalizerEffect::NotNeeded
+        } else if claim_only.running {
+            FinalizerEffect::KeepsRunning
+        } else {
+            FinalizerEffect::NoEffect
+        };
+        let pod = if claim_only.running {
+            FinalizerEffect::NotNeeded
+        } else if both.running {
+            FinalizerEffect::KeepsRunning
+        } else if protected.object_exists && !unprotected.object_exists {
+            FinalizerEffect::KeepsObject
+        } else {
+            FinalizerEffect::NoEffect
+        };
         MatrixRow {
             path: self,
-            claim: match () {
-                () if no_finalizer.running => FinalizerEffect::NotNeeded,
-                () if claim.running => FinalizerEffect::KeepsRunning,
-                () => FinalizerEffect::NoEffect,
-            },
-            pod: match () {
-                () if claim.running => FinalizerEffect::NotNeeded,
-                () if both.running => FinalizerEffect::KeepsRunning,
-                () if protected.object_exists && !unprotected.object_exists => {
-                    FinalizerEffect::KeepsObject
-                }
-                () => FinalizerEffect::NoEffect,
-            },
+            claim,
+            pod,
             wiped: both.wiped,
             wiped_unmounted: protected.wiped,
         }
     }
 
     /// Starts a session on a volume with three files, and then follows this path.
-    fn simulate(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> SessionState {
+    fn simulate(self, setup: SessionSetup) -> SessionState {
         let mut world = presets::warm_world();
-        for guard in Rule::GUARDS {
+        for &guard in Rule::GUARDS {
             let _ = world.apply(&Command::BypassGuard {
-                guard: *guard,
+                guard,
                 bypass: true,
             });
         }
+
         let shutdown = match self {
             TerminationPath::ExpireDelete => ShutdownPolicy::Delete,
             TerminationPath::ExpireForeground => ShutdownPolicy::DeleteForeground,
             _ => ShutdownPolicy::Retain,
         };
-        let (claim, volume) = (ClaimId::from_index(0), VolumeId::from_index(0));
+        let claim = presets::SESSION;
+        let volume = presets::VOLUME;
+        let pod = presets::POD;
         let name = Name::new_unchecked("session-1");
         let spec = ClaimSpec {
-            finalizer: claim_finalizer,
+            finalizer: setup.claim_finalizer,
             shutdown,
             ..ClaimSpec::new(name)
         };
@@ -145,8 +179,7 @@ impl TerminationPath {
         });
         apply(Command::SelectVolume { claim, volume });
         apply(Command::Settle);
-        let pod = PodId::from_index(0);
-        if pod_finalizer {
+        if setup.pod_finalizer {
             apply(Command::AddFinalizer { pod });
         }
         apply(Command::BindMount {
@@ -160,11 +193,12 @@ impl TerminationPath {
             location: ReadyLocation::Directory,
         });
         apply(Command::Settle);
-        if unmounted {
+        if setup.unmounted {
             apply(Command::StopAgent { pod });
             apply(Command::Unmount { pod, lazy: false });
         }
-        for command in self.commands(&world, claim, pod).into_iter().flatten() {
+
+        for command in self.commands(&world, claim, pod) {
             let _ = world.apply(&command);
         }
         world.run_until_stable();
@@ -176,7 +210,8 @@ impl TerminationPath {
         }
     }
 
-    fn commands(self, world: &World, claim: ClaimId, pod: PodId) -> [Option<Command>; 2] {
+    /// Returns the commands that start this path.
+    fn commands(self, world: &World, claim: ClaimId, pod: PodId) -> Vec<Command> {
         let sandbox = world.pod(pod).sandbox;
         debug_assert!(
             world.sandbox(sandbox).owner == SandboxOwner::Claim(claim),
@@ -202,14 +237,11 @@ impl TerminationPath {
             TerminationPath::Drain => Command::Drain { node },
             TerminationPath::Evict => Command::Evict { pod },
             TerminationPath::NodeFailure => {
-                return [
-                    Some(Command::PowerOff { node }),
-                    Some(Command::Fence { node }),
-                ];
+                return vec![Command::PowerOff { node }, Command::Fence { node }];
             }
             TerminationPath::Restart => Command::RestartContainer { pod },
         };
-        [Some(command), None]
+        vec![command]
     }
 }
 

@@ -74,11 +74,10 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
         volume: world.volumes().next().map(|(id, _)| id),
         workload: world.workloads().next().map(|(id, _)| id),
     };
-    let commands = outage.commands(&world);
-    for command in commands
-        .iter()
-        .chain(&[Command::Advance(DURATION - outage.fix_delay)])
-    {
+
+    let mut commands = outage.commands(&world);
+    commands.push(Command::Advance(DURATION - outage.fix_delay));
+    for command in &commands {
         let Command::Advance(duration) = command else {
             let _ = world.apply(command);
             continue;
@@ -91,23 +90,27 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
             if world.now() >= until {
                 break;
             }
-            // Not every event has a scheduled wakeup, so look ahead on a copy.
-            let events = world.clone().apply(&Command::Advance(until - world.now()));
-            let next_event_at = events
-                .iter()
-                .flatten()
-                .map(|event| event.at)
-                .find(|&time| time > world.now());
-            let next = [world.next_wakeup(), next_event_at]
-                .into_iter()
-                .flatten()
-                .min()
-                .unwrap_or(until);
-            let step = (next.min(until) - world.now()).max(Millis(1));
+            let step = time_to_next_change(&world, until);
             let _ = world.apply(&Command::Advance(step));
         }
     }
     trace
+}
+
+/// Returns the time until the next wakeup or event, or else until `deadline`. It is at least 1 ms.
+fn time_to_next_change(world: &World, deadline: Millis) -> Millis {
+    let now = world.now();
+    // Not every event has a scheduled wakeup, so look ahead on a copy.
+    let events = world
+        .clone()
+        .apply(&Command::Advance(deadline - now))
+        .unwrap_or_default();
+    let next_event = events.iter().map(|event| event.at).find(|&at| at > now);
+    let next = [world.next_wakeup(), next_event]
+        .into_iter()
+        .flatten()
+        .fold(deadline, Millis::min);
+    (next - now).max(Millis(1))
 }
 
 /// The objects that are traced.
@@ -128,17 +131,13 @@ impl Tracked {
             });
             record_change(series, now, running);
         }
-        let mut entries = self
-            .volume
-            .into_iter()
-            .flat_map(|volume| world.attach_detach().entries(volume));
-        record_change(
-            &mut trace.attached_to,
-            now,
+        let attached_to = self.volume.and_then(|volume| {
+            let mut entries = world.attach_detach().entries(volume);
             entries
                 .find(|entry| entry.confirmed)
-                .map(|entry| entry.node),
-        );
+                .map(|entry| entry.node)
+        });
+        record_change(&mut trace.attached_to, now, attached_to);
         record_change(&mut trace.wait_reasons, now, self.wait_reason(world));
     }
 
@@ -152,14 +151,12 @@ impl Tracked {
         if ready {
             return WaitReason::Ready;
         }
-        let blockers = self
+        let mut blockers = self
             .workload
             .map_or_else(Vec::new, |workload| world.workload_blockers(workload));
-        let blockers = if blockers.is_empty() {
-            world.pod_blockers(self.old_pod)
-        } else {
-            blockers
-        };
+        if blockers.is_empty() {
+            blockers = world.pod_blockers(self.old_pod);
+        }
         blockers.last().map_or(WaitReason::Unmanaged, |blocker| {
             WaitReason::Blocked(blocker.rule)
         })
@@ -168,16 +165,15 @@ impl Tracked {
 
 /// Records a state if it differs from the previous one.
 fn record_change<T: Copy + PartialEq>(series: &mut TimeSeries<T>, now: Millis, state: T) {
-    if series.last().is_some_and(|last| last.1 == state) {
+    if series.last().is_some_and(|&(_, last)| last == state) {
         return;
     }
-    while series
-        .last()
-        .is_some_and(|last| now - last.0 < MIN_VISIBLE_DURATION)
+    while let Some(&(since, _)) = series.last()
+        && now - since < MIN_VISIBLE_DURATION
     {
         series.pop();
     }
-    if series.last().is_none_or(|last| last.1 != state) {
+    if series.last().is_none_or(|&(_, last)| last != state) {
         series.push((now, state));
     }
 }

@@ -1,4 +1,5 @@
-//! Example placements of etcd members, and the failure domains that they share.
+//! Example placements of etcd members, and the failure domains that they share. They come from the
+//! article "Three control plane nodes, one failure domain" (see the README).
 //!
 //! ```
 //! use tsunagu_lessons::quorum::Preset;
@@ -18,7 +19,7 @@
 //! assert!(!placement.possible_leaders(domain("site-b")).is_empty());
 //! world.apply(&Command::Fail(domain("vpn"))).expect("a known domain");
 //! assert!(world.leader().is_some());
-//! assert_eq!(world.pause(), WritePause::LeaderKept);
+//! assert_eq!(world.write_pause(), WritePause::LeaderKept);
 //! ```
 
 use serde::{Deserialize, Serialize};
@@ -55,6 +56,131 @@ pub enum Preset {
     FourVoters,
 }
 
+/// The description of a preset, which refers to failure domains by name.
+struct PresetSpec {
+    /// The failure domains. Permalinks refer to them by index, so new ones must be appended.
+    domains: &'static [(&'static str, DomainKind)],
+    /// The domains that each voting member depends on.
+    voters: &'static [Names],
+    /// Each row holds two sites and the domains that the link between them passes through.
+    links: &'static [(&'static str, &'static str, Names)],
+}
+
+type Names = &'static [&'static str];
+
+const TWO_SITES: PresetSpec = PresetSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("vpn", DomainKind::Link),
+        ("host-1", DomainKind::Host),
+        ("host-2", DomainKind::Host),
+        ("host-3", DomainKind::Host),
+        ("switch-a", DomainKind::Switch),
+        ("ups-a", DomainKind::Power),
+    ],
+    voters: &[
+        &["host-1", "site-a", "switch-a", "ups-a"],
+        &["host-2", "site-a", "switch-a", "ups-a"],
+        &["host-3", "site-b"],
+    ],
+    links: &[("site-a", "site-b", &["vpn"])],
+};
+
+const SHARED_HYPERVISOR: PresetSpec = PresetSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("vpn", DomainKind::Link),
+        ("host-1", DomainKind::Host),
+        ("host-2", DomainKind::Host),
+    ],
+    voters: &[
+        &["host-1", "site-a"],
+        &["host-1", "site-a"],
+        &["host-2", "site-b"],
+    ],
+    links: &[("site-a", "site-b", &["vpn"])],
+};
+
+const ONE_HYPERVISOR: PresetSpec = PresetSpec {
+    domains: &[
+        ("host-1", DomainKind::Host),
+        ("switch-1", DomainKind::Switch),
+        ("vm-1", DomainKind::Host),
+        ("vm-2", DomainKind::Host),
+        ("vm-3", DomainKind::Host),
+    ],
+    voters: &[
+        &["vm-1", "host-1", "switch-1"],
+        &["vm-2", "host-1", "switch-1"],
+        &["vm-3", "host-1", "switch-1"],
+    ],
+    links: &[],
+};
+
+const THREE_SITES: PresetSpec = PresetSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("site-c", DomainKind::Site),
+        ("line-ab", DomainKind::Link),
+        ("line-ac", DomainKind::Link),
+        ("line-bc", DomainKind::Link),
+        ("host-1", DomainKind::Host),
+        ("host-2", DomainKind::Host),
+        ("host-3", DomainKind::Host),
+    ],
+    voters: &[
+        &["host-1", "site-a"],
+        &["host-2", "site-b"],
+        &["host-3", "site-c"],
+    ],
+    links: &[
+        ("site-a", "site-b", &["line-ab"]),
+        ("site-a", "site-c", &["line-ac"]),
+        ("site-b", "site-c", &["line-bc"]),
+    ],
+};
+
+const HUB_AND_SPOKE: PresetSpec = PresetSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("site-c", DomainKind::Site),
+        ("vpn-b", DomainKind::Link),
+        ("vpn-c", DomainKind::Link),
+    ],
+    voters: &[&["site-a"], &["site-b"], &["site-c"]],
+    links: &[
+        ("site-a", "site-b", &["vpn-b"]),
+        ("site-a", "site-c", &["vpn-c"]),
+        ("site-b", "site-c", &["vpn-b", "site-a", "vpn-c"]),
+    ],
+};
+
+const FOUR_VOTERS: PresetSpec = PresetSpec {
+    domains: &[
+        ("site-a", DomainKind::Site),
+        ("site-b", DomainKind::Site),
+        ("site-c", DomainKind::Site),
+        ("line-ab", DomainKind::Link),
+        ("line-ac", DomainKind::Link),
+        ("line-bc", DomainKind::Link),
+        ("host-1", DomainKind::Host),
+        ("host-2", DomainKind::Host),
+        ("host-3", DomainKind::Host),
+        ("host-4", DomainKind::Host),
+    ],
+    voters: &[
+        &["host-1", "site-a"],
+        &["host-2", "site-b"],
+        &["host-3", "site-c"],
+        &["host-4", "site-a"],
+    ],
+    links: THREE_SITES.links,
+};
+
 impl Preset {
     /// All presets, starting with the article's main example.
     pub const ALL: [Preset; 6] = variants();
@@ -65,123 +191,38 @@ impl Preset {
         self.into()
     }
 
-    /// Returns the placement. The members are named m1, m2 and so on. Permalinks refer to domains
-    /// by index, so new domains must be appended.
+    /// Returns the placement. The members are named m1, m2 and so on.
     #[must_use]
     pub fn placement(self) -> Placement {
-        use DomainKind::{Host, Link as Line, Power, Site, Switch};
-        // The dependencies of each member and of each link between sites, as domain indices.
-        type Links = &'static [(u8, u8, &'static [u8])];
-        type Table = (
-            &'static [(&'static str, DomainKind)],
-            &'static [&'static [u8]],
-            Links,
-        );
-        let (domains, voters, paths): Table = match self {
-            Preset::TwoSites => (
-                &[
-                    ("site-a", Site),
-                    ("site-b", Site),
-                    ("vpn", Line),
-                    ("host-1", Host),
-                    ("host-2", Host),
-                    ("host-3", Host),
-                    ("switch-a", Switch),
-                    ("ups-a", Power),
-                ],
-                &[&[3, 0, 6, 7], &[4, 0, 6, 7], &[5, 1]],
-                &[(0, 1, &[2])],
-            ),
-            Preset::SharedHypervisor => (
-                &[
-                    ("site-a", Site),
-                    ("site-b", Site),
-                    ("vpn", Line),
-                    ("host-1", Host),
-                    ("host-2", Host),
-                ],
-                &[&[3, 0], &[3, 0], &[4, 1]],
-                &[(0, 1, &[2])],
-            ),
-            Preset::OneHypervisor => (
-                &[
-                    ("host-1", Host),
-                    ("switch-1", Switch),
-                    ("vm-1", Host),
-                    ("vm-2", Host),
-                    ("vm-3", Host),
-                ],
-                &[&[2, 0, 1], &[3, 0, 1], &[4, 0, 1]],
-                &[],
-            ),
-            Preset::ThreeSites => (
-                &[
-                    ("site-a", Site),
-                    ("site-b", Site),
-                    ("site-c", Site),
-                    ("line-ab", Line),
-                    ("line-ac", Line),
-                    ("line-bc", Line),
-                    ("host-1", Host),
-                    ("host-2", Host),
-                    ("host-3", Host),
-                ],
-                &[&[6, 0], &[7, 1], &[8, 2]],
-                &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
-            ),
-            Preset::HubAndSpoke => (
-                &[
-                    ("site-a", Site),
-                    ("site-b", Site),
-                    ("site-c", Site),
-                    ("vpn-b", Line),
-                    ("vpn-c", Line),
-                ],
-                &[&[0], &[1], &[2]],
-                &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[3, 0, 4])],
-            ),
-            Preset::FourVoters => (
-                &[
-                    ("site-a", Site),
-                    ("site-b", Site),
-                    ("site-c", Site),
-                    ("line-ab", Line),
-                    ("line-ac", Line),
-                    ("line-bc", Line),
-                    ("host-1", Host),
-                    ("host-2", Host),
-                    ("host-3", Host),
-                    ("host-4", Host),
-                ],
-                &[&[6, 0], &[7, 1], &[8, 2], &[9, 0]],
-                &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
-            ),
+        let spec = match self {
+            Preset::TwoSites => &TWO_SITES,
+            Preset::SharedHypervisor => &SHARED_HYPERVISOR,
+            Preset::OneHypervisor => &ONE_HYPERVISOR,
+            Preset::ThreeSites => &THREE_SITES,
+            Preset::HubAndSpoke => &HUB_AND_SPOKE,
+            Preset::FourVoters => &FOUR_VOTERS,
         };
-        let needs = |domain_indices: &[u8]| {
-            Dependencies::all(
-                domain_indices
-                    .iter()
-                    .map(|&number| DomainId::numbered(number)),
-            )
+        let id = |name: &str| {
+            // An unknown name gets an ID that is out of range, which `Placement::new` rejects.
+            let index = spec.domains.iter().position(|&(other, _)| other == name);
+            DomainId::numbered(index.unwrap_or(spec.domains.len()) as u8)
         };
-        let domain = |&(name, kind): &(&str, DomainKind)| Domain {
+        let dependencies = |names: Names| Dependencies::all(names.iter().map(|name| id(name)));
+
+        let domains = spec.domains.iter().map(|&(name, kind)| Domain {
             name: name.into(),
             kind,
-        };
-        let member =
-            |(name, domain_indices): (&str, &[u8])| Member::voter(name, needs(domain_indices));
-        let link = |&(a, b, via): &(u8, u8, &[u8])| Link {
-            ends: LinkEnds::Domains(DomainId::numbered(a), DomainId::numbered(b)),
-            dependencies: needs(via),
-            round_trip: Millis(20),
-        };
-        let domains = domains.iter().map(domain).collect();
+        });
         let members = ["m1", "m2", "m3", "m4"]
             .into_iter()
-            .zip(voters.iter().copied())
-            .map(member)
-            .collect();
-        Placement::new(domains, members, paths.iter().map(link).collect())
+            .zip(spec.voters)
+            .map(|(name, &domains)| Member::voter(name, dependencies(domains)));
+        let links = spec.links.iter().map(|&(a, b, via)| Link {
+            ends: LinkEnds::Domains(id(a), id(b)),
+            dependencies: dependencies(via),
+            round_trip: Millis(20),
+        });
+        Placement::new(domains.collect(), members.collect(), links.collect())
             .unwrap_or_else(|_| unreachable!("the example placements are valid"))
     }
 

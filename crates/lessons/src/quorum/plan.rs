@@ -27,11 +27,10 @@ impl Plan {
     /// Creates a plan from a preset, with the default settings.
     #[must_use]
     pub fn from_preset(preset: Preset) -> Plan {
-        let (placement, settings) = (preset.placement(), Settings::default());
         Plan {
             preset: Some(preset),
-            placement,
-            settings,
+            placement: preset.placement(),
+            settings: Settings::default(),
             leader: None,
         }
     }
@@ -132,7 +131,7 @@ struct EncodedPlan {
 /// A preset is stored by its ID, which keeps most links short.
 #[derive(Serialize, Deserialize)]
 enum EncodedPlacement {
-    Example(Preset),
+    Preset(Preset),
     Custom {
         domains: Vec<Domain>,
         members: Vec<Member>,
@@ -143,7 +142,7 @@ enum EncodedPlacement {
 impl From<Plan> for EncodedPlan {
     fn from(plan: Plan) -> EncodedPlan {
         let placement = match plan.preset {
-            Some(example) => EncodedPlacement::Example(example),
+            Some(preset) => EncodedPlacement::Preset(preset),
             None => EncodedPlacement::Custom {
                 domains: plan.placement.domains().to_vec(),
                 members: plan.placement.members().to_vec(),
@@ -163,18 +162,15 @@ impl TryFrom<EncodedPlan> for Plan {
 
     fn try_from(encoded: EncodedPlan) -> Result<Plan, Self::Error> {
         let placement = match encoded.placement {
-            EncodedPlacement::Example(example) => example.placement(),
+            EncodedPlacement::Preset(preset) => preset.placement(),
             EncodedPlacement::Custom {
                 domains,
                 members,
                 links,
             } => Placement::new(domains, members, links).map_err(|_| "invalid placement")?,
         };
-        encoded
-            .settings
-            .timers
-            .validate()
-            .map_err(|_| "invalid timers")?;
+        let timers = encoded.settings.timers;
+        timers.validate().map_err(|_| "invalid timers")?;
         Plan::new(placement, encoded.settings, encoded.leader).map_err(|_| "invalid leader")
     }
 }
@@ -198,7 +194,8 @@ mod tests {
             domain("東京 A—B", DomainKind::Site),
         ]
         .into();
-        let (host, site) = (DomainId::numbered(0), DomainId::numbered(1));
+        let host = DomainId::numbered(0);
+        let site = DomainId::numbered(1);
         let group = Domains::singleton(host).with(site);
         let members = [
             Member::voter(
@@ -221,13 +218,14 @@ mod tests {
         };
         let plan =
             Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("a valid leader");
+
         let add = |learner| Command::AddMember {
             name: "m.3".into(),
             dependencies: Dependencies::all([site, host]),
             learner,
             links: [(MemberId::numbered(1), Dependencies::all([host]), Millis(5))].into(),
         };
-        let all = [
+        let commands = [
             Command::Fail(group),
             Command::Repair(Domains::singleton(host)),
             Command::LoseDisk(MemberId::numbered(1)),
@@ -253,7 +251,8 @@ mod tests {
             Command::ForceNewCluster(MemberId::numbered(0)),
             Command::RestoreSnapshot,
         ];
-        let link = plan.permalink(&all);
+
+        let link = plan.permalink(&commands);
         assert!(
             link.bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)),
@@ -263,18 +262,15 @@ mod tests {
         assert_eq!(lesson, LESSON);
         assert_eq!(
             Plan::parse_permalink(body),
-            Ok((plan.clone(), all.to_vec()))
+            Ok((plan.clone(), commands.to_vec()))
         );
     }
 
     #[test]
     fn invalid_plans_are_rejected() {
         let read = |plan: EncodedPlan, commands: &[Command]| {
-            Plan::parse_permalink(permalink::body(&permalink::create(
-                LESSON,
-                &(plan, commands),
-            )))
-            .err()
+            let link = permalink::create(LESSON, &(plan, commands));
+            Plan::parse_permalink(permalink::body(&link)).err()
         };
         let valid = || EncodedPlan::from(Plan::from_preset(Preset::TwoSites));
         let invalid = Some(LinkError::InvalidState);
@@ -288,46 +284,27 @@ mod tests {
             timers,
             ..Settings::default()
         };
-        assert_eq!(
-            read(
-                EncodedPlan {
-                    settings,
-                    ..valid()
-                },
-                &[]
-            ),
-            invalid,
-            "election timeout too short"
-        );
+        let plan = EncodedPlan {
+            settings,
+            ..valid()
+        };
+        assert_eq!(read(plan, &[]), invalid, "election timeout too short");
 
         let leader = Some(MemberId::numbered(9));
-        assert_eq!(
-            read(EncodedPlan { leader, ..valid() }, &[]),
-            invalid,
-            "unknown leader"
-        );
+        let plan = EncodedPlan { leader, ..valid() };
+        assert_eq!(read(plan, &[]), invalid, "unknown leader");
 
-        let members = [Member::voter(
-            "m1",
-            Dependencies::all([DomainId::numbered(9)]),
-        )]
-        .into();
+        let member = Member::voter("m1", Dependencies::all([DomainId::numbered(9)]));
         let placement = EncodedPlacement::Custom {
             domains: Vec::new(),
-            members,
+            members: [member].into(),
             links: Vec::new(),
         };
-        assert_eq!(
-            read(
-                EncodedPlan {
-                    placement,
-                    ..valid()
-                },
-                &[]
-            ),
-            invalid,
-            "unknown domain"
-        );
+        let plan = EncodedPlan {
+            placement,
+            ..valid()
+        };
+        assert_eq!(read(plan, &[]), invalid, "unknown domain");
 
         assert_eq!(
             read(valid(), &[Command::StartMember(MemberId::numbered(64))]),

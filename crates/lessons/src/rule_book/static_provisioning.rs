@@ -3,6 +3,7 @@
 //! This uses the matching code of the cluster model without running a cluster.
 
 use alloc::string::String;
+use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -120,7 +121,7 @@ impl Field {
     pub const fn options(self) -> &'static [&'static str] {
         match self {
             Field::Name => &["data", "db"],
-            Field::Class => &["manual", "standard", "\"\"", ""],
+            Field::Class => &["manual", "standard", NO_CLASS, ""],
             Field::VolumeMode => &["Filesystem", "Block"],
             Field::Selector => &["", "disk: ssd"],
             Field::Binding => &["Immediate", "WaitForFirstConsumer"],
@@ -249,6 +250,8 @@ pub const RULES: [Rule; 15] = [
 ];
 
 const CLAIM: ClaimId = ClaimId::from_index(0);
+/// The option for `storageClassName: ""`, which explicitly requests no StorageClass.
+const NO_CLASS: &str = "\"\"";
 /// The `provisioner` of a StorageClass whose PVs are created by an administrator.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
@@ -262,25 +265,19 @@ impl Request {
     /// Returns what happens to the PVC and the pod, and the result for each PV.
     #[must_use]
     pub fn evaluate(&self) -> MatchResult {
-        let not_checked = [VolumeMatch::NotChecked; VOLUMES.len()];
-        let size = match self.quantity() {
-            Ok(size) => size,
-            Err(error) => {
-                return MatchResult {
-                    outcome: Outcome::InvalidQuantity(error),
-                    matches: not_checked,
-                    pod: Err(Rule::InvalidSize),
-                };
-            }
+        let rejected = |outcome, rule| MatchResult {
+            outcome,
+            matches: [VolumeMatch::NotChecked; VOLUMES.len()],
+            pod: Err(rule),
         };
-        let spec = self.claim(size);
+        let spec = match self.quantity() {
+            Ok(size) => self.claim(size),
+            Err(error) => return rejected(Outcome::InvalidQuantity(error), Rule::InvalidSize),
+        };
         if let Err(rule) = spec.validate() {
-            return MatchResult {
-                outcome: Outcome::Invalid(rule),
-                matches: not_checked,
-                pod: Err(rule),
-            };
+            return rejected(Outcome::Invalid(rule), rule);
         }
+
         let matcher = ClaimMatcher {
             id: CLAIM,
             spec: &spec,
@@ -295,36 +292,30 @@ impl Request {
         let mut found = matcher.find_best_match(all_volumes(), delayed);
         let node_labels = (delayed && found.is_none()).then_some(&node[..]);
         if let Some(node) = node_labels {
-            found = matcher.find_match_on_node(
-                all_volumes().filter(|(_, volume)| volume.spec.class == spec.class),
-                node,
-            );
+            let same_class = all_volumes().filter(|(_, volume)| volume.spec.class == spec.class);
+            found = matcher.find_match_on_node(same_class, node);
         }
+
         let chosen = found.map(|id| &volumes[id.index()]);
         let matches = core::array::from_fn(|index| {
-            match (matcher.check_match(&volumes[index], node_labels), chosen) {
-                (Err(rule), _) => VolumeMatch::Mismatch(rule),
-                (Ok(()), Some(chosen)) if chosen.spec.name == volumes[index].spec.name => {
-                    VolumeMatch::Chosen
-                }
-                (Ok(()), Some(chosen)) if chosen.is_reserved_for(matcher) => {
+            let volume = &volumes[index];
+            if let Err(rule) = matcher.check_match(volume, node_labels) {
+                return VolumeMatch::Mismatch(rule);
+            }
+            match chosen {
+                Some(chosen) if chosen.spec.name == volume.spec.name => VolumeMatch::Chosen,
+                Some(chosen) if chosen.is_reserved_for(matcher) => {
                     VolumeMatch::Outranked(Preference::Reserved)
                 }
-                (Ok(()), Some(chosen)) if chosen.spec.size > volumes[index].spec.size => {
+                Some(chosen) if chosen.spec.size > volume.spec.size => {
                     VolumeMatch::Outranked(Preference::FewerModes)
                 }
-                (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
+                _ => VolumeMatch::Outranked(Preference::Smaller),
             }
         });
-        let outcome = match (found, self.value_of(Field::Class)) {
-            (Some(id), _) => Outcome::Bound(id.index()),
-            (None, "manual") if delayed => Outcome::Pending(Rule::NoVolumeToBind),
-            (None, "manual") => Outcome::Pending(Rule::NoProvisioner),
-            (None, "\"\"") => Outcome::Pending(Rule::NoStorageClass),
-            _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
-            _ => CsiDriver::disk(Name::new_unchecked("disk"))
-                .provisioning_error(&spec)
-                .map_or(Outcome::Provisioned, Outcome::Pending),
+        let outcome = match found {
+            Some(id) => Outcome::Bound(id.index()),
+            None => self.provisioning_outcome(&spec),
         };
         let pod = match (outcome, chosen) {
             (Outcome::Pending(rule), _) => Err(rule),
@@ -340,11 +331,25 @@ impl Request {
         }
     }
 
+    /// Returns what happens to a PVC that no PV matches.
+    fn provisioning_outcome(&self, spec: &ClaimSpec) -> Outcome {
+        match self.value_of(Field::Class) {
+            "manual" if self.waits_for_consumer() => Outcome::Pending(Rule::NoVolumeToBind),
+            "manual" => Outcome::Pending(Rule::NoProvisioner),
+            NO_CLASS => Outcome::Pending(Rule::NoStorageClass),
+            _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
+            _ => CsiDriver::disk(Name::new_unchecked("disk"))
+                .provisioning_error(spec)
+                .map_or(Outcome::Provisioned, Outcome::Pending),
+        }
+    }
+
     /// Returns `true` if the PVC waits for its first consumer. A PVC without a StorageClass has no
     /// binding mode and never waits.
     #[must_use]
     pub fn waits_for_consumer(&self) -> bool {
-        self.selected_options[Field::Binding as usize] == 1 && self.value_of(Field::Class) != "\"\""
+        self.value_of(Field::Binding) == "WaitForFirstConsumer"
+            && self.value_of(Field::Class) != NO_CLASS
     }
 
     /// Parses the size. Surrounding whitespace is trimmed, as when an object's field is decoded.
@@ -391,20 +396,16 @@ impl Request {
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
             ..InitialState::default()
         };
-        // This cannot fail, because there are no duplicate or unknown names.
-        World::new(initial_state).unwrap_or_else(|_| unreachable!())
+        World::new(initial_state).unwrap_or_else(|_| unreachable!("the initial state is valid"))
     }
 
     /// Returns the pod that uses the PVC.
     #[must_use]
     pub fn pod(&self) -> PodSpec {
-        let selector = [Label::new(HOSTNAME, self.value_of(Field::Node))].into();
+        let claim = Name::new_unchecked(self.value_of(Field::Name));
         PodSpec {
-            node_selector: selector,
-            ..PodSpec::new(
-                Name::new_unchecked("web"),
-                [Name::new_unchecked(self.value_of(Field::Name))].into(),
-            )
+            node_selector: [Label::new(HOSTNAME, self.value_of(Field::Node))].into(),
+            ..PodSpec::new(Name::new_unchecked("web"), [claim].into())
         }
     }
 
@@ -412,11 +413,15 @@ impl Request {
     #[must_use]
     pub fn claim(&self, size: Quantity) -> ClaimSpec {
         let class = match self.value_of(Field::Class) {
-            "\"\"" => None,
+            NO_CLASS => None,
             "manual" => Some("manual"),
             _ => Some("standard"),
         };
-        let labeled = self.selected_options[Field::Selector as usize] == 1;
+        let selector = if self.value_of(Field::Selector).is_empty() {
+            Vec::new()
+        } else {
+            vec![Requirement::from_label(Label::new("disk", "ssd"))]
+        };
         ClaimSpec {
             namespace: Name::new_unchecked("default"),
             name: Name::new_unchecked(self.value_of(Field::Name)),
@@ -424,13 +429,10 @@ impl Request {
             explicitly_no_class: class.is_none(),
             size,
             access_modes: self.modes,
-            block: self.selected_options[Field::VolumeMode as usize] == 1,
+            block: self.value_of(Field::VolumeMode) == "Block",
             data_source: None,
             attributes_class: None,
-            selector: labeled
-                .then(|| Requirement::from_label(Label::new("disk", "ssd")))
-                .into_iter()
-                .collect(),
+            selector,
             volume_name: None,
         }
     }
@@ -441,11 +443,12 @@ impl StaticVolume {
     #[must_use]
     pub fn spec(&self) -> VolumeSpec {
         let optional_name = |text: &str| (!text.is_empty()).then(|| Name::new_unchecked(text));
-        let labeled = |key, text: &str| {
-            (!text.is_empty())
-                .then(|| Label::new(key, text))
-                .into_iter()
-                .collect()
+        let optional_label = |key, value: &str| {
+            if value.is_empty() {
+                Vec::new()
+            } else {
+                vec![Label::new(key, value)]
+            }
         };
         VolumeSpec {
             name: Name::new_unchecked(self.name),
@@ -460,8 +463,8 @@ impl StaticVolume {
                 namespace: Name::new_unchecked("default"),
                 name,
             }),
-            node_affinity: terms_for_any_label(labeled(HOSTNAME, self.node)),
-            labels: labeled("disk", self.disk),
+            node_affinity: terms_for_any_label(optional_label(HOSTNAME, self.node)),
+            labels: optional_label("disk", self.disk),
             reclaim_policy: ReclaimPolicy::Retain,
             read_only: false,
         }

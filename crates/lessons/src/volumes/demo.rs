@@ -1,5 +1,5 @@
-//! The scenario of the chapter's lesson: a 20 GiB PVC named `data`, the nodes `node-a` and
-//! `node-b`, and the reader's settings and actions. It can be encoded as a permalink.
+//! The demo from the chapter "CSI and volumes" (see the README): a 20 GiB PVC named `data`, the
+//! nodes `node-a` and `node-b`, and the reader's settings and actions.
 
 use serde::{Deserialize, Serialize};
 use tsunagu_model::place::{Name, NodeId, Zone};
@@ -64,7 +64,8 @@ impl Settings {
     /// Returns the state just after the PVC was created, and the PVC's ID.
     #[must_use]
     pub fn world(self) -> (World, ClaimId) {
-        (self.initial_state().initial_state(), ClaimId::from_index(0))
+        let world = Start::initial_state(&self.initial_state());
+        (world, ClaimId::from_index(0))
     }
 
     /// Returns the cluster and the PVC as the initial state of a timeline.
@@ -158,14 +159,13 @@ fn claim_to_detach(world: &World) -> ClaimId {
     let is_attached = world
         .volume_of(latest)
         .is_ok_and(|volume| !volume.attachments.is_empty());
-    let leftover = world
-        .claim_ids()
-        .find(|&id| world.attached_leftover_volume(id).is_some());
     if is_attached {
-        latest
-    } else {
-        leftover.unwrap_or(latest)
+        return latest;
     }
+    world
+        .claim_ids()
+        .find(|&id| world.attached_leftover_volume(id).is_some())
+        .unwrap_or(latest)
 }
 
 impl UserAction {

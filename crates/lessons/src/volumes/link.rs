@@ -15,7 +15,7 @@ pub const LESSON: &str = "volumes";
 pub enum LinkState {
     /// The two-node demo: its settings and the reader's actions.
     Demo(Settings, Vec<UserAction>),
-    /// A story with its own nodes, classes and claims.
+    /// A story with its own nodes, StorageClasses and PVCs.
     Story(Script),
 }
 
@@ -25,16 +25,15 @@ impl LinkState {
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
     pub fn parse_permalink(body: &str) -> Result<LinkState, LinkError> {
-        match permalink::read(body)? {
-            LinkState::Demo(_, actions)
-                if actions
-                    .iter()
-                    .any(|action| !UserAction::ALL.contains(action)) =>
-            {
-                Err(LinkError::InvalidState)
-            }
-            state => Ok(state),
+        let state = permalink::read(body)?;
+        if let LinkState::Demo(_, actions) = &state
+            && !actions
+                .iter()
+                .all(|action| UserAction::ALL.contains(action))
+        {
+            return Err(LinkError::InvalidState);
         }
+        Ok(state)
     }
 }
 
@@ -42,10 +41,8 @@ impl Settings {
     /// Returns a link to the demo with these settings, after `actions`.
     #[must_use]
     pub fn permalink(self, actions: impl IntoIterator<Item = UserAction>) -> String {
-        permalink::create(
-            LESSON,
-            &LinkState::Demo(self, actions.into_iter().collect()),
-        )
+        let state = LinkState::Demo(self, actions.into_iter().collect());
+        permalink::create(LESSON, &state)
     }
 
     /// Decodes the body of a link to the demo.

@@ -61,7 +61,8 @@ pub struct Expectation {
 const OUTCOME_PREFIX: &str = "outcome: ";
 
 impl Script {
-    /// The maximum number of nodes, and of classes, in a link. The page draws a card per node.
+    /// The maximum number of nodes, and of StorageClasses, in a link. The page draws a card for
+    /// each node.
     pub const MAX_OBJECTS: usize = 12;
 
     /// Drops the expectations after `step`, for a reader who took different steps from there on.
@@ -98,14 +99,13 @@ struct EncodedScript {
 }
 
 impl From<Script> for EncodedScript {
-    fn from(
-        Script {
+    fn from(script: Script) -> EncodedScript {
+        let Script {
             title,
             initial_state,
             steps,
             expectations,
-        }: Script,
-    ) -> EncodedScript {
+        } = script;
         EncodedScript {
             title_en: (title.en != title.ja).then_some(title.en),
             title_ja: title.ja,

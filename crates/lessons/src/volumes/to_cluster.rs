@@ -22,19 +22,49 @@ const SETTLE_TIME: Millis = Millis::minutes(5);
 /// too short for an attach to complete.
 const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
 
-/// Returns the cluster and all events that occurred in it.
+/// Converts the lesson's current state. Returns the cluster and all events that occurred in it.
 #[must_use]
 pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
-    let (start, current) = (lesson.start(), lesson.now());
+    let current = lesson.now();
     let mut builder = ClusterBuilder {
-        world: empty_cluster(start),
+        world: empty_cluster(lesson.start()),
         events: Vec::new(),
     };
-    for id in current.claim_ids() {
-        if let Some(claim) = current.claim(id) {
-            builder.add_claim(current, id, claim);
-        }
+
+    let claims = || {
+        current
+            .claim_ids()
+            .filter_map(|id| Some((id, current.claim(id)?)))
+    };
+    for (id, claim) in claims() {
+        builder.add_claim(current, id, claim);
     }
+    for ((node, pod), claim_names) in claims_by_pod(current) {
+        builder.add_pod(current, node, pod, claim_names);
+    }
+    builder.apply(&Command::Settle(SETTLE_TIME));
+
+    // A PVC stays Terminating only if it is deleted while its pods exist.
+    let namespace = Name::new_unchecked("default");
+    let terminating: Vec<ClaimId> = claims()
+        .filter(|(_, claim)| matches!(claim.phase, ClaimPhase::Terminating { .. }))
+        .filter_map(|(_, claim)| builder.world.claim_named(&namespace, &claim.spec.name))
+        .collect();
+    for claim in terminating {
+        builder.apply(&Command::DeleteClaim(claim));
+    }
+
+    if let Some(step) = lesson.last()
+        && step.rejection().is_some()
+    {
+        builder.add_rejected_pod(current, &step.command);
+    }
+    builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
+    (builder.world, builder.events)
+}
+
+/// Returns the names of the PVCs that each pod mounts, keyed by the pod's node and name.
+fn claims_by_pod(current: &volume::World) -> BTreeMap<(NodeId, &Name), Vec<Name>> {
     let mut pods: BTreeMap<(NodeId, &Name), Vec<Name>> = BTreeMap::new();
     for volume in current.volumes() {
         let VolumePhase::Bound { claim } = volume.phase else {
@@ -51,53 +81,7 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World
             }
         }
     }
-    for ((node, pod), claims) in pods {
-        builder.add_pod(current, node, pod, claims);
-    }
-    builder.apply(&Command::Settle(SETTLE_TIME));
-    let terminating: Vec<ClaimId> = current
-        .claim_ids()
-        .filter_map(|id| {
-            current
-                .claim(id)
-                .filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. }))
-        })
-        .filter_map(|claim| {
-            builder
-                .world
-                .claim_named(&Name::new_unchecked("default"), &claim.spec.name)
-        })
-        .collect();
-    for claim in terminating {
-        builder.apply(&Command::DeleteClaim(claim));
-    }
-    let rejected = lesson.last().filter(|step| step.rejection().is_some());
-    let mount = match rejected.map(|step| &step.command) {
-        Some(volume::Command::Attach { claim, node }) => Some(current.next_mount(*claim, *node)),
-        Some(mount @ volume::Command::Mount { .. }) => Some(mount.clone()),
-        _ => None,
-    };
-    if let Some(volume::Command::Mount { claim, node, pod }) = mount
-        && let Some(lesson_claim) = current.claim(claim)
-    {
-        let claims = || [lesson_claim.spec.name.clone()].into();
-        // A node with an attached but unused volume must have had a pod until just now.
-        let attachment = current
-            .volume_of(claim)
-            .ok()
-            .and_then(|volume| volume.attachments.first());
-        let stale =
-            attachment.filter(|attachment| attachment.pods.is_empty() && attachment.node != node);
-        if let Some(attachment) = stale
-            && let Some(last) = builder.add_pod(current, attachment.node, &pod, claims())
-        {
-            builder.apply(&Command::Settle(SETTLE_TIME));
-            builder.apply(&Command::DeletePod(last));
-        }
-        builder.add_pod(current, node, &pod, claims());
-    }
-    builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
-    (builder.world, builder.events)
+    pods
 }
 
 fn empty_cluster(initial_state: &volume::InitialState) -> World {
@@ -127,8 +111,7 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
         drivers: [driver].into(),
         ..InitialState::default()
     };
-    // The lesson has already checked for duplicate names.
-    World::new(initial_state).unwrap_or_else(|_| unreachable!())
+    World::new(initial_state).unwrap_or_else(|_| unreachable!("the lesson's names are unique"))
 }
 
 struct ClusterBuilder {
@@ -139,8 +122,8 @@ struct ClusterBuilder {
 impl ClusterBuilder {
     fn apply(&mut self, command: &Command) {
         // A rejected command changes nothing.
-        self.events
-            .extend(self.world.apply(command).unwrap_or_default());
+        let events = self.world.apply(command).unwrap_or_default();
+        self.events.extend(events);
     }
 
     /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
@@ -156,12 +139,10 @@ impl ClusterBuilder {
             return;
         }
         let spec = &claim.spec;
-        let (namespace, size) = (
-            Name::new_unchecked("default"),
-            Quantity::from_gib(spec.size_gib),
-        );
+        let namespace = Name::new_unchecked("default");
+        let size = Quantity::from_gib(spec.size_gib);
         if let Some(volume) = lesson_volume {
-            let zone = volume
+            let zone_labels = volume
                 .zone
                 .iter()
                 .map(|zone| Label::new(ZONE, zone.as_str()))
@@ -179,7 +160,7 @@ impl ClusterBuilder {
                     namespace: namespace.clone(),
                     name: spec.name.clone(),
                 }),
-                node_affinity: terms_for_any_label(zone),
+                node_affinity: terms_for_any_label(zone_labels),
                 labels: Vec::new(),
                 reclaim_policy: volume.reclaim,
                 read_only: false,
@@ -199,21 +180,52 @@ impl ClusterBuilder {
             volume_name: lesson_volume.map(|volume| volume.name.clone()),
         }));
         self.apply(&Command::Settle(SETTLE_TIME));
-        if let Some(id) = self
-            .world
-            .claim_named(&namespace, &spec.name)
-            .filter(|_| !claim.phase.exists())
+
+        if !claim.phase.exists()
+            && let Some(id) = self.world.claim_named(&namespace, &spec.name)
         {
             self.apply(&Command::DeleteClaim(id));
             self.apply(&Command::Settle(SETTLE_TIME));
-            let available = lesson_volume
-                .filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
-            let find_volume =
-                |name: &Name| self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
-            if let Some((id, _)) = available.and_then(|volume| find_volume(&volume.name)) {
-                self.apply(&Command::ClearClaimRef(id, false));
+            if let Some(volume) = lesson_volume
+                && matches!(volume.phase, VolumePhase::Available { .. })
+            {
+                self.clear_claim_ref(&volume.name);
             }
         }
+    }
+
+    fn clear_claim_ref(&mut self, name: &Name) {
+        let volume = self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
+        if let Some((id, _)) = volume {
+            self.apply(&Command::ClearClaimRef(id, false));
+        }
+    }
+
+    /// Creates the pod that a rejected attach or mount was meant for.
+    fn add_rejected_pod(&mut self, current: &volume::World, rejected: &volume::Command) {
+        let mount = match rejected {
+            volume::Command::Attach { claim, node } => current.next_mount(*claim, *node),
+            other => other.clone(),
+        };
+        let volume::Command::Mount { claim, node, pod } = mount else {
+            return;
+        };
+        let Some(lesson_claim) = current.claim(claim) else {
+            return;
+        };
+        let claims = || [lesson_claim.spec.name.clone()].into();
+
+        // A node with an attached but unused volume must have had a pod until just now.
+        if let Ok(volume) = current.volume_of(claim)
+            && let Some(attachment) = volume.attachments.first()
+            && attachment.pods.is_empty()
+            && attachment.node != node
+            && let Some(old_pod) = self.add_pod(current, attachment.node, &pod, claims())
+        {
+            self.apply(&Command::Settle(SETTLE_TIME));
+            self.apply(&Command::DeletePod(old_pod));
+        }
+        self.add_pod(current, node, &pod, claims());
     }
 
     /// Creates a pod that is pinned to one node. It is renamed if necessary, because pod names are
@@ -233,9 +245,8 @@ impl ClusterBuilder {
             pod.clone()
         };
         let node = current.node(node).map_or("", |node| node.name.as_str());
-        let selector = [Label::new(HOSTNAME, node)].into();
         self.apply(&Command::CreatePod(PodSpec {
-            node_selector: selector,
+            node_selector: [Label::new(HOSTNAME, node)].into(),
             ..PodSpec::new(name, claims)
         }));
         self.world.pods().last().map(|(id, _)| id)

@@ -1,4 +1,5 @@
-//! Tests the intentional deviations from the chapter, one for each row of the table in DESIGN.md.
+//! Tests where the `volumes` lesson intentionally deviates from the chapter "CSI and volumes" (see
+//! the README). There is one test for each row of the table in DESIGN.md.
 
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
@@ -19,9 +20,8 @@ fn read_write_many_attaches_to_several_nodes() {
         "the second attach keeps the first"
     );
     assert_eq!(fixture.pods_on("data", "node-a"), ["web-1"]);
-    assert_eq!(
-        fixture.pods_on("data", "node-b"),
-        [] as [&str; 0],
+    assert!(
+        fixture.pods_on("data", "node-b").is_empty(),
         "a pod stays on its own node"
     );
     fixture.ok("mount data node-b web-1");
@@ -79,11 +79,11 @@ fn page_offers_all_four_access_modes() {
         ]
     );
     for mode in AccessMode::ALL {
-        let (mut world, claim) = Settings {
+        let settings = Settings {
             mode,
             ..Settings::default()
-        }
-        .world();
+        };
+        let (mut world, claim) = settings.world();
         let attach = |node| Command::Attach { claim, node };
         assert!(world.apply(&attach(NODE_A)).is_ok());
         assert_eq!(
@@ -179,18 +179,17 @@ fn released_volume_is_deleted_after_its_last_detach() {
     fixture.ok("attach data node-b");
     let volume = fixture.world.volume_ids().next().unwrap();
     let claim = fixture.claim("data");
-    let (a, b) = (fixture.node("node-a"), fixture.node("node-b"));
+    let a = fixture.node("node-a");
+    let b = fixture.node("node-b");
     fixture.ok("delete-claim data");
     let phase = |fixture: &Fixture| fixture.world.volume(volume).unwrap().phase;
     assert_eq!(phase(&fixture), VolumePhase::Released { from: claim });
     let mut detach = |node| {
-        fixture
-            .world
-            .apply(&Command::Detach {
-                claim,
-                node: Some(node),
-            })
-            .unwrap()
+        let command = Command::Detach {
+            claim,
+            node: Some(node),
+        };
+        fixture.world.apply(&command).unwrap()
     };
     assert_eq!(
         detach(a),
@@ -205,7 +204,7 @@ fn released_volume_is_deleted_after_its_last_detach() {
         ]
     );
     assert_eq!(phase(&fixture), VolumePhase::Deleted);
-    assert_eq!(fixture.volumes(), [] as [&str; 0]);
+    assert!(fixture.volumes().is_empty());
 }
 
 #[test]
@@ -265,7 +264,9 @@ fn repeated_commands_are_idempotent_and_emit_an_event() {
     let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
     fixture.ok("mount data node-a web-1");
     let volume = fixture.world.volume_ids().next().unwrap();
-    let (claim, node, pod) = (fixture.claim("data"), fixture.node("node-a"), name("web-1"));
+    let claim = fixture.claim("data");
+    let node = fixture.node("node-a");
+    let pod = name("web-1");
     let before = fixture.world.clone();
     assert_eq!(
         fixture.ok("attach data node-a"),

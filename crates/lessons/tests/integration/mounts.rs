@@ -57,8 +57,10 @@ const NOT_SKIPPED: &str = "TIME-bind-0ctr";
 
 #[test]
 fn every_row_matches_or_is_skipped_with_a_reason() {
-    let (mut replayed, mut compared, mut skipped, mut mismatches) =
-        (0, 0, BTreeMap::new(), Vec::new());
+    let mut replayed = 0;
+    let mut compared = 0;
+    let mut skipped = BTreeMap::new();
+    let mut mismatches = Vec::new();
     for line in ROWS.lines() {
         let row: Value = serde_json::from_str(line).unwrap();
         let id = row["id"].as_str().unwrap();
@@ -76,7 +78,12 @@ fn every_row_matches_or_is_skipped_with_a_reason() {
         );
         replayed += 1;
         compared += comparisons.len();
-        for (label, measured, modeled) in comparisons {
+        for rows::Comparison {
+            label,
+            measured,
+            modeled,
+        } in comparisons
+        {
             if measured != modeled {
                 mismatches.push(format!(
                     "{id}: {label}: measured {measured}, modeled {modeled}"

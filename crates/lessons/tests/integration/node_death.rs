@@ -8,22 +8,33 @@ use tsunagu_model::time::Millis;
 
 /// Returns every configuration that a reader can select.
 fn all_outages() -> impl Iterator<Item = Outage> {
-    let workloads = Workload::ALL.into_iter();
-    let failures = workloads.flat_map(|workload| Failure::ALL.map(|failure| (workload, failure)));
-    let fixes = failures
-        .flat_map(|(workload, failure)| Fix::ALL.map(|fix| Outage::new(workload, failure, fix)));
-    let volumes = fixes.flat_map(|outage| [false, true].map(|shared| Outage { shared, ..outage }));
-    volumes.flat_map(|outage| {
-        (0..=MAX_FIX_DELAY_MINUTES).map(move |minute| Outage {
-            fix_delay: Millis::minutes(minute.into()),
-            ..outage
-        })
-    })
+    let mut outages = Vec::new();
+    for workload in Workload::ALL {
+        for failure in Failure::ALL {
+            for fix in Fix::ALL {
+                let base = Outage::new(workload, failure, fix);
+                for shared in [false, true] {
+                    outages.extend((0..=MAX_FIX_DELAY_MINUTES).map(|minute| Outage {
+                        shared,
+                        fix_delay: Millis::minutes(minute.into()),
+                        ..base
+                    }));
+                }
+            }
+        }
+    }
+    outages.into_iter()
+}
+
+/// Returns the time of each entry in a series.
+fn start_times<T>(series: &[(Millis, T)]) -> Vec<Millis> {
+    series.iter().map(|&(time, _)| time).collect()
 }
 
 #[test]
 fn diagram_recovery_time_matches_the_table() {
-    let mut counts = [0, 0];
+    let mut recovering = 0;
+    let mut stuck = 0;
     for outage in all_outages() {
         let trace = trace_outage(&outage);
         let recovered = trace
@@ -47,23 +58,22 @@ fn diagram_recovery_time_matches_the_table() {
             }
             Some((from, to)) => {
                 // The diagram omits anything shorter than a second.
-                let time = recovered
-                    .map(|recovered| recovered.0)
-                    .expect("a pod recovers");
+                let &(time, _) = recovered.expect("a pod recovers");
                 assert!(
                     from <= time + Millis::secs(1) && time <= to,
                     "{outage:?}: {time:?} not in {from:?} to {to:?}"
                 );
                 assert!(stays_ready, "{outage:?}");
-                counts[0] += 1;
+                recovering += 1;
             }
             None => {
                 assert!(!stays_ready, "{outage:?}: {:?}", trace.wait_reasons);
-                counts[1] += 1;
+                stuck += 1;
             }
         }
     }
-    assert!(counts.iter().all(|&counts| counts > 100), "{counts:?}");
+    assert!(recovering > 100, "only {recovering} outages recover");
+    assert!(stuck > 100, "only {stuck} outages never recover");
 }
 
 #[test]
@@ -71,15 +81,15 @@ fn diagram_shows_two_pods_when_there_are_two_writers() {
     // At the instant of the failure, the outcome depends on whether the node receives the action.
     for outage in all_outages().filter(|outage| outage.fix_delay > Millis::ZERO) {
         let [first, second] = trace_outage(&outage).running;
-        let runs = |history: &[(Millis, bool)], instant| {
+        let is_running = |history: &[(Millis, bool)], instant| {
             history
                 .iter()
                 .rfind(|(from, _)| *from <= instant)
-                .is_some_and(|(_, runs)| *runs)
+                .is_some_and(|&(_, running)| running)
         };
         let both = second
             .iter()
-            .any(|&(from, _)| runs(&first, from) && runs(&second, from));
+            .any(|&(from, _)| is_running(&first, from) && is_running(&second, from));
         assert_eq!(both, outage.outcome().writers > 1, "{outage:?}");
     }
 }
@@ -88,21 +98,13 @@ fn diagram_shows_two_pods_when_there_are_two_writers() {
 fn states_are_ordered_and_fit_the_diagram() {
     for outage in all_outages() {
         let trace = trace_outage(&outage);
-        let mut histories = vec![
-            trace
-                .wait_reasons
-                .iter()
-                .map(|entry| entry.0)
-                .collect::<Vec<_>>(),
-            trace.attached_to.iter().map(|entry| entry.0).collect(),
-        ];
-        histories.extend(
-            trace
-                .running
-                .iter()
-                .map(|history| history.iter().map(|entry| entry.0).collect()),
-        );
-        for times in histories {
+        let [first, second] = &trace.running;
+        for times in [
+            start_times(&trace.wait_reasons),
+            start_times(&trace.attached_to),
+            start_times(first),
+            start_times(second),
+        ] {
             assert_eq!(times.first(), Some(&Millis::ZERO), "{outage:?}");
             assert!(
                 times.is_sorted_by(|a, b| a < b) && times.iter().all(|&time| time < DURATION),
@@ -134,15 +136,11 @@ fn waiting_alone_blocks_on_unconfirmed_termination() {
 fn immediate_force_delete_never_recovers() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);
     assert!(outage.outcome().recovery.is_some());
-    assert_eq!(
-        Outage {
-            fix_delay: Millis::ZERO,
-            ..outage
-        }
-        .outcome()
-        .recovery,
-        None
-    );
+    let immediate = Outage {
+        fix_delay: Millis::ZERO,
+        ..outage
+    };
+    assert_eq!(immediate.outcome().recovery, None);
 }
 
 #[test]

@@ -6,6 +6,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
@@ -36,8 +37,8 @@ fn actions() -> impl Strategy<Value = Vec<UserAction>> {
     vec(select(&UserAction::ALL[..]), 0..60)
 }
 
-/// Replaces `count` bytes of a link's payload at `at` and returns the new body. This simulates a
-/// hand-crafted link, which has a valid checksum.
+/// Replaces `count` bytes of a link's payload at `index` and returns the new body. This simulates
+/// a hand-crafted link, which has a valid checksum.
 fn tamper(link: &str, index: Index, count: usize, replacement: Vec<u8>) -> String {
     let body = link.split('.').nth(2).expect("a body");
     let mut bytes = URL_SAFE_NO_PAD.decode(body).expect("base64");
@@ -50,6 +51,11 @@ fn tamper(link: &str, index: Index, count: usize, replacement: Vec<u8>) -> Strin
 /// A few bytes, mostly small enough to be valid enum tags and IDs.
 fn bytes() -> impl Strategy<Value = Vec<u8>> {
     vec(prop_oneof![3 => 0_u8..10, 1 => any::<u8>()], 0..4)
+}
+
+fn is_url_safe(link: &str) -> bool {
+    link.chars()
+        .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
 }
 
 /// Decodes a link to the `volumes` demo.
@@ -67,29 +73,36 @@ proptest! {
     fn settings_and_actions_round_trip(settings in settings(), actions in actions()) {
         let link = settings.permalink(actions.iter().copied());
         prop_assert_eq!(parse_demo(&link), Ok((settings, actions)));
-        let is_url_safe = |character: char| character.is_ascii_alphanumeric() || "-_.".contains(character);
-        prop_assert!(link.chars().all(is_url_safe), "{link}");
+        prop_assert!(is_url_safe(&link), "{link}");
     }
 
     #[test]
     fn a_timeline_round_trips(settings in settings(), actions in actions()) {
         let timeline = UserAction::replay(settings, actions.iter().copied());
-        let recorded = timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command));
-        let (decoded, decoded_actions) = parse_demo(&settings.permalink(recorded)).expect("a valid link");
+        let steps = timeline.past().iter();
+        let recorded = steps.filter_map(|step| UserAction::from_command(&step.command));
+        let link = settings.permalink(recorded);
+        let (decoded, decoded_actions) = parse_demo(&link).expect("a valid link");
         prop_assert_eq!(&decoded_actions, &actions, "each step maps back to its action");
         prop_assert_eq!(UserAction::replay(decoded, decoded_actions), timeline);
     }
 
     #[test]
-    fn a_truncated_link_is_rejected(settings in settings(), actions in actions(), cut in any::<Index>()) {
+    fn a_truncated_link_is_rejected(
+        settings in settings(),
+        actions in actions(),
+        cut in any::<Index>(),
+    ) {
         let link = settings.permalink(actions);
         prop_assert!(parse_demo(&link[..cut.index(link.len())]).is_err());
     }
 
     #[test]
     fn a_changed_character_is_detected(
-        settings in settings(), actions in actions(),
-        index in any::<Index>(), character in "[0-9A-Za-z.]",
+        settings in settings(),
+        actions in actions(),
+        index in any::<Index>(),
+        character in "[0-9A-Za-z.]",
     ) {
         let link = settings.permalink(actions);
         let index = index.index(link.len());
@@ -109,18 +122,26 @@ proptest! {
             let _ = node_death::LessonState::parse_permalink(body);
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
-            let _ = rule_book::parse_permalink(body).map(|actions| rule_book::static_provisioning::Request::from_actions(&actions).evaluate());
+            if let Ok(actions) = rule_book::parse_permalink(body) {
+                let _ = Request::from_actions(&actions).evaluate();
+            }
         }
     }
 
     #[test]
     fn a_tampered_demo_is_rejected_or_replays(
-        settings in settings(), actions in actions(), index in any::<Index>(), count in 0_usize..4, replacement in bytes(),
+        settings in settings(),
+        actions in actions(),
+        index in any::<Index>(),
+        count in 0_usize..4,
+        replacement in bytes(),
     ) {
-        let link = permalink::encode(LESSON, &tamper(&settings.permalink(actions), index, count, replacement));
+        let body = tamper(&settings.permalink(actions), index, count, replacement);
+        let link = permalink::encode(LESSON, &body);
         match parse_demo(&link) {
             Ok((settings, actions)) => {
-                prop_assert_eq!(settings.permalink(actions.iter().copied()), link, "each state has one link");
+                let encoded = settings.permalink(actions.iter().copied());
+                prop_assert_eq!(encoded, link, "each state has one link");
                 let timeline = UserAction::replay(settings, actions);
                 prop_assert_eq!(timeline.now().violated_invariant(), None);
             }
@@ -153,24 +174,29 @@ fn zone() -> impl Strategy<Value = Option<Zone>> {
     proptest::option::of(zone.prop_map(|text| Zone::new(&text).expect("a valid zone")))
 }
 
-fn spec() -> impl Strategy<Value = ClaimSpec> {
-    (
-        name(),
-        name(),
-        any::<u32>(),
-        select(&AccessMode::ALL[..]),
-        zone(),
-    )
-        .prop_map(|(name, class, size_gib, mode, zone)| ClaimSpec {
-            name,
-            class,
-            size_gib,
-            mode,
-            zone,
-        })
+prop_compose! {
+    fn claim_spec()(
+        name in name(),
+        class in name(),
+        size_gib in any::<u32>(),
+        mode in select(&AccessMode::ALL[..]),
+        zone in zone(),
+    ) -> ClaimSpec {
+        ClaimSpec { name, class, size_gib, mode, zone }
+    }
 }
 
-/// Commands that refer to three claims and `nodes` nodes.
+prop_compose! {
+    fn storage_class()(
+        name in name(),
+        binding_mode in select(&VolumeBindingMode::ALL[..]),
+        reclaim_policy in select(&ReclaimPolicy::ALL[..]),
+    ) -> StorageClass {
+        StorageClass { name, binding_mode, reclaim_policy }
+    }
+}
+
+/// Generates commands that refer to three PVCs and `nodes` nodes.
 fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     let nodes: Vec<Node> = (0..nodes)
         .map(|index| node(&format!("n{index}"), None))
@@ -188,7 +214,7 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     let node = select(world.node_ids().collect::<Vec<_>>());
     let optional_node = proptest::option::of(node.clone());
     let command = prop_oneof![
-        spec().prop_map(Command::CreateClaim),
+        claim_spec().prop_map(Command::CreateClaim),
         (claim.clone(), node.clone()).prop_map(|(claim, node)| Command::Attach { claim, node }),
         (claim.clone(), node.clone(), name()).prop_map(|(claim, node, pod)| Command::Mount {
             claim,
@@ -242,22 +268,24 @@ fn unique<T, K: PartialEq>(all: Vec<T>, key: impl Fn(&T) -> K) -> Vec<T> {
 
 prop_compose! {
     fn script()(
-        ja in any::<String>(), en in any::<Option<String>>(),
-        classes in vec((name(), select(&VolumeBindingMode::ALL[..]), select(&ReclaimPolicy::ALL[..])), 0..4),
+        ja in any::<String>(),
+        en in any::<Option<String>>(),
+        classes in vec(storage_class(), 0..4),
         nodes in vec((name(), zone()), 0..=Script::MAX_OBJECTS),
-        initial in commands(3), steps in commands(5),
+        initial in commands(3),
+        steps in commands(5),
         expectations in vec((0_usize..30, any::<String>()), 0..5),
     ) -> Script {
-        let classes = classes.into_iter().map(|(name, binding, reclaim)| StorageClass { name, binding_mode: binding, reclaim_policy: reclaim });
+        let classes = unique(classes, |class| class.name.clone());
         let nodes = nodes.into_iter().map(|(name, zone)| Node { name, zone });
-        let classes = unique(classes.collect(), |class| class.name.clone());
         let nodes = unique(nodes.collect(), |node| node.name.clone());
+        let expectations = expectations.into_iter().map(|(step, text)| Expectation { step, text });
         let en = en.unwrap_or_else(|| ja.clone());
         Script {
             title: Title { ja, en },
             initial_state: InitialState::new(classes, nodes, initial).expect("unique names"),
             steps,
-            expectations: expectations.into_iter().map(|(step, text)| Expectation { step, text }).collect(),
+            expectations: expectations.collect(),
         }
     }
 }
@@ -275,8 +303,7 @@ proptest! {
     #[test]
     fn a_story_round_trips(script in script()) {
         let link = script.permalink();
-        let is_url_safe = |character: char| character.is_ascii_alphanumeric() || "-_.".contains(character);
-        prop_assert!(link.chars().all(is_url_safe), "{link}");
+        prop_assert!(is_url_safe(&link), "{link}");
         if link.len() <= permalink::MAX_LEN {
             prop_assert_eq!(parse_script(&link), Ok(script));
         } else {
@@ -286,7 +313,10 @@ proptest! {
 
     #[test]
     fn a_tampered_story_is_rejected_or_replays(
-        script in script(), index in any::<Index>(), count in 0_usize..4, replacement in bytes(),
+        script in script(),
+        index in any::<Index>(),
+        count in 0_usize..4,
+        replacement in bytes(),
     ) {
         let body = tamper(&script.permalink(), index, count, replacement);
         match Script::parse_permalink(&body) {
@@ -296,8 +326,10 @@ proptest! {
                     timeline.apply(command.clone());
                 }
                 prop_assert_eq!(timeline.now().violated_invariant(), None);
-                let decoded = script.permalink();
-                prop_assert!(decoded.len() > permalink::MAX_LEN || parse_script(&decoded) == Ok(script), "{}", decoded);
+                let link = script.permalink();
+                if link.len() <= permalink::MAX_LEN {
+                    prop_assert_eq!(parse_script(&link), Ok(script), "{}", link);
+                }
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", body),
         }
@@ -305,10 +337,13 @@ proptest! {
 
     #[test]
     fn demo_and_story_links_are_distinct(
-        settings in settings(), actions in actions(), script in script(),
+        settings in settings(),
+        actions in actions(),
+        script in script(),
     ) {
-        let (chapter, story) = (settings.permalink(actions), script.permalink());
-        prop_assert_eq!(parse_script(&chapter), Err(LinkError::InvalidState));
+        let demo = settings.permalink(actions);
+let story = script.permalink();
+        prop_assert_eq!(parse_script(&demo), Err(LinkError::InvalidState));
         prop_assume!(story.len() <= permalink::MAX_LEN);
         prop_assert_eq!(parse_demo(&story), Err(LinkError::InvalidState));
     }
@@ -380,14 +415,12 @@ fn a_story_with_too_many_nodes_is_rejected() {
         let nodes = (0..count)
             .map(|index| node(&format!("n{index}"), None))
             .collect();
-        let initial = InitialState::new(vec![], nodes, vec![]).expect("unique names");
-        parse_script(
-            &Script {
-                initial_state: initial,
-                ..Script::default()
-            }
-            .permalink(),
-        )
+        let initial_state = InitialState::new(vec![], nodes, vec![]).expect("unique names");
+        let script = Script {
+            initial_state,
+            ..Script::default()
+        };
+        parse_script(&script.permalink())
     };
     assert!(with_nodes(12).is_ok());
     assert_eq!(with_nodes(13), Err(LinkError::InvalidState));

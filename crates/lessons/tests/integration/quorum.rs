@@ -2,15 +2,16 @@
 //! the writes lost in a forced recovery.
 
 use std::collections::BTreeSet;
-use tsunagu_lessons::quorum::Preset;
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::quorum::{LESSON, Plan, Preset};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members,
-    Placement, Rejection, Rule, Settings, World, WritePause,
+    ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members, Rule,
+    Settings, World, WritePause,
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
-use tsunagu_tests::placements::{member, member_numbers, mesh};
+use tsunagu_tests::placements::{member, mesh};
 
 /// A cluster of voting members and learners. A member can be failed by its name, and a link by its
 /// pair of member numbers.
@@ -84,10 +85,9 @@ fn write(number: usize) -> Command {
 }
 
 fn write_reaching(number: usize, replicas: &[usize]) -> Command {
-    let replicas = Some(replicas.iter().map(|&index| member(index)).collect());
     Command::Write {
         via: member(number),
-        replicate_to: replicas,
+        replicate_to: Some(replicas.iter().copied().map(member).collect()),
     }
 }
 
@@ -111,9 +111,8 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         Rule::TooManyMembers => {
             for _ in 3..64 {
                 fixture.ok(&add("next", true));
-                fixture.ok(&Command::RemoveMember(
-                    fixture.world.member_named("next").unwrap(),
-                ));
+                let id = fixture.world.member_named("next").unwrap();
+                fixture.ok(&Command::RemoveMember(id));
             }
             (add("next", true), Some(Rule::MemberDown))
         }
@@ -170,10 +169,11 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
 
 #[test]
 fn every_rule_is_triggered_in_order_of_precedence() {
-    let (mut triggered, mut next) = (Vec::new(), Some(Rule::UnknownDomain));
+    let mut triggered = Vec::new();
+    let mut next = Some(Rule::UnknownDomain);
     while let Some(rule) = next {
         let (mut fixture, command, successor) = scenario(rule);
-        let decided: Result<_, Rejection> = fixture.world.decide(&command);
+        let decided = fixture.world.decide(&command);
         assert_eq!(
             decided.map_err(|rejection| rejection.rule()),
             Err(rule),
@@ -214,9 +214,13 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
         "it cannot be undone"
     );
     let events = fixture.ok(&Command::StartMember(member(2)));
-    assert!(
-        matches!(events.last(), Some(Event::CaughtUp { member: caught_up, .. }) if *caught_up == member(2))
-    );
+    let Some(Event::CaughtUp {
+        member: caught_up, ..
+    }) = events.last()
+    else {
+        panic!("no member caught up: {events:?}");
+    };
+    assert_eq!(*caught_up, member(2));
     assert_eq!(fixture.leader(), Some(1));
     assert_eq!(fixture.world.committed_writes_on(member(2)), 1);
     fixture.ok(&write(2));
@@ -225,8 +229,7 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
 /// Adding before removing, and the strict reconfiguration check that prevents it.
 #[test]
 fn failed_member_must_be_removed_before_adding_another() {
-    let strict = Settings::default();
-    let mut fixture = Fixture::with_settings(3, &[], strict);
+    let mut fixture = Fixture::new(3, &[]);
     fixture.fail(&["m3"]);
     assert_eq!(fixture.rejected_by(&add("m4", false)), "unhealthy-cluster");
     assert_eq!(
@@ -248,22 +251,15 @@ fn failed_member_must_be_removed_before_adding_another() {
     assert_eq!(fixture.leader(), Some(1), "the new member counts");
 
     // Without the check, the unstarted member costs the quorum and cannot be removed again.
-    let mut fixture = Fixture::with_settings(
-        3,
-        &[],
-        Settings {
-            strict_reconfig: false,
-            ..strict
-        },
-    );
+    let settings = Settings {
+        strict_reconfig: false,
+        ..Settings::default()
+    };
+    let mut fixture = Fixture::with_settings(3, &[], settings);
     fixture.fail(&["m3"]);
     let events = fixture.ok(&add("m4", false));
-    assert!(
-        events
-            .iter()
-            .any(|event| matches!(event, Event::NoQuorum { up: 2, quorum: 3 })),
-        "{events:?}"
-    );
+    let no_quorum = Event::NoQuorum { up: 2, quorum: 3 };
+    assert!(events.contains(&no_quorum), "{events:?}");
     assert_eq!(
         fixture.rejected_by(&Command::RemoveMember(member(4))),
         "no-leader"
@@ -288,7 +284,7 @@ fn learner_does_not_affect_quorum_until_promoted() {
     assert!(endpoint.writes && !endpoint.stale);
 }
 
-/// Report R70: two of three machines are either destroyed at once or removed one at a time.
+/// Two of three machines are either destroyed at once or removed one at a time.
 #[test]
 fn members_must_be_removed_one_at_a_time() {
     let mut fixture = Fixture::new(3, &[]);
@@ -334,26 +330,18 @@ fn members_must_be_removed_one_at_a_time() {
 fn the_leader_may_remove_itself() {
     let mut fixture = Fixture::new(4, &[]);
     let events = fixture.ok(&Command::RemoveMember(member(1)));
-    assert!(
-        matches!(
-            events[..],
-            [
-                Event::MemberRemoved(_),
-                Event::Elected {
-                    pause: WritePause::Election,
-                    ..
-                }
-            ]
-        ),
-        "{events:?}"
-    );
+    let elected = Event::Elected {
+        leader: member(2),
+        pause: WritePause::Election,
+    };
+    assert_eq!(events, [Event::MemberRemoved(member(1)), elected]);
     assert_eq!(fixture.leader(), Some(2));
 }
 
 /// Writes that only site A has are lost with it. With the leader in site B, nothing is lost.
 #[test]
 fn force_new_cluster_loss_depends_on_leader_location() {
-    let a = |fixture: &Fixture| fixture.domains(&["m1", "m2"]);
+    let site_a = ["m1", "m2"];
     let mut fixture = Fixture::new(3, &[]);
     fixture.ok(&write(1));
     fixture.ok(&write_reaching(1, &[2]));
@@ -362,12 +350,9 @@ fn force_new_cluster_loss_depends_on_leader_location() {
         !fixture.world.have_all_writes(Members::singleton(member(3))),
         "both members that acknowledged are in A"
     );
-    assert!(
-        fixture
-            .world
-            .have_all_writes([member(1), member(2)].into_iter().collect())
-    );
-    fixture.ok(&Command::Fail(a(&fixture)));
+    let site_a_members = [member(1), member(2)].into_iter().collect();
+    assert!(fixture.world.have_all_writes(site_a_members));
+    fixture.fail(&site_a);
     assert_eq!(fixture.rejected_by(&write(3)), "no-leader");
     let events = fixture.ok(&Command::ForceNewCluster(member(3)));
     assert!(
@@ -376,16 +361,17 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     );
     assert_eq!(fixture.world.committed_writes(), 1);
     // When site A returns, its two members form a second cluster with the old membership.
-    let events = fixture.repair(&["m1", "m2"]);
-    assert!(
-        matches!(events.last(), Some(Event::SplitBrain { leaders }) if member_numbers(*leaders) == [1, 2].into())
-    );
+    let events = fixture.repair(&site_a);
+    let split_brain = Event::SplitBrain {
+        leaders: site_a_members,
+    };
+    assert_eq!(events.last(), Some(&split_brain));
 
     let mut fixture = Fixture::new(3, &[]);
     fixture.ok(&Command::MoveLeader(member(3)));
     fixture.ok(&write_reaching(3, &[1]));
     assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
-    fixture.ok(&Command::Fail(a(&fixture)));
+    fixture.fail(&site_a);
     let events = fixture.ok(&Command::ForceNewCluster(member(3)));
     assert!(
         matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }),
@@ -404,15 +390,16 @@ fn restore_loses_writes_after_the_snapshot() {
     ));
     fixture.ok(&write(1));
     fixture.ok(&write(1));
-    for gone in [1, 2] {
-        fixture.ok(&Command::LoseDisk(member(gone)));
+    for number in [1, 2] {
+        fixture.ok(&Command::LoseDisk(member(number)));
     }
     fixture.fail(&["m3"]);
     let events = fixture.ok(&Command::RestoreSnapshot);
-    assert!(
-        matches!(&events[0], Event::SnapshotRestored { members, lost_writes: 2 } if member_numbers(*members) == [1, 2].into()),
-        "{events:?}"
-    );
+    let restored = Event::SnapshotRestored {
+        members: [member(1), member(2)].into_iter().collect(),
+        lost_writes: 2,
+    };
+    assert_eq!(events[0], restored);
     assert_eq!(
         (fixture.leader(), fixture.world.committed_writes()),
         (Some(1), 1)
@@ -431,7 +418,7 @@ fn restore_can_recover_writes_lost_by_force_new_cluster() {
     fixture.fail(&["m3"]);
     fixture.ok(&write(1));
     fixture.ok(&Command::SaveSnapshot(member(1)));
-    fixture.ok(&Command::Fail(fixture.domains(&["m1", "m2"])));
+    fixture.fail(&["m1", "m2"]);
     fixture.repair(&["m3"]);
     fixture.ok(&Command::ForceNewCluster(member(3)));
     assert_eq!(fixture.world.committed_writes(), 0);
@@ -449,19 +436,15 @@ fn restore_can_recover_writes_lost_by_force_new_cluster() {
 
 #[test]
 fn rejoining_member_drops_uncommitted_entries() {
-    let mut fixture = Fixture::with_settings(
-        3,
-        &[],
-        Settings {
-            continuous_writes: true,
-            ..Settings::default()
-        },
-    );
+    let settings = Settings {
+        continuous_writes: true,
+        ..Settings::default()
+    };
+    let mut fixture = Fixture::with_settings(3, &[], settings);
     let cut = ["1-2", "1-3"];
     let events = fixture.fail(&cut);
-    assert!(events.iter().any(
-        |event| matches!(event, Event::UncommittedAppended { replicas } if replicas.len() == 1)
-    ));
+    let replicas = Members::singleton(member(1));
+    assert!(events.contains(&Event::UncommittedAppended { replicas }));
     assert_eq!(fixture.leader(), Some(2));
     let events = fixture.repair(&cut);
     let dropped = events
@@ -477,31 +460,26 @@ fn rejoining_member_drops_uncommitted_entries() {
 fn api_server_is_available_if_one_of_its_endpoints_is() {
     let mut fixture = Fixture::new(3, &[]);
     fixture.fail(&["1-2"]);
-    let serves = |world: &World| {
+    let serving = |world: &World| {
         (0..3)
             .map(|index| world.api_server_status(index).serving)
             .collect::<Vec<_>>()
     };
-    assert_eq!(serves(&fixture.world), [true, false, true]);
-    let external: Vec<_> = fixture
-        .world
-        .api_servers()
-        .iter()
-        .cloned()
-        .map(|mut server| {
-            server.dependencies = Dependencies::default();
-            server.etcd_endpoints = (1..=3)
-                .map(|index| (member(index), Dependencies::default()))
-                .collect();
-            server
-        })
-        .collect();
+    assert_eq!(serving(&fixture.world), [true, false, true]);
+
+    let mut external = fixture.world.api_servers().to_vec();
+    for server in &mut external {
+        server.dependencies = Dependencies::default();
+        server.etcd_endpoints = (1..=3)
+            .map(|number| (member(number), Dependencies::default()))
+            .collect();
+    }
     assert_eq!(
-        serves(&fixture.world.clone().with_api_servers(external)),
+        serving(&fixture.world.clone().with_api_servers(external)),
         [true; 3]
     );
     fixture.fail(&["m3"]);
-    assert_eq!(serves(&fixture.world), [false; 3]);
+    assert_eq!(serving(&fixture.world), [false; 3]);
     let available: Vec<ClusterFunction> = ClusterFunction::ALL
         .into_iter()
         .filter(|&function| fixture.world.is_available(function))
@@ -522,18 +500,18 @@ fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
     let placement = Preset::TwoSites.placement();
     let [a, b] =
         ["site-a", "site-b"].map(|name| Domains::singleton(placement.domain_named(name).unwrap()));
-    let cost = |leader, failed| placement.commit_latency(member(leader), failed);
+    let latency = |leader, failed| placement.commit_latency(member(leader), failed);
     assert_eq!(
-        cost(1, Domains::EMPTY),
+        latency(1, Domains::EMPTY),
         Some(Millis::ZERO),
         "the other member in A is local"
     );
     assert_eq!(
-        cost(3, Domains::EMPTY),
+        latency(3, Domains::EMPTY),
         Some(Millis(20)),
         "every write crosses the tunnel"
     );
-    assert_eq!((cost(1, b), cost(3, a)), (Some(Millis::ZERO), None));
+    assert_eq!((latency(1, b), latency(3, a)), (Some(Millis::ZERO), None));
     let hub = Preset::HubAndSpoke.placement();
     assert_eq!(
         hub.commit_latency(member(2), Domains::EMPTY),
@@ -554,11 +532,13 @@ fn article_placements_have_the_expected_single_points_of_failure() {
     assert_eq!(points(Preset::TwoSites), ["site-a", "switch-a", "ups-a"]);
     assert_eq!(points(Preset::SharedHypervisor), ["site-a", "host-1"]);
     assert_eq!(points(Preset::OneHypervisor), ["host-1", "switch-1"]);
-    assert_eq!(points(Preset::ThreeSites), [""; 0]);
+    assert!(points(Preset::ThreeSites).is_empty());
     assert_eq!(points(Preset::HubAndSpoke), ["site-a"]);
     let recommended_change = |preset: Preset| {
-        let placement: Placement = preset.placement();
-        let change = placement.recommend_change(DomainKind::Site).unwrap();
+        let change = preset
+            .placement()
+            .recommend_change(DomainKind::Site)
+            .unwrap();
         (
             change.moved + change.added + change.removed,
             change.transit_domains.len(),
@@ -578,6 +558,43 @@ fn article_placements_have_the_expected_single_points_of_failure() {
     );
 }
 
+/// Advances a linear congruential generator, with Knuth's MMIX constants.
+fn next_random(state: u64) -> u64 {
+    state
+        .wrapping_mul(6_364_136_223_846_793_005)
+        .wrapping_add(1_442_695_040_888_963_407)
+}
+
+/// Picks one of the candidate commands, or one that affects a random member.
+fn random_command(world: &World, step: u64, random: u64) -> Command {
+    let placement = world.placement();
+    let members: Vec<MemberId> = placement.current_members().iter().collect();
+    let chosen = members[(random >> 40) as usize % members.len()];
+
+    let mut commands = world.candidate_commands();
+    if members.len() < 6 {
+        commands.push(Command::AddMember {
+            name: format!("n{step}").into(),
+            dependencies: placement.member(chosen).unwrap().dependencies.clone(),
+            learner: (random >> 50) & 1 == 0,
+            links: Vec::new(),
+        });
+    }
+    if step.is_multiple_of(50) {
+        commands.push(Command::LoseDisk(chosen));
+    }
+    commands.push(Command::Write {
+        via: chosen,
+        replicate_to: Some(Members::singleton(chosen)),
+    });
+    commands[(random >> 33) as usize % commands.len()].clone()
+}
+
+fn variant_name(event: &Event) -> String {
+    let debug = format!("{event:?}");
+    debug.split(['(', ' ']).next().unwrap().to_owned()
+}
+
 /// Applies 2000 random candidate commands under every combination of settings.
 #[test]
 fn random_walks_preserve_invariants() {
@@ -591,71 +608,33 @@ fn random_walks_preserve_invariants() {
                 continuous_writes: is_set(2),
                 ..Settings::default()
             };
-            let mut fixture = Fixture {
-                world: World::new(preset.placement(), settings, None).unwrap(),
-            };
-            let mut rng = 1234 + 8 * index as u64 + bits;
+            let mut world = World::new(preset.placement(), settings, None).unwrap();
+            let mut random = 1234 + 8 * index as u64 + bits;
             for step in 0..2000_u64 {
-                rng = rng
-                    .wrapping_mul(6_364_136_223_846_793_005)
-                    .wrapping_add(1_442_695_040_888_963_407);
-                let mut commands = fixture.world.candidate_commands();
-                let members: Vec<MemberId> =
-                    fixture.world.placement().current_members().iter().collect();
-                let chosen = members[(rng >> 40) as usize % members.len()];
-                let dependencies = fixture
-                    .world
-                    .placement()
-                    .member(chosen)
-                    .unwrap()
-                    .dependencies
-                    .clone();
-                if members.len() < 6 {
-                    let name = format!("n{step}").into();
-                    commands.push(Command::AddMember {
-                        name,
-                        dependencies,
-                        learner: rng >> 50 & 1 == 0,
-                        links: Vec::new(),
-                    });
-                }
-                if step % 50 == 0 {
-                    commands.push(Command::LoseDisk(chosen));
-                }
-                commands.push(Command::Write {
-                    via: chosen,
-                    replicate_to: Some(Members::singleton(chosen)),
-                });
-                let command = &commands[(rng >> 33) as usize % commands.len()];
-                let committed = fixture.world.committed_writes();
-                match fixture.world.apply(command) {
+                random = next_random(random);
+                let command = random_command(&world, step, random);
+                let committed = world.committed_writes();
+                match world.apply(&command) {
                     Ok(events) => {
                         assert!(!events.is_empty());
-                        let reinitialized = events.iter().any(|e| {
-                            matches!(
-                                e,
-                                Event::NewClusterForced { .. } | Event::SnapshotRestored { .. }
-                            )
-                        });
-                        let disk = matches!(command, Command::LoseDisk(_));
+                        let may_lose_writes = matches!(
+                            command,
+                            Command::LoseDisk(_)
+                                | Command::ForceNewCluster(_)
+                                | Command::RestoreSnapshot
+                        );
                         assert!(
-                            reinitialized || disk || fixture.world.committed_writes() >= committed,
+                            may_lose_writes || world.committed_writes() >= committed,
                             "{command:?} lost committed writes: {events:?}"
                         );
-                        event_kinds.extend(events.iter().map(|event| {
-                            format!("{event:?}")
-                                .split(['(', ' '])
-                                .next()
-                                .unwrap()
-                                .to_owned()
-                        }));
+                        event_kinds.extend(events.iter().map(variant_name));
                     }
                     Err(rejection) => {
                         rejections.insert(World::slug(&rejection));
                     }
                 }
                 assert_eq!(
-                    fixture.world.violated_invariant(),
+                    world.violated_invariant(),
                     None,
                     "{preset:?} {settings:?}: step {step}, {command:?}"
                 );
@@ -670,18 +649,14 @@ fn random_walks_preserve_invariants() {
 /// Decodes and replays a link as the page does.
 #[test]
 fn link_round_trips_the_history() {
-    use tsunagu_lessons::permalink;
-    use tsunagu_lessons::quorum::{LESSON, Plan};
     for preset in Preset::ALL {
         let plan = Plan::from_preset(preset);
         let mut timeline = plan.clone().replay([]);
-        let mut rng = 5_u64;
+        let mut random = 5;
         for _ in 0..40 {
             let commands = timeline.now().candidate_commands();
-            rng = rng
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            timeline.apply(commands[(rng >> 33) as usize % commands.len()].clone());
+            random = next_random(random);
+            timeline.apply(commands[(random >> 33) as usize % commands.len()].clone());
         }
         let link = timeline
             .start()

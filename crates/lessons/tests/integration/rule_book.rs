@@ -1,6 +1,7 @@
 //! Checks that the `rule-book` lesson binds a PVC to static PVs in the same way as the full cluster
 //! model.
 
+use std::collections::BTreeSet;
 use tsunagu_lessons::rule_book::static_provisioning::{
     Field, Outcome, RULES, Request, VOLUMES, VolumeMatch,
 };
@@ -16,28 +17,18 @@ fn requests(size: &str) -> Vec<Request> {
         ..Request::default()
     }];
     for field in Field::ALL {
-        let options = 0..field.options().len();
-        all = options
-            .flat_map(|index| {
-                all.iter().cloned().map(move |mut request| {
-                    request.selected_options[field as usize] = index;
-                    request
-                })
-            })
-            .collect();
+        let mut expanded = Vec::new();
+        for index in 0..field.options().len() {
+            for mut request in all.iter().cloned() {
+                request.selected_options[field as usize] = index;
+                expanded.push(request);
+            }
+        }
+        all = expanded;
     }
-    let sets = (0..16).map(|set| {
-        AccessMode::ALL
-            .into_iter()
-            .enumerate()
-            .filter(|(index, _)| set >> index & 1 == 1)
-            .map(|(_, mode)| mode)
-            .collect::<Vec<_>>()
-    });
-    let sets: Vec<AccessModes> = sets.map(|modes| AccessModes::from_slice(&modes)).collect();
-    all.into_iter()
+    all.iter()
         .flat_map(|request| {
-            sets.iter().map(move |&modes| Request {
+            access_mode_sets().map(|modes| Request {
                 modes,
                 ..request.clone()
             })
@@ -45,35 +36,37 @@ fn requests(size: &str) -> Vec<Request> {
         .collect()
 }
 
+/// Returns every subset of the access modes.
+fn access_mode_sets() -> impl Iterator<Item = AccessModes> {
+    (0..16).map(|bits| {
+        let modes: Vec<AccessMode> = AccessMode::ALL
+            .into_iter()
+            .filter(|&mode| bits & (1 << mode as u32) != 0)
+            .collect();
+        AccessModes::from_slice(&modes)
+    })
+}
+
 #[test]
 fn lesson_binding_matches_the_cluster_model() {
-    let mut covered = Vec::new();
-    for (index, request) in ["10G", "10Gi", "13Gi", "60Gi", "0"]
-        .into_iter()
-        .flat_map(requests)
-        .enumerate()
-    {
+    let mut covered = BTreeSet::new();
+    let sizes = ["10G", "10Gi", "13Gi", "60Gi", "0"];
+    for (index, request) in sizes.into_iter().flat_map(requests).enumerate() {
         let evaluation = request.evaluate();
-        let mismatches = evaluation
-            .matches
-            .iter()
-            .filter_map(|volume_match| match volume_match {
-                VolumeMatch::Mismatch(rule) => Some(*rule),
-                _ => None,
-            });
-        let outcome_rule = match evaluation.outcome {
-            Outcome::Invalid(rule) | Outcome::Pending(rule) => Some(rule),
-            _ => None,
-        };
-        for rule in mismatches.chain(outcome_rule) {
-            if !covered.contains(&rule) {
-                covered.push(rule);
+        for volume_match in evaluation.matches {
+            if let VolumeMatch::Mismatch(rule) = volume_match {
+                covered.insert(rule);
             }
         }
+        if let Outcome::Invalid(rule) | Outcome::Pending(rule) = evaluation.outcome {
+            covered.insert(rule);
+        }
+
         // Run every seventh request; 7 is coprime to the option counts.
         if index % 7 != 0 {
             continue;
         }
+
         let mut world = request.cluster();
         let mut spec = request.claim(request.quantity().unwrap());
         // Only a PVC without a `storageClassName` gets the default StorageClass.
@@ -90,6 +83,7 @@ fn lesson_binding_matches_the_cluster_model() {
         world.apply(&Command::Advance(Millis::minutes(1))).unwrap();
         world.apply(&Command::CreatePod(request.pod())).unwrap();
         world.apply(&Command::Advance(Millis::minutes(2))).unwrap();
+
         let claim = world.claim(ClaimId::from_index(0)).unwrap();
         let volume = claim.volume.filter(|_| claim.bound).map(|id| id.index());
         let (pod, web) = world.pods().last().unwrap();
@@ -122,12 +116,5 @@ fn lesson_binding_matches_the_cluster_model() {
             );
         }
     }
-    let missing: Vec<&Rule> = RULES
-        .iter()
-        .filter(|rule| !covered.contains(rule))
-        .collect();
-    assert!(
-        missing.is_empty() && covered.len() == RULES.len(),
-        "not covered: {missing:?}; covered: {covered:?}"
-    );
+    assert_eq!(covered, BTreeSet::from(RULES), "every rule is triggered");
 }

@@ -16,140 +16,118 @@ const POD: PodId = PodId::from_index(0);
 const CLAIM: ClaimId = ClaimId::from_index(0);
 const VOLUME: VolumeId = VolumeId::from_index(0);
 
+const HOUR: Command = Command::Advance(Millis::hours(1));
+
+/// Stalls `operation` and applies `commands`. Asserts that `goal` is blocked until the operation is
+/// repaired, and is then reached soon after a backoff of `backoff_secs`.
+#[track_caller]
+fn assert_blocks(
+    mut world: World,
+    commands: &[Command],
+    operation: Operation,
+    goal: Goal,
+    backoff_secs: u64,
+) {
+    world.apply(&Command::Stall(operation)).unwrap();
+    for command in commands {
+        world.apply(command).unwrap();
+    }
+    world.apply(&HOUR).unwrap();
+
+    let forecast = Forecast::from(&world);
+    assert_eq!(forecast.eta(goal), Eta::Never, "{operation:?}");
+    assert_eq!(
+        world.goal_blockers(goal).last().unwrap().refs.operation,
+        Some(operation)
+    );
+
+    let repaired = forecast.with_command(&Command::Repair(operation)).unwrap();
+    let eta = repaired.eta(goal);
+    let expected = backoff_secs..=backoff_secs + 100;
+    assert!(
+        matches!(eta, Eta::Within(_, to) if expected.contains(&to.as_secs_ceil())),
+        "{operation:?}: {eta:?}"
+    );
+}
+
+/// Returns a cluster with one running pod and its PVC.
+fn running_cluster() -> World {
+    reclaim::world(ReclaimPolicy::Delete)
+}
+
 #[test]
-fn stalled_operation_blocks_its_goal_until_repaired() {
-    let running = reclaim::world(ReclaimPolicy::Delete);
-    let unsettled = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
-    let (delete_pod, delete_claim) = (Command::DeletePod(POD), Command::DeleteClaim(CLAIM));
-    let recreate_pod = Command::CreatePod((*running.pod(POD).unwrap().spec).clone());
-    let expand = vec![
+fn stalled_startup_blocks_the_pod() {
+    for (operation, backoff_secs) in [
+        (Operation::Schedule(POD), 10),
+        (Operation::Provision(CLAIM), 300),
+        (Operation::Mount(POD), 122),
+        (Operation::Start(POD), 300),
+    ] {
+        let world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
+        assert_blocks(world, &[], operation, Goal::Pod(POD), backoff_secs);
+    }
+}
+
+#[test]
+fn stalled_attach_blocks_a_recreated_pod() {
+    let world = running_cluster();
+    let spec = (*world.pod(POD).unwrap().spec).clone();
+    let commands = [Command::DeletePod(POD), HOUR, Command::CreatePod(spec)];
+    let operation = Operation::Attach(VOLUME, NodeId::from_index(0));
+    let goal = Goal::Pod(PodId::from_index(1));
+    assert_blocks(world, &commands, operation, goal, 300);
+}
+
+#[test]
+fn stalled_expansion_blocks_the_claim() {
+    let commands = [
         Command::SetAllowVolumeExpansion(ClassId::from_index(0), true),
         Command::ResizeClaim(CLAIM, Quantity::from_bytes(20 << 30)),
     ];
-    let hour = Command::Advance(Millis::hours(1));
-    let cases = [
-        (
-            &unsettled,
-            vec![],
-            Operation::Schedule(POD),
-            Goal::Pod(POD),
-            10,
-        ),
-        (
-            &unsettled,
-            vec![],
-            Operation::Provision(CLAIM),
-            Goal::Pod(POD),
-            300,
-        ),
-        (
-            &unsettled,
-            vec![],
-            Operation::Mount(POD),
-            Goal::Pod(POD),
-            122,
-        ),
-        (
-            &unsettled,
-            vec![],
-            Operation::Start(POD),
-            Goal::Pod(POD),
-            300,
-        ),
-        (
-            &running,
-            vec![delete_pod.clone(), hour.clone(), recreate_pod],
-            Operation::Attach(VOLUME, NodeId::from_index(0)),
-            Goal::Pod(PodId::from_index(1)),
-            300,
-        ),
-        (
-            &running,
-            expand,
-            Operation::Expand(CLAIM),
-            Goal::Claim(CLAIM),
-            300,
-        ),
-        (
-            &running,
-            vec![delete_pod.clone()],
-            Operation::Unmount(POD),
-            Goal::Volume(VOLUME),
-            122,
-        ),
-        (
-            &running,
-            vec![delete_pod.clone()],
-            Operation::Detach(VOLUME),
-            Goal::Volume(VOLUME),
-            300,
-        ),
-        (
-            &running,
-            vec![delete_pod.clone()],
-            Operation::FinalizePod(POD),
-            Goal::Pod(POD),
-            30,
-        ),
-        (
-            &running,
-            vec![delete_pod.clone(), delete_claim.clone()],
-            Operation::FinalizeClaim(CLAIM),
-            Goal::Claim(CLAIM),
-            30,
-        ),
-        (
-            &running,
-            vec![delete_pod, delete_claim],
-            Operation::FinalizeVolume(VOLUME),
-            Goal::Volume(VOLUME),
-            30,
-        ),
-    ];
-    for (world, commands, operation, goal, backoff) in cases {
-        let mut world = world.clone();
-        for command in [&Command::Stall(operation)]
-            .into_iter()
-            .chain(&commands)
-            .chain([&hour])
-        {
-            world.apply(command).unwrap();
-        }
-        let forecast = Forecast::from(&world);
-        assert_eq!(forecast.eta(goal), Eta::Never, "{operation:?}");
-        assert_eq!(
-            world.goal_blockers(goal).last().unwrap().refs.operation,
-            Some(operation)
-        );
-        let repaired = forecast
-            .with_command(&Command::Repair(operation))
-            .unwrap()
-            .eta(goal);
-        assert!(
-            matches!(repaired, Eta::Within(_, to) if (backoff..=backoff + 100).contains(&to.as_secs_ceil())),
-            "{operation:?}: {repaired:?}"
-        );
+    let operation = Operation::Expand(CLAIM);
+    let goal = Goal::Claim(CLAIM);
+    assert_blocks(running_cluster(), &commands, operation, goal, 300);
+}
+
+#[test]
+fn stalled_teardown_blocks_pod_deletion() {
+    let commands = [Command::DeletePod(POD)];
+    for (operation, goal, backoff_secs) in [
+        (Operation::Unmount(POD), Goal::Volume(VOLUME), 122),
+        (Operation::Detach(VOLUME), Goal::Volume(VOLUME), 300),
+        (Operation::FinalizePod(POD), Goal::Pod(POD), 30),
+    ] {
+        assert_blocks(running_cluster(), &commands, operation, goal, backoff_secs);
+    }
+}
+
+#[test]
+fn stalled_finalizer_blocks_claim_deletion() {
+    let commands = [Command::DeletePod(POD), Command::DeleteClaim(CLAIM)];
+    for (operation, goal) in [
+        (Operation::FinalizeClaim(CLAIM), Goal::Claim(CLAIM)),
+        (Operation::FinalizeVolume(VOLUME), Goal::Volume(VOLUME)),
+    ] {
+        assert_blocks(running_cluster(), &commands, operation, goal, 30);
     }
 }
 
 #[test]
 fn stalling_an_unknown_object_is_rejected() {
-    let result = reclaim::world(ReclaimPolicy::Delete).apply(&Command::Stall(
-        Operation::Provision(ClaimId::from_index(9)),
-    ));
+    let operation = Operation::Provision(ClaimId::from_index(9));
+    let result = running_cluster().apply(&Command::Stall(operation));
     assert_eq!(result.unwrap_err().rule, Rule::ClaimNotFound);
 }
 
 #[test]
 fn lost_claim_rebinds_to_a_recreated_volume() {
-    let mut snapshot = reclaim::world(ReclaimPolicy::Delete).to_snapshot();
+    let mut snapshot = running_cluster().to_snapshot();
     let mut volume = snapshot.volumes.remove(0).spec;
-    (
-        volume.claim_ref,
-        snapshot.claims[0].phase,
-        snapshot.pods,
-        snapshot.attachments,
-    ) = (None, ClaimPhase::Lost, vec![], vec![]);
+    volume.claim_ref = None;
+    snapshot.claims[0].phase = ClaimPhase::Lost;
+    snapshot.pods.clear();
+    snapshot.attachments.clear();
+
     let forecast = Forecast::from(&World::from_snapshot(snapshot).unwrap());
     assert_eq!(forecast.eta(Goal::Claim(CLAIM)), Eta::Never);
     let recreated = forecast

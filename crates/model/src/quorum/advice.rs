@@ -50,41 +50,39 @@ impl Placement {
             };
             return (!cuts.is_empty()).then_some(unchanged);
         }
-        let transit = cuts
+
+        let transit_domains = cuts
             .iter()
-            .filter(|&candidate| self.voters_lost_with(Domains::EMPTY, candidate) <= max_per_domain)
+            .filter(|&domain| self.voters_lost_with(Domains::EMPTY, domain) <= max_per_domain)
             .collect();
-        let plans = (3..=voters + 3).filter_map(|target| plan_for_size(&counts, voters, target));
-        plans
+        let best = (3..=voters + 3)
+            .filter_map(|target| plan_for_size(&counts, voters, target))
             .min_by_key(|plan| {
-                (
-                    plan.moved + plan.added + plan.removed,
-                    plan.new_domains,
-                    plan.voters,
-                )
-            })
-            .map(|plan| PlacementChange {
-                transit_domains: transit,
-                ..plan
-            })
+                let changed = plan.moved + plan.added + plan.removed;
+                (changed, plan.new_domains, plan.voters)
+            })?;
+        Some(PlacementChange {
+            transit_domains,
+            ..best
+        })
     }
 
     /// Returns the number of voting members in each domain of the kind, plus a 1 for each member
     /// outside all of them.
     fn voters_per_domain(&self, kind: DomainKind) -> Vec<usize> {
         let domains = self.of_kind(kind);
-        let home = |id: MemberId| {
+        let domain_of = |id: MemberId| {
             let dependencies = &self.members[id.index()].dependencies;
             domains.iter().find(|&domain| dependencies.requires(domain))
         };
-        let homes = self.voters().iter().map(home);
-        let per_domain = domains.iter().map(|candidate| {
-            homes
+        let voter_domains = self.voters().iter().map(domain_of);
+        let per_domain = domains.iter().map(|domain| {
+            voter_domains
                 .clone()
-                .filter(|home| *home == Some(candidate))
+                .filter(|&other| other == Some(domain))
                 .count()
         });
-        let unbound = homes.clone().filter(Option::is_none).map(|_| 1);
+        let unbound = voter_domains.clone().filter(Option::is_none).map(|_| 1);
         per_domain
             .filter(|&count| count > 0)
             .chain(unbound)

@@ -23,9 +23,8 @@ impl Placement {
     /// three.
     #[must_use]
     pub fn smallest_cuts(&self, failed: Domains) -> Vec<Domains> {
-        let cuts = |size| self.minimal_cuts(failed, size);
         (0..=3)
-            .map(cuts)
+            .map(|size| self.minimal_cuts(failed, size))
             .find(|cuts| !cuts.is_empty())
             .unwrap_or_default()
     }
@@ -35,7 +34,7 @@ impl Placement {
     fn collect_cuts(
         &self,
         failed: Domains,
-        remaining: Domains,
+        mut remaining: Domains,
         cut: Domains,
         depth: usize,
         cuts: &mut Vec<Domains>,
@@ -49,7 +48,6 @@ impl Placement {
             }
             return;
         }
-        let mut remaining = remaining;
         for domain in remaining.iter() {
             remaining = remaining.difference(Domains::singleton(domain));
             self.collect_cuts(failed, remaining, cut.with(domain), depth - 1, cuts);

@@ -84,15 +84,14 @@ impl World {
 
     /// Checks that the member is running and is not a learner, which serves only reads.
     fn require_serving_voter(&self, id: MemberId) -> CheckResult {
-        let learner = self.require_member(id)?.role == Role::Learner;
+        let member = self.require_member(id)?;
         if !self.reachability().up.contains(id) {
             return Err(Rejection::MemberDown { member: id });
         }
-        if learner {
-            Err(Rejection::LearnerOnlyReads { member: id })
-        } else {
-            Ok(())
+        if member.role == Role::Learner {
+            return Err(Rejection::LearnerOnlyReads { member: id });
         }
+        Ok(())
     }
 
     /// Returns the leader, for operations that need a quorum.
@@ -121,9 +120,9 @@ impl World {
 
     /// `--strict-reconfig-check`: a quorum of the new configuration must have been started.
     fn require_enough_started(&self, started: usize, voters: usize) -> CheckResult {
-        let (quorum, too_few) = (quorum(voters), started < quorum(voters));
+        let quorum = quorum(voters);
         // Raft itself refuses to remove the last voting member.
-        if too_few && (self.settings.strict_reconfig || voters == 0) {
+        if started < quorum && (self.settings.strict_reconfig || voters == 0) {
             return Err(Rejection::NotEnoughStartedMembers {
                 started: started as u8,
                 quorum: quorum as u8,
@@ -132,6 +131,7 @@ impl World {
         Ok(())
     }
 
+    /// `--strict-reconfig-check`: membership must not change while the cluster is unhealthy.
     fn require_healthy(&self, unreachable: Members, unhealthy: bool) -> CheckResult {
         if unhealthy && self.settings.strict_reconfig {
             return Err(Rejection::UnhealthyCluster { unreachable });
@@ -141,11 +141,13 @@ impl World {
 }
 
 impl Draft {
+    /// Applies the event to the draft and records it.
     pub(super) fn emit(&mut self, event: Event) {
         self.world.evolve(&event);
         self.events.push(event);
     }
 
+    /// Emits one event per domain. `event` receives whether the domain has currently failed.
     fn emit_for_each_domain(
         &mut self,
         domains: Domains,
@@ -191,17 +193,16 @@ impl Draft {
                 leader,
             });
         }
-        let reached = reach.reachable_from(leader);
-        let holders = replicate_to
-            .map_or(reached, |targets| targets.intersection(reached))
+        let reachable = reach.reachable_from(leader);
+        let replicas = replicate_to
+            .map_or(reachable, |targets| targets.intersection(reachable))
             .with(leader);
         let voters = self.world.placement.voters();
-        let committed = holders.intersection(voters).len() >= quorum(voters.len());
-        self.emit(if committed {
-            Event::Committed { replicas: holders }
+        if replicas.intersection(voters).len() >= quorum(voters.len()) {
+            self.emit(Event::Committed { replicas });
         } else {
-            Event::ReplicatedUncommitted { replicas: holders }
-        });
+            self.emit(Event::ReplicatedUncommitted { replicas });
+        }
         Ok(())
     }
 
@@ -214,17 +215,8 @@ impl Draft {
     ) -> CheckResult {
         let placement = &self.world.placement;
         let domain_ids = placement.domain_ids();
-        let is_valid = |dependencies: &Dependencies| {
-            dependencies
-                .0
-                .iter()
-                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
-        };
-        if !is_valid(dependencies)
-            || !links
-                .iter()
-                .all(|(_, dependencies, _)| is_valid(dependencies))
-        {
+        let links_valid = links.iter().all(|(_, path, _)| path.is_valid(domain_ids));
+        if !dependencies.is_valid(domain_ids) || !links_valid {
             return Err(Rejection::UnknownDomain { name: None });
         }
         for (to, ..) in links {
@@ -236,9 +228,12 @@ impl Draft {
         if placement.members.len() >= Members::CAPACITY {
             return Err(Rejection::TooManyMembers);
         }
+
         let leader = self.world.require_leader()?;
-        let (voters, learners) = (placement.voters(), placement.learners());
-        if let Some(other) = learners.lowest().filter(|_| learner)
+        let voters = placement.voters();
+        let learners = placement.learners();
+        if learner
+            && let Some(other) = learners.lowest()
             && learners.len() >= usize::from(self.world.settings.max_learners)
         {
             return Err(Rejection::TooManyLearners { learner: other });
@@ -253,14 +248,14 @@ impl Draft {
         let unreachable = self.world.unreachable_voters(leader);
         self.world
             .require_healthy(unreachable, !unreachable.is_empty())?;
+
         let member = MemberId(placement.members.len() as u8);
-        let (name, dependencies, links) = (name.clone(), dependencies.clone(), links.to_vec());
         self.emit(Event::MemberAdded {
             member,
-            name,
-            dependencies,
+            name: name.clone(),
+            dependencies: dependencies.clone(),
             learner,
-            links,
+            links: links.to_vec(),
         });
         Ok(())
     }
@@ -280,9 +275,9 @@ impl Draft {
     }
 
     fn promote(&mut self, id: MemberId) -> CheckResult {
-        let learner = self.world.require_member(id)?.role == Role::Learner;
+        let is_learner = self.world.require_member(id)?.role == Role::Learner;
         let leader = self.world.require_leader()?;
-        if !learner {
+        if !is_learner {
             return Err(Rejection::NotALearner { member: id });
         }
         // The learner needs at least 90% of the leader's log.
@@ -298,20 +293,17 @@ impl Draft {
     }
 
     fn remove(&mut self, id: MemberId) -> CheckResult {
-        let voter = self.world.require_member(id)?.role == Role::Voter;
+        let is_voter = self.world.require_member(id)?.role == Role::Voter;
         let leader = self.world.require_leader()?;
-        if voter {
-            let rest = self
-                .world
-                .placement
-                .voters()
-                .difference(Members::singleton(id));
+        if is_voter {
+            let voters = self.world.placement.voters();
+            let rest = voters.difference(Members::singleton(id));
             self.world
                 .require_enough_started(self.world.started_count(rest), rest.len())?;
             let unreachable = self.world.unreachable_voters(leader);
             // An unreachable member is not part of any quorum, so removing it is safe.
             let reachable = rest.len() + 1 - unreachable.len();
-            let unhealthy = !unreachable.contains(id) && reachable - 1 < 1 + rest.len() / 2;
+            let unhealthy = !unreachable.contains(id) && reachable - 1 < quorum(rest.len());
             self.world.require_healthy(unreachable, unhealthy)?;
         }
         self.emit(Event::MemberRemoved(id));
@@ -319,20 +311,16 @@ impl Draft {
     }
 
     fn move_leader(&mut self, id: MemberId) -> CheckResult {
-        let voter = self.world.require_member(id)?.role == Role::Voter;
-        if !self.world.reachability().up.contains(id) {
+        let is_voter = self.world.require_member(id)?.role == Role::Voter;
+        let reach = self.world.reachability();
+        if !reach.up.contains(id) {
             return Err(Rejection::MemberDown { member: id });
         }
         let leader = self.world.require_leader()?;
-        if !self
-            .world
-            .reachability()
-            .reachable_from(leader)
-            .contains(id)
-        {
+        if !reach.reachable_from(leader).contains(id) {
             return Err(Rejection::LeaderUnreachable { member: id, leader });
         }
-        if !voter {
+        if !is_voter {
             return Err(Rejection::NotAVoter { member: id });
         }
         self.emit(if id == leader {
@@ -344,17 +332,17 @@ impl Draft {
     }
 
     fn force_new_cluster(&mut self, survivor: MemberId) -> CheckResult {
-        let voter = self.world.require_member(survivor)?.role == Role::Voter;
+        let is_voter = self.world.require_member(survivor)?.role == Role::Voter;
         if !self.world.reachability().up.contains(survivor) {
             return Err(Rejection::MemberDown { member: survivor });
         }
-        if !voter {
+        if !is_voter {
             return Err(Rejection::NotAVoter { member: survivor });
         }
-        let lost = self.world.committed_writes() - self.world.committed_writes_on(survivor);
+        let lost_writes = self.world.committed_writes() - self.world.committed_writes_on(survivor);
         self.emit(Event::NewClusterForced {
             survivor,
-            lost_writes: lost,
+            lost_writes,
         });
         Ok(())
     }
@@ -367,7 +355,9 @@ impl Draft {
                 .is_satisfied(self.world.failed)
         };
         let members: Members = placement.voters().iter().filter(can_run).collect();
-        if let (true, Some(member)) = (members.is_empty(), placement.voters().lowest()) {
+        if members.is_empty()
+            && let Some(member) = placement.voters().lowest()
+        {
             return Err(Rejection::MemberDown { member });
         }
         let snapshot = self.world.snapshot.as_ref().ok_or(Rejection::NoSnapshot)?;

@@ -1,7 +1,7 @@
 //! The duration of the write outage after a leader is lost, and the commit latency while there is
 //! one.
 
-use super::placement::{Domains, MemberId, Placement};
+use super::placement::{Domains, MemberId, Members, Placement};
 use super::reach::Reachability;
 use super::tally::quorum;
 use crate::time::{Millis, Timing};
@@ -88,7 +88,7 @@ impl Timers {
     #[must_use]
     pub const fn step_down(self) -> Timing {
         let (heartbeat, timeout) = (self.heartbeat.0, self.election.0);
-        range(
+        timing_ms(
             timeout.saturating_sub(heartbeat),
             timeout + timeout / 2,
             2 * timeout,
@@ -131,24 +131,24 @@ impl WritePause {
     pub const fn duration(self, timers: Timers) -> Timing {
         let (heartbeat, timeout) = (timers.heartbeat.0, timers.election.0);
         match self {
-            WritePause::LeaderKept => range(0, 0, 0),
-            WritePause::Election => range(
+            WritePause::LeaderKept => timing_ms(0, 0, 0),
+            WritePause::Election => timing_ms(
                 timeout.saturating_sub(2 * heartbeat),
                 timeout + timeout / 5,
                 4 * timeout,
             ),
-            WritePause::LeaseBlocked => range(
+            WritePause::LeaseBlocked => timing_ms(
                 (2 * timeout).saturating_sub(2 * heartbeat),
                 2 * timeout + 3 * timeout / 4,
                 6 * timeout,
             ),
-            WritePause::QuorumRestored => range(0, timeout + timeout / 2, 5 * timeout),
-            WritePause::Disrupted => range(0, 2 * timeout + timeout / 2, 5 * timeout),
+            WritePause::QuorumRestored => timing_ms(0, timeout + timeout / 2, 5 * timeout),
+            WritePause::Disrupted => timing_ms(0, 2 * timeout + timeout / 2, 5 * timeout),
         }
     }
 }
 
-const fn range(earliest: u64, typical: u64, latest: u64) -> Timing {
+const fn timing_ms(earliest: u64, typical: u64, latest: u64) -> Timing {
     Timing {
         earliest: Millis(earliest),
         typical: Millis(typical),
@@ -196,12 +196,11 @@ impl Placement {
             .filter(|&id| id != leader);
         let mut round_trips: Vec<Millis> = others.map(|id| self.round_trip(leader, id)).collect();
         round_trips.sort_unstable();
-        let needed = quorum(self.voters().len()).checked_sub(2);
-        Some(
-            needed
-                .and_then(|index| round_trips.get(index).copied())
-                .unwrap_or_default(),
-        )
+        // The leader's own vote needs no round trip, so a quorum of one has no latency.
+        let Some(index) = quorum(self.voters().len()).checked_sub(2) else {
+            return Some(Millis::ZERO);
+        };
+        Some(round_trips.get(index).copied().unwrap_or_default())
     }
 }
 
@@ -209,7 +208,7 @@ impl Placement {
 pub(super) fn classify_pause(
     reach: &Reachability,
     leader: MemberId,
-    electable: super::placement::Members,
+    electable: Members,
 ) -> Option<WritePause> {
     if reach.has_quorum(leader) {
         Some(WritePause::LeaderKept)

@@ -33,13 +33,8 @@ impl World {
             }
             Event::Elected { leader, pause } => {
                 self.term += 1;
-                (self.leader, self.pause) = (Some(*leader), *pause);
-                self.logs[leader.index()].push(LogEntry {
-                    term: self.term,
-                    is_client_write: false,
-                });
-                let reached = self.reachability().reachable_from(*leader);
-                self.replicate(reached);
+                self.pause = *pause;
+                self.become_leader(*leader);
             }
             Event::CaughtUp { member, .. } => self.replicate(Members::singleton(*member)),
             Event::Committed { replicas } | Event::ReplicatedUncommitted { replicas } => {
@@ -53,27 +48,24 @@ impl World {
                 links,
             } => {
                 let role = if *learner { Role::Learner } else { Role::Voter };
-                let (name, dependencies) = (name.clone(), dependencies.clone());
                 // A member that is added under an old name must have been wiped first.
                 if let Some(old_cluster) = &mut self.old_cluster {
-                    let has_same_name = |old: &&mut Member| old.name == name;
+                    let has_same_name = |old: &&mut Member| old.name == *name;
                     if let Some(old) = old_cluster.members.iter_mut().find(has_same_name) {
                         old.process = ProcessState::DiskLost;
                     }
                 }
                 self.placement.members.push(Member {
-                    name,
-                    dependencies,
+                    name: name.clone(),
+                    dependencies: dependencies.clone(),
                     role,
                     process: ProcessState::Unstarted,
                 });
                 for (to, dependencies, round_trip) in links {
-                    let ends = LinkEnds::Members(*member, *to);
-                    let (dependencies, round_trip) = (dependencies.clone(), *round_trip);
                     self.placement.links.push(Link {
-                        ends,
-                        dependencies,
-                        round_trip,
+                        ends: LinkEnds::Members(*member, *to),
+                        dependencies: dependencies.clone(),
+                        round_trip: *round_trip,
                     });
                 }
                 self.placement.resolve_member_links();
@@ -86,15 +78,8 @@ impl World {
             Event::MemberRemoved(member) => self.member_mut(*member).role = Role::Removed,
             Event::LeaderTransferred(member) => {
                 self.term += 1;
-                self.leader = Some(*member);
-                let old = self.committed.clone();
-                self.logs[member.index()] = old;
-                self.logs[member.index()].push(LogEntry {
-                    term: self.term,
-                    is_client_write: false,
-                });
-                let reached = self.reachability().reachable_from(*member);
-                self.replicate(reached);
+                self.logs[member.index()].clone_from(&self.committed);
+                self.become_leader(*member);
             }
             Event::NewClusterForced { survivor, .. } => {
                 let data = self.logs[survivor.index()].clone();
@@ -122,6 +107,18 @@ impl World {
 
     fn member_mut(&mut self, id: MemberId) -> &mut Member {
         &mut self.placement.members[id.index()]
+    }
+
+    /// Makes the member the leader of the current term. It appends an empty entry and replicates
+    /// its log.
+    fn become_leader(&mut self, id: MemberId) {
+        self.leader = Some(id);
+        self.logs[id.index()].push(LogEntry {
+            term: self.term,
+            is_client_write: false,
+        });
+        let reachable = self.reachability().reachable_from(id);
+        self.replicate(reachable);
     }
 
     /// Replicates the leader's log to these members. The log is committed once a quorum has it.
@@ -165,7 +162,8 @@ impl World {
         }
         self.old_cluster = Some(old_cluster);
         self.term += 1;
-        (self.leader, self.pause) = (members.lowest(), WritePause::QuorumRestored);
+        self.leader = members.lowest();
+        self.pause = WritePause::QuorumRestored;
         let first_entry = LogEntry {
             term: self.term,
             is_client_write: false,

@@ -9,6 +9,9 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use strum::{VariantArray, VariantNames};
 
+/// The maximum number of links in a new placement.
+const MAX_LINKS: usize = 4096;
+
 /// The ID of a failure domain in a placement. IDs start at 0, in the order in which the domains
 /// were given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -159,6 +162,13 @@ impl Dependencies {
     pub fn requires(&self, domain: DomainId) -> bool {
         self.0.contains(&BitSet::singleton(domain))
     }
+
+    /// Returns `true` if no group is empty and all domains are among `known`.
+    pub(super) fn is_valid(&self, known: Domains) -> bool {
+        self.0
+            .iter()
+            .all(|group| !group.is_empty() && group.is_subset(known))
+    }
 }
 
 /// The role of a member in the cluster.
@@ -254,6 +264,7 @@ pub struct Placement {
 pub(super) struct MemberLink {
     pub(super) a: MemberId,
     pub(super) b: MemberId,
+    /// The index into `Placement::links`.
     pub(super) link: u16,
 }
 
@@ -283,37 +294,32 @@ impl Placement {
     ) -> Result<Placement, InvalidPlacement> {
         if domains.len() > Domains::CAPACITY
             || members.len() > Members::CAPACITY
-            || links.len() > 4096
+            || links.len() > MAX_LINKS
         {
             return Err(InvalidPlacement::TooMany);
         }
         check_unique(domains.iter().map(|domain| &domain.name))?;
         check_unique(members.iter().map(|member| &member.name))?;
-        let (domain_ids, member_ids) = (
-            Domains::first_n(domains.len()),
-            Members::first_n(members.len()),
-        );
-        let is_valid = |dependencies: &Dependencies| {
-            dependencies
-                .0
-                .iter()
-                .all(|group| !group.is_empty() && group.is_subset(domain_ids))
-        };
+
+        let domain_ids = Domains::first_n(domains.len());
+        let member_ids = Members::first_n(members.len());
         let has_valid_ends = |ends: LinkEnds| match ends {
             LinkEnds::Members(a, b) => a != b && member_ids.contains(a) && member_ids.contains(b),
             LinkEnds::Domains(a, b) => a != b && domain_ids.contains(a) && domain_ids.contains(b),
         };
-        let members_valid = members.iter().all(|member| is_valid(&member.dependencies));
-        if !members_valid
-            || !links
-                .iter()
-                .all(|link| is_valid(&link.dependencies) && has_valid_ends(link.ends))
-        {
+        let members_valid = members
+            .iter()
+            .all(|member| member.dependencies.is_valid(domain_ids));
+        let links_valid = links
+            .iter()
+            .all(|link| link.dependencies.is_valid(domain_ids) && has_valid_ends(link.ends));
+        if !members_valid || !links_valid {
             return Err(InvalidPlacement::InvalidReference);
         }
         if !members.iter().any(|member| member.role == Role::Voter) {
             return Err(InvalidPlacement::NoVoter);
         }
+
         let mut placement = Placement {
             domains,
             members,
@@ -327,27 +333,18 @@ impl Placement {
     /// Expands every link into pairs of members.
     pub(super) fn resolve_member_links(&mut self) {
         self.member_links.clear();
-        for (number, link) in self.links.iter().enumerate() {
-            let link_number = number as u16;
-            match link.ends {
-                LinkEnds::Members(a, b) => self.member_links.push(MemberLink {
-                    a,
-                    b,
-                    link: link_number,
-                }),
+        let requires =
+            |member: MemberId, domain| self.members[member.index()].dependencies.requires(domain);
+        for (index, Link { ends, .. }) in self.links.iter().enumerate() {
+            let link = index as u16;
+            match *ends {
+                LinkEnds::Members(a, b) => self.member_links.push(MemberLink { a, b, link }),
                 LinkEnds::Domains(first, second) => {
                     for (a, b) in pairs(self.members.len()) {
-                        let bound = |member: MemberId, domain| {
-                            self.members[member.index()].dependencies.requires(domain)
-                        };
-                        if (bound(a, first) && bound(b, second))
-                            || (bound(b, first) && bound(a, second))
+                        if (requires(a, first) && requires(b, second))
+                            || (requires(b, first) && requires(a, second))
                         {
-                            self.member_links.push(MemberLink {
-                                a,
-                                b,
-                                link: link_number,
-                            });
+                            self.member_links.push(MemberLink { a, b, link });
                         }
                     }
                 }
@@ -396,8 +393,9 @@ impl Placement {
     /// Returns the current member with this name.
     #[must_use]
     pub fn member_named(&self, name: &str) -> Option<MemberId> {
-        let mut ids = self.current_members().iter();
-        ids.find(|id| &*self.members[id.index()].name == name)
+        self.current_members()
+            .iter()
+            .find(|id| &*self.members[id.index()].name == name)
     }
 
     /// Returns the IDs of all domains.
@@ -418,13 +416,13 @@ impl Placement {
     /// Returns the voting members, whether or not they are running.
     #[must_use]
     pub fn voters(&self) -> Members {
-        self.of_role(Role::Voter)
+        self.members_with_role(Role::Voter)
     }
 
     /// Returns the learners, whether or not they are running.
     #[must_use]
     pub fn learners(&self) -> Members {
-        self.of_role(Role::Learner)
+        self.members_with_role(Role::Learner)
     }
 
     /// Returns the voting members and learners.
@@ -433,7 +431,7 @@ impl Placement {
         self.voters().union(self.learners())
     }
 
-    fn of_role(&self, role: Role) -> Members {
+    fn members_with_role(&self, role: Role) -> Members {
         Members::first_n(self.members.len())
             .iter()
             .filter(|id| self.members[id.index()].role == role)
@@ -452,11 +450,7 @@ fn check_unique<'a>(
     names: impl Iterator<Item = &'a Arc<str>> + Clone,
 ) -> Result<(), InvalidPlacement> {
     for (index, name) in names.clone().enumerate() {
-        if names
-            .clone()
-            .take(index)
-            .any(|other_name| other_name == name)
-        {
+        if names.clone().take(index).any(|other| other == name) {
             return Err(InvalidPlacement::DuplicateName(name.clone()));
         }
     }

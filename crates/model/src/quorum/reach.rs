@@ -13,7 +13,8 @@ pub struct Reachability {
     /// The members that are up.
     pub up: Members,
     voters: Members,
-    reached: [Members; Members::CAPACITY],
+    /// For each member, the members that it can reach.
+    reachable: [Members; Members::CAPACITY],
 }
 
 impl Placement {
@@ -36,28 +37,25 @@ impl Placement {
     #[must_use]
     pub fn reachability(&self, failed: Domains) -> Reachability {
         let up = self.up(failed);
-        let mut reached = [Members::EMPTY; Members::CAPACITY];
+        let mut reachable = [Members::EMPTY; Members::CAPACITY];
         for id in up.iter() {
-            reached[id.index()] = up;
+            reachable[id.index()] = up;
         }
         for member_link in &self.member_links {
-            if !self.links[usize::from(member_link.link)]
-                .dependencies
-                .is_satisfied(failed)
-            {
-                for (from, to) in [
-                    (member_link.a, member_link.b),
-                    (member_link.b, member_link.a),
-                ] {
-                    let row = &mut reached[from.index()];
-                    *row = row.difference(Members::singleton(to));
-                }
+            let link = &self.links[usize::from(member_link.link)];
+            if link.dependencies.is_satisfied(failed) {
+                continue;
+            }
+            let (a, b) = (member_link.a, member_link.b);
+            for (from, to) in [(a, b), (b, a)] {
+                let peers = &mut reachable[from.index()];
+                *peers = peers.difference(Members::singleton(to));
             }
         }
         Reachability {
             up,
             voters: self.voters(),
-            reached,
+            reachable,
         }
     }
 
@@ -90,7 +88,8 @@ impl World {
     /// Returns the current vote count.
     #[must_use]
     pub fn votes(&self) -> VoteCount {
-        let (reach, voters) = (self.reachability(), self.placement().voters());
+        let reach = self.reachability();
+        let voters = self.placement().voters();
         let up = reach.up.intersection(voters);
         let reachable_voters = |id| reach.reachable_from(id).intersection(voters);
         let largest_group = || {
@@ -117,7 +116,7 @@ impl Reachability {
     /// down.
     #[must_use]
     pub fn reachable_from(&self, id: MemberId) -> Members {
-        self.reached[id.index()]
+        self.reachable[id.index()]
     }
 
     /// Returns `true` if the member is a voting member that can reach a quorum.
@@ -138,8 +137,8 @@ impl Reachability {
     }
 
     /// Returns the possible leaders that would win an election. A member never votes for a
-    /// candidate whose log is behind its own. `is_not_ahead(w, v)` returns whether the log of `w`
-    /// is not ahead of that of `v`.
+    /// candidate whose log is behind its own. `is_not_ahead(voter, candidate)` returns `true` if
+    /// the candidate's log is at least as recent as the voter's.
     #[must_use]
     pub fn electable(&self, is_not_ahead: impl Fn(MemberId, MemberId) -> bool) -> Members {
         let votes = |id: MemberId| {
@@ -159,14 +158,13 @@ impl Reachability {
     /// Returns `true` if some electable member has a quorum in which nobody still hears from the
     /// old leader. Otherwise the old leader's lease blocks the election until it steps down.
     #[must_use]
-    pub fn can_elect_without(&self, old: MemberId, electable: Members) -> bool {
-        let leased = self.reachable_from(old);
-        electable.difference(leased).iter().any(|id| {
-            self.reachable_from(id)
-                .intersection(self.voters)
-                .difference(leased)
-                .len()
-                >= quorum(self.voters.len())
-        })
+    pub fn can_elect_without(&self, old_leader: MemberId, electable: Members) -> bool {
+        let leased = self.reachable_from(old_leader);
+        let free_voters = self.voters.difference(leased);
+        let needed = quorum(self.voters.len());
+        electable
+            .difference(leased)
+            .iter()
+            .any(|id| self.reachable_from(id).intersection(free_voters).len() >= needed)
     }
 }

@@ -122,12 +122,12 @@ impl World {
             return ApiServerStatus::default();
         };
         let up = server.dependencies.is_satisfied(self.failed);
-        let reaches = |(id, path): &(MemberId, Dependencies)| {
+        let is_writable = |(id, path): &(MemberId, Dependencies)| {
             path.is_satisfied(self.failed) && self.endpoint(*id).writes
         };
         ApiServerStatus {
             up,
-            serving: up && server.etcd_endpoints.iter().any(reaches),
+            serving: up && server.etcd_endpoints.iter().any(is_writable),
         }
     }
 

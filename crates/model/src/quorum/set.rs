@@ -104,10 +104,9 @@ impl<T: Numbered> BitSet<T> {
     /// Returns the set without the item, with all higher numbers shifted down by one.
     #[must_use]
     pub fn remove_and_renumber(self, removed: T) -> BitSet<T> {
-        let before = BitSet::first_n(usize::from(removed.number()));
-        self.intersection(before).union(BitSet::from_bits(
-            self.difference(before).bits >> 1 & !before.bits,
-        ))
+        let lower = BitSet::first_n(usize::from(removed.number()));
+        let shifted = BitSet::from_bits(self.bits >> 1).difference(lower);
+        self.intersection(lower).union(shifted)
     }
 
     /// Returns the item with the lowest number.
@@ -167,22 +166,12 @@ mod tests {
         assert_eq!((set.len(), set.lowest()), (2, Some(0)));
         assert_eq!(set.iter().collect::<Vec<_>>(), [0, 63]);
         assert_eq!(BitSet::<u8>::first_n(64).len(), 64);
-        assert_eq!(
-            BitSet::<u8>::first_n(3)
-                .difference(BitSet::singleton(1))
-                .iter()
-                .collect::<Vec<_>>(),
-            [0, 2]
-        );
+        let difference = BitSet::<u8>::first_n(3).difference(BitSet::singleton(1));
+        assert_eq!(difference.iter().collect::<Vec<_>>(), [0, 2]);
         assert_eq!(BitSet::<u8>::EMPTY.iter().next(), None);
         assert_eq!(set.remove_and_renumber(0).iter().collect::<Vec<_>>(), [62]);
         assert_eq!(set.remove_and_renumber(63).iter().collect::<Vec<_>>(), [0]);
-        assert_eq!(
-            BitSet::<u8>::first_n(4)
-                .remove_and_renumber(1)
-                .iter()
-                .collect::<Vec<_>>(),
-            [0, 1, 2]
-        );
+        let renumbered = BitSet::<u8>::first_n(4).remove_and_renumber(1);
+        assert_eq!(renumbered.iter().collect::<Vec<_>>(), [0, 1, 2]);
     }
 }

@@ -12,19 +12,17 @@ use alloc::vec::Vec;
 impl Draft {
     /// Emits the events that follow from the change since `before`.
     pub(super) fn settle(&mut self, before: &World) {
-        let (previous, reach) = (before.reachability(), self.world.reachability());
+        let previous = before.reachability();
+        let reach = self.world.reachability();
         let members = self.world.placement.current_members();
-        for id in previous
-            .up
-            .difference(reach.up)
-            .intersection(members)
-            .iter()
-        {
+        let went_down = previous.up.difference(reach.up).intersection(members);
+        for id in went_down.iter() {
             self.emit(Event::MemberDown(id));
         }
         for id in reach.up.difference(previous.up).iter() {
             self.emit(Event::MemberUp(id));
         }
+
         match self.world.leader {
             Some(leader) if reach.has_quorum(leader) => {
                 self.keep_leader(before, &previous, &reach, leader)
@@ -35,6 +33,7 @@ impl Draft {
                 self.elect(&reach, electable, Some(WritePause::QuorumRestored));
             }
         }
+
         let leaders = self.world.split_brain_leaders();
         let newly_split =
             self.world.old_cluster.is_some() && before.split_brain_leaders().is_empty();
@@ -43,6 +42,8 @@ impl Draft {
         }
     }
 
+    /// Handles a leader that still has a quorum. Lagging members catch up, unless a member that
+    /// rejoins disrupts the leader.
     fn keep_leader(
         &mut self,
         before: &World,
@@ -56,27 +57,23 @@ impl Draft {
             .leader
             .map_or(Members::EMPTY, |old| previous.reachable_from(old));
         let partitioned = previous.up.intersection(voters).difference(followers);
-        let by = partitioned
-            .intersection(reach.reachable_from(leader))
-            .lowest()
-            .filter(|_| before.leader == Some(leader));
-        if let Some(by) = by.filter(|_| !self.world.settings.pre_vote) {
+        let rejoined = partitioned.intersection(reach.reachable_from(leader));
+        if !self.world.settings.pre_vote
+            && before.leader == Some(leader)
+            && let Some(by) = rejoined.lowest()
+        {
             self.emit(Event::LeaderDisrupted { by });
             let electable = self.world.electable(reach);
-            return self.elect(reach, electable, Some(WritePause::Disrupted));
+            self.elect(reach, electable, Some(WritePause::Disrupted));
+            return;
         }
-        for member in reach.reachable_from(leader).iter() {
-            let (member_log, log) = (
-                &self.world.logs[member.index()],
-                &self.world.logs[leader.index()],
-            );
-            if member_log != log {
-                let dropped = (member_log.len() - common_prefix(member_log, log).len()) as u32;
-                self.emit(Event::CaughtUp { member, dropped });
-            }
+
+        for (member, dropped) in self.lagging_members(reach, leader) {
+            self.emit(Event::CaughtUp { member, dropped });
         }
     }
 
+    /// Handles a leader that is removed, down or without a quorum, and holds an election.
     fn lose_leader(&mut self, reach: &Reachability, leader: MemberId) {
         let removed = self.world.placement.members[leader.index()].role == Role::Removed;
         if removed {
@@ -97,10 +94,11 @@ impl Draft {
         self.elect(reach, electable, pause);
     }
 
+    /// Elects the first electable member, or reports why there is no leader.
     fn elect(&mut self, reach: &Reachability, electable: Members, pause: Option<WritePause>) {
         let candidates = reach.possible_leaders();
         if let (Some(leader), Some(pause)) = (electable.lowest(), pause) {
-            let lagging: Vec<(MemberId, u32)> = self.lagging_members(reach, leader);
+            let lagging = self.lagging_members(reach, leader);
             self.emit(Event::Elected { leader, pause });
             for (member, dropped) in lagging {
                 self.emit(Event::CaughtUp { member, dropped });
@@ -109,15 +107,14 @@ impl Draft {
             self.emit(Event::ElectionBlockedByLogs { candidates });
         } else {
             let voters = self.world.placement.voters();
-            let (up, quorum) = (
-                reach.up.intersection(voters).len() as u8,
-                quorum(voters.len()) as u8,
-            );
-            self.emit(Event::NoQuorum { up, quorum });
+            self.emit(Event::NoQuorum {
+                up: reach.up.intersection(voters).len() as u8,
+                quorum: quorum(voters.len()) as u8,
+            });
         }
     }
 
-    /// Returns the members that a new leader reaches and whose logs differ from its own, each with
+    /// Returns the members that the leader reaches and whose logs differ from its own, each with
     /// the number of entries that it will discard.
     fn lagging_members(&self, reach: &Reachability, leader: MemberId) -> Vec<(MemberId, u32)> {
         let log = &self.world.logs[leader.index()];
@@ -125,10 +122,8 @@ impl Draft {
         for member in reach.reachable_from(leader).iter() {
             let member_log = &self.world.logs[member.index()];
             if member_log != log {
-                lagging.push((
-                    member,
-                    (member_log.len() - common_prefix(member_log, log).len()) as u32,
-                ));
+                let dropped = member_log.len() - common_prefix(member_log, log).len();
+                lagging.push((member, dropped as u32));
             }
         }
         lagging

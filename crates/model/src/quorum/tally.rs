@@ -39,10 +39,8 @@ pub enum VoteResult {
 /// of a joint configuration may be empty.
 #[must_use]
 pub fn vote_result(voters: Members, yes: Members, no: Members) -> VoteResult {
-    let (yes, no) = (
-        yes.intersection(voters).len(),
-        no.intersection(voters).len(),
-    );
+    let yes = yes.intersection(voters).len();
+    let no = no.intersection(voters).len();
     if voters.is_empty() || yes >= quorum(voters.len()) {
         VoteResult::Won
     } else if voters.len() - no < quorum(voters.len()) {

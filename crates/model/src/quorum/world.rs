@@ -8,6 +8,7 @@ use super::placement::{
 };
 use super::reach::Reachability;
 use super::rule::Rejection;
+use super::tally::quorum;
 use crate::Model;
 use alloc::sync::Arc;
 use alloc::vec;
@@ -119,7 +120,7 @@ impl World {
             term: 1,
             is_client_write: false,
         };
-        let log = |id: MemberId| {
+        let initial_log = |id: MemberId| {
             if reachability.up.contains(id) {
                 vec![first_entry]
             } else {
@@ -128,7 +129,7 @@ impl World {
         };
         let logs = Members::first_n(placement.members.len())
             .iter()
-            .map(log)
+            .map(initial_log)
             .collect();
         let api_servers = stacked_api_servers(&placement);
         World {
@@ -235,7 +236,7 @@ impl World {
         let voters = self.placement.voters();
         let others = voters.difference(survivors).len();
         self.leader.is_some_and(|leader| survivors.contains(leader))
-            || others < super::tally::quorum(voters.len())
+            || others < quorum(voters.len())
     }
 
     /// Returns the members that could lead the cluster that was left behind.
@@ -290,14 +291,17 @@ impl World {
         if self.logs.len() != self.placement.members.len() {
             return Some("a member has no log");
         }
-        let has_unexpected_log = |id: &MemberId| {
+        let has_unexpected_log = |id: MemberId| {
             self.placement.members[id.index()].process != ProcessState::Started
                 && !self.logs[id.index()].is_empty()
         };
-        let any = Members::first_n(self.logs.len())
+        if Members::first_n(self.logs.len())
             .iter()
-            .any(|id| has_unexpected_log(&id));
-        any.then_some("a member without data has a log")
+            .any(has_unexpected_log)
+        {
+            return Some("a member without data has a log");
+        }
+        None
     }
 }
 
@@ -305,10 +309,9 @@ impl World {
 fn stacked_api_servers(placement: &Placement) -> Vec<ApiServer> {
     let api_server_for = |id: MemberId| {
         let member = &placement.members[id.index()];
-        let (name, dependencies) = (member.name.clone(), member.dependencies.clone());
         ApiServer {
-            name,
-            dependencies,
+            name: member.name.clone(),
+            dependencies: member.dependencies.clone(),
             etcd_endpoints: vec![(id, Dependencies::default())],
         }
     };

@@ -1,4 +1,4 @@
-//! The article's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
+//! The guide's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
 
 use super::api::command::Command;
 use super::api::object::{Agent, ContainerState, FileServer, Node, Pool, VolumePhase};
@@ -9,6 +9,7 @@ use super::api::spec::{
 use super::state::world::{Setup, World};
 use crate::Model;
 use crate::place::Name;
+use alloc::vec;
 
 /// The first claim in the example.
 pub const SESSION: ClaimId = ClaimId(0);
@@ -19,15 +20,14 @@ pub const SANDBOX: SandboxId = SandboxId(0);
 /// The first pod of the first sandbox.
 pub const POD: PodId = PodId(0);
 
-/// Returns the article's setup, in which the daemon mounts each volume individually.
+/// Returns the guide's setup, in which the daemon mounts each volume individually.
 #[must_use]
 pub fn setup() -> Setup {
     Setup {
-        nodes: [
+        nodes: vec![
             Node::new(Name::new_unchecked("node-a")),
             Node::new(Name::new_unchecked("node-b")),
-        ]
-        .into(),
+        ],
         template: Template::LATE_BINDING,
         pool: Pool {
             name: Name::new_unchecked("warm"),
@@ -43,7 +43,7 @@ pub fn setup() -> Setup {
     }
 }
 
-/// Returns the article's example with both sandboxes warm.
+/// Returns the guide's example with both sandboxes warm.
 #[must_use]
 pub fn warm_world() -> World {
     let mut world = World::new(setup());
@@ -61,7 +61,7 @@ pub fn claim(session: usize) -> Command {
 }
 
 /// Returns the command that provisions a session's volume. It is named `data-1` here, and
-/// `session-1-pvc` in the article.
+/// `session-1-pvc` in the guide.
 #[must_use]
 pub fn volume(session: usize) -> Command {
     Command::CreateVolume {
@@ -94,20 +94,24 @@ impl World {
         if pod.containers != ContainerState::Running || pod.terminating || !bound {
             return None;
         }
-        Some(match () {
-            () if !pod.finalizer => Command::AddFinalizer { pod: id },
-            () if pod.mounts.is_empty() => Command::BindMount {
+
+        if !pod.finalizer {
+            Some(Command::AddFinalizer { pod: id })
+        } else if pod.mounts.is_empty() {
+            Some(Command::BindMount {
                 pod: id,
                 volume,
                 mode: MountMode::ReadWrite,
                 target: MountTarget::Subdirectory,
-            },
-            () if !pod.signaled => Command::SignalReady {
+            })
+        } else if !pod.signaled {
+            Some(Command::SignalReady {
                 pod: id,
                 location: ReadyLocation::Directory,
-            },
-            () => return None,
-        })
+            })
+        } else {
+            None
+        }
     }
 
     /// Returns a careful orchestrator's next step to pause a session: delete the claim, stop the
@@ -115,28 +119,29 @@ impl World {
     /// work left.
     #[must_use]
     pub fn next_pause_step(&self, claim: ClaimId) -> Option<Command> {
-        let object = self
+        let claim_object = self
             .claims
             .get(claim.index())
             .filter(|claim| !claim.removed)?;
-        if object.deletion.is_none() {
+        if claim_object.deletion.is_none() {
             return Some(Command::DeleteClaim {
                 claim,
                 cascade: Cascade::Background,
             });
         }
-        let pod = self.pod_of(claim).filter(|&pod| !self.pod(pod).removed);
-        let needs_stop = |&pod: &PodId| {
-            let object = self.pod(pod);
-            object.containers == ContainerState::Running
-                && object.agent != Agent::Exited
-                && self.has_mounts(pod)
-        };
-        if let Some(pod) = pod.filter(needs_stop) {
-            return Some(Command::StopAgent { pod });
-        }
-        if let Some(pod) = pod.filter(|&pod| self.has_mounts(pod)) {
-            return Some(Command::Unmount { pod, lazy: false });
+
+        if let Some(id) = self.pod_of(claim)
+            && !self.pod(id).removed
+            && self.has_mounts(id)
+        {
+            let pod = self.pod(id);
+            if pod.containers == ContainerState::Running && pod.agent != Agent::Exited {
+                return Some(Command::StopAgent { pod: id });
+            }
+            return Some(Command::Unmount {
+                pod: id,
+                lazy: false,
+            });
         }
         Some(Command::RemoveFinalizers { claim })
     }

@@ -13,16 +13,16 @@ impl Explorable for World {
         let mut commands = Vec::new();
         for (claim, pvc) in self.claim_ids().zip(&self.claims) {
             let exists = pvc.phase.exists();
-            if !exists {
-                let recreate = Command::CreateClaim(pvc.spec.clone());
-                if self.find_claim(&pvc.spec.name).is_none() && !commands.contains(&recreate) {
-                    commands.push(recreate);
-                }
-            } else {
+            if exists {
                 commands.extend(self.node_ids().map(|node| Command::Attach { claim, node }));
                 commands.extend(self.node_ids().map(|node| self.next_mount(claim, node)));
                 commands.push(Command::UnmountAll { claim });
                 commands.push(Command::DeleteClaim { claim });
+            } else {
+                let recreate = Command::CreateClaim(pvc.spec.clone());
+                if self.find_claim(&pvc.spec.name).is_none() && !commands.contains(&recreate) {
+                    commands.push(recreate);
+                }
             }
             if exists || self.attached_leftover_volume(claim).is_some() {
                 commands.push(Command::Detach { claim, node: None });

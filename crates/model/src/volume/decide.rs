@@ -75,13 +75,15 @@ impl World {
     }
 
     fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
-        let position = self
+        let Some(index) = self
             .classes
             .iter()
-            .position(|class| class.name == spec.class);
-        let index = position.ok_or_else(|| Rejection::UnknownStorageClass {
-            class: spec.class.clone(),
-        })?;
+            .position(|class| class.name == spec.class)
+        else {
+            return Err(Rejection::UnknownStorageClass {
+                class: spec.class.clone(),
+            });
+        };
         if spec.size_gib == 0 {
             return Err(Rejection::InvalidSize {
                 claim: spec.name.clone(),
@@ -90,6 +92,7 @@ impl World {
         if let Some(claim) = self.find_claim(&spec.name) {
             return Err(Rejection::ClaimExists { claim });
         }
+
         let class = ClassId(index as u32);
         let claim = ClaimId(self.claims.len() as u32);
         events.emit(Event::ClaimCreated {
@@ -103,7 +106,7 @@ impl World {
             }
             VolumeBindingMode::Immediate => {
                 // No node is known yet, so available PVs in any zone are eligible.
-                self.bind(claim, spec, class, [None, spec.zone.as_ref()], events);
+                self.bind(claim, spec, class, None, spec.zone.as_ref(), events);
             }
         }
         Ok(())
@@ -114,7 +117,7 @@ impl World {
         let node_zone = self.require_node_zone(node)?;
         let volume = match claim.phase.volume() {
             Some(volume) => volume,
-            None => self.bind(id, &claim.spec, claim.class, [node_zone; 2], events),
+            None => self.bind(id, &claim.spec, claim.class, node_zone, node_zone, events),
         };
         let Some(pv) = self.volume(volume) else {
             // This command has just provisioned the volume, so it is unattached and in this node's
@@ -129,16 +132,15 @@ impl World {
         if matches!(claim.phase, ClaimPhase::Terminating { .. }) {
             return Err(Rejection::ClaimTerminating { claim: id });
         }
-        match (&pv.zone, node_zone) {
-            (Some(zone), Some(other)) if zone != other => {
-                return Err(Rejection::ZoneMismatch {
-                    volume,
-                    zone: zone.clone(),
-                    node,
-                    node_zone: other.clone(),
-                });
-            }
-            _ => {}
+        if let (Some(zone), Some(node_zone)) = (&pv.zone, node_zone)
+            && zone != node_zone
+        {
+            return Err(Rejection::ZoneMismatch {
+                volume,
+                zone: zone.clone(),
+                node,
+                node_zone: node_zone.clone(),
+            });
         }
         if let Some(attachment) = pv.attachments.first()
             && !pv.mode.is_multi_attach_allowed()
@@ -187,6 +189,7 @@ impl World {
                 pod: pod.clone(),
             });
         }
+
         confirm_pod(pv, volume, node, pod, events);
         let other_pods = attachment.pods.len() as u32;
         events.emit(Event::Mounted {
@@ -319,9 +322,11 @@ impl World {
             return Ok(());
         };
         let pv = self.volume_at(volume);
-        match pv.mount_count() as u32 {
-            0 => self.emit_claim_deletion(id, volume, pv.attachments.len(), events),
-            pods => events.emit(Event::ClaimTerminating { claim: id, pods }),
+        let pods = pv.mount_count() as u32;
+        if pods == 0 {
+            self.emit_claim_deletion(id, volume, pv.attachments.len(), events);
+        } else {
+            events.emit(Event::ClaimTerminating { claim: id, pods });
         }
         Ok(())
     }
@@ -339,14 +344,15 @@ impl World {
         Ok(())
     }
 
-    /// Binds an available PV that is accessible from the first zone, or else provisions one in the
-    /// second zone. An available PV may still be attached to a node.
+    /// Binds an available PV that is accessible from `required_zone`, or else provisions one in
+    /// `provision_zone`. An available PV may still be attached to a node.
     fn bind(
         &self,
         claim: ClaimId,
         spec: &ClaimSpec,
         class: ClassId,
-        [required_zone, zone]: [Option<&Zone>; 2],
+        required_zone: Option<&Zone>,
+        provision_zone: Option<&Zone>,
         events: &mut Events,
     ) -> VolumeId {
         match self.smallest_available(spec, class, required_zone) {
@@ -359,7 +365,7 @@ impl World {
                 events.emit(Event::Provisioned {
                     volume,
                     claim,
-                    zone: zone.cloned(),
+                    zone: provision_zone.cloned(),
                 });
                 volume
             }
@@ -377,26 +383,16 @@ impl World {
         class: ClassId,
         required_zone: Option<&Zone>,
     ) -> Option<VolumeId> {
-        let mut best: Option<(u32, VolumeId)> = None;
-        for &id in &self.available {
-            let Volume {
-                zone,
-                size_gib,
-                mode,
-                class: volume_class,
-                ..
-            } = self.volume_at(id);
+        let is_match = |pv: &Volume| {
             let accessible =
-                zone.is_none() || required_zone.is_none() || zone.as_ref() == required_zone;
-            let fits = *volume_class == class
-                && *mode == spec.mode
-                && *size_gib >= spec.size_gib
-                && accessible;
-            if fits && best.is_none_or(|(best_size, _)| *size_gib < best_size) {
-                best = Some((*size_gib, id));
-            }
-        }
-        best.map(|(_, id)| id)
+                pv.zone.is_none() || required_zone.is_none() || pv.zone.as_ref() == required_zone;
+            pv.class == class && pv.mode == spec.mode && pv.size_gib >= spec.size_gib && accessible
+        };
+        self.available
+            .iter()
+            .copied()
+            .filter(|&id| is_match(self.volume_at(id)))
+            .min_by_key(|&id| self.volume_at(id).size_gib)
     }
 
     /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
@@ -413,18 +409,18 @@ impl World {
         if let Some(node) = node {
             self.require_node_zone(node)?;
         }
-        let volume = leftover.map_or_else(|| self.bound_volume(id), Ok)?;
-        let attachments = &self.volume_at(volume).attachments[..];
-        let Some(node) = node else {
-            return Ok((volume, attachments));
+        let volume = match leftover {
+            Some(volume) => volume,
+            None => self.bound_volume(id)?,
         };
-        let position = attachments
-            .iter()
-            .position(|attachment| attachment.node == node);
-        Ok((
-            volume,
-            position.map_or(&[], |index| &attachments[index..=index]),
-        ))
+        let pv = self.volume_at(volume);
+        let attachments = match node {
+            Some(node) => pv
+                .attachment_on(node)
+                .map_or(&[][..], core::slice::from_ref),
+            None => &pv.attachments[..],
+        };
+        Ok((volume, attachments))
     }
 
     /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
@@ -460,6 +456,7 @@ impl World {
         }
     }
 
+    /// Removes a PVC and releases its PV. `attached` is the number of attachments that remain.
     fn emit_claim_deletion(
         &self,
         claim: ClaimId,

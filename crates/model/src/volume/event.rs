@@ -1,8 +1,7 @@
 //! The events of the volume model.
 
 use super::persistent::VolumeId;
-use super::spec::ClassId;
-use super::spec::{ClaimId, ClaimSpec};
+use super::spec::{ClaimId, ClaimSpec, ClassId};
 use crate::place::{Name, NodeId, Zone};
 
 /// Something that happened in the cluster. Look up the names of objects in the state, which also

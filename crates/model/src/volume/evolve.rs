@@ -23,15 +23,15 @@ impl World {
                 claim,
                 zone,
             } => {
-                let Claim { spec, class, phase } = &mut self.claims[claim.0 as usize];
+                let Claim { spec, class, phase } = &mut self.claims[claim.index()];
                 *phase = ClaimPhase::Bound { volume: *volume };
                 self.volumes.push(Volume {
-                    name: Name::numbered("pv-", volume.0 as usize + 1),
+                    name: Name::numbered("pv-", volume.index() + 1),
                     class: *class,
                     size_gib: spec.size_gib,
                     mode: spec.mode,
                     zone: zone.clone(),
-                    reclaim: self.classes[class.0 as usize].reclaim_policy,
+                    reclaim: self.classes[class.index()].reclaim_policy,
                     phase: VolumePhase::Bound { claim: *claim },
                     attachments: Vec::new(),
                     unconfirmed: Vec::new(),
@@ -45,13 +45,11 @@ impl World {
             Event::Attached { volume, node } => {
                 let attachments = &mut self.volume_mut(*volume).attachments;
                 let index = attachments.partition_point(|other| other.node < *node);
-                attachments.insert(
-                    index,
-                    Attachment {
-                        node: *node,
-                        pods: Vec::new(),
-                    },
-                );
+                let attachment = Attachment {
+                    node: *node,
+                    pods: Vec::new(),
+                };
+                attachments.insert(index, attachment);
             }
             Event::Mounted {
                 volume, node, pod, ..
@@ -86,9 +84,8 @@ impl World {
                 unconfirmed.insert(index, pod);
             }
             Event::Detached { volume, node } | Event::ForceDetached { volume, node } => {
-                remove_first(&mut self.volume_mut(*volume).attachments, |other| {
-                    other.node == *node
-                });
+                let attachments = &mut self.volume_mut(*volume).attachments;
+                remove_first(attachments, |other| other.node == *node);
             }
             Event::ClaimTerminating { claim, .. } => {
                 let phase = &mut self.claim_mut(*claim).phase;
@@ -133,12 +130,12 @@ impl World {
     /// panic code.
     #[inline(never)]
     fn claim_mut(&mut self, id: ClaimId) -> &mut Claim {
-        &mut self.claims[id.0 as usize]
+        &mut self.claims[id.index()]
     }
 
     #[inline(never)]
     fn volume_mut(&mut self, id: VolumeId) -> &mut Volume {
-        &mut self.volumes[id.0 as usize]
+        &mut self.volumes[id.index()]
     }
 }
 

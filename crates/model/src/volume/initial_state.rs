@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::event::Event;
 use super::spec::{Node, StorageClass};
-use super::world::{DuplicateName, World};
+use super::world::{DuplicateName, World, check_unique_names};
 use crate::{Model, Start};
 use alloc::vec::Vec;
 
@@ -27,7 +27,7 @@ impl InitialState {
         nodes: Vec<Node>,
         commands: Vec<Command>,
     ) -> Result<InitialState, DuplicateName> {
-        super::world::check_unique_names(&classes, &nodes)?;
+        check_unique_names(&classes, &nodes)?;
         Ok(InitialState {
             classes,
             nodes,

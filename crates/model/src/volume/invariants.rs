@@ -1,32 +1,21 @@
 //! Invariants that hold in every reachable state. The checks cover the entire state and are
 //! intended for tests.
 
-use super::persistent::{Volume, VolumePhase};
-use super::spec::{AccessMode, Claim, ClaimPhase, ReclaimPolicy};
+use super::persistent::{VolumeId, VolumePhase};
+use super::spec::{AccessMode, ClaimId, ClaimPhase, ReclaimPolicy};
 use super::world::World;
 
+/// Returns the first invariant that is violated.
 pub(super) fn check_invariants(world: &World) -> Option<&'static str> {
-    let volume_violation = world
-        .volumes
-        .iter()
-        .find_map(|volume| world.check_volume(volume));
-    let claim_violation = || {
-        world
-            .claim_ids()
-            .zip(&world.claims)
-            .find_map(|(id, claim)| {
-                world.check_claim(claim).or_else(|| {
-                    let exists = claim.phase.exists();
-                    let listed = world.find_claim(&claim.spec.name) == Some(id);
-                    (exists != listed).then_some("the index of existing PVCs is inconsistent")
-                })
-            })
-    };
-    volume_violation.or_else(claim_violation)
+    world
+        .volume_ids()
+        .find_map(|id| world.check_volume(id))
+        .or_else(|| world.claim_ids().find_map(|id| world.check_claim(id)))
 }
 
 impl World {
-    fn check_volume(&self, volume: &Volume) -> Option<&'static str> {
+    fn check_volume(&self, id: VolumeId) -> Option<&'static str> {
+        let volume = self.volume_at(id);
         let attached = volume.attachments.len();
         if attached > 1 && !volume.mode.is_multi_attach_allowed() {
             return Some("a single-node volume is attached to two nodes");
@@ -34,29 +23,20 @@ impl World {
         if volume.mode == AccessMode::ReadWriteOncePod && volume.mount_count() > 1 {
             return Some("a ReadWriteOncePod volume is mounted by two pods");
         }
-        let outside = |zone| {
-            volume
-                .zone
-                .as_ref()
-                .is_some_and(|volume_zone| volume_zone != zone)
-        };
-        let zones = volume
+        let mut node_zones = volume
             .attachments
             .iter()
-            .filter_map(|attachment| self.nodes.get(attachment.node.index())?.zone.as_ref());
-        if zones.into_iter().any(outside) {
+            .filter_map(|attachment| self.node(attachment.node)?.zone.as_ref());
+        if let Some(zone) = &volume.zone
+            && node_zones.any(|node_zone| node_zone != zone)
+        {
             return Some("a volume is attached outside its zone");
         }
         match volume.phase {
             VolumePhase::Bound { claim } => {
-                let phase = self.claims.get(claim.0 as usize).map(|claim| claim.phase);
-                let bound = match phase {
-                    Some(
-                        ClaimPhase::Bound { volume: id } | ClaimPhase::Terminating { volume: id },
-                    ) => core::ptr::eq(self.volume_at(id), volume),
-                    _ => false,
-                };
-                (!bound).then_some("a PV is bound to a PVC that does not refer back to it")
+                let bound_volume = self.claim(claim).and_then(|claim| claim.phase.volume());
+                (bound_volume != Some(id))
+                    .then_some("a PV is bound to a PVC that does not refer back to it")
             }
             VolumePhase::Released { .. }
                 if volume.reclaim == ReclaimPolicy::Delete && attached == 0 =>
@@ -74,7 +54,9 @@ impl World {
         }
     }
 
-    fn check_claim(&self, claim: &Claim) -> Option<&'static str> {
+    fn check_claim(&self, id: ClaimId) -> Option<&'static str> {
+        let claim = &self.claims[id.index()];
+        let is_indexed = self.find_claim(&claim.spec.name) == Some(id);
         match claim.phase {
             ClaimPhase::Terminating { volume } if self.volume_at(volume).mount_count() == 0 => {
                 Some("an unused PVC is still Terminating")
@@ -83,6 +65,9 @@ impl World {
                 if !matches!(self.volume_at(volume).phase, VolumePhase::Bound { .. }) =>
             {
                 Some("a PVC is bound to a PV that is not Bound")
+            }
+            phase if phase.exists() != is_indexed => {
+                Some("the index of existing PVCs is inconsistent")
             }
             _ => None,
         }

@@ -129,12 +129,9 @@ impl Volume {
     /// Returns `true` if two pods may be writing now, although the access mode forbids it.
     #[must_use]
     pub fn may_have_concurrent_writers(&self) -> bool {
-        let mounted = self
-            .attachments
+        self.attachments
             .iter()
-            .filter(|attachment| !attachment.pods.is_empty());
-        mounted
-            .into_iter()
+            .filter(|attachment| !attachment.pods.is_empty())
             .any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
 }

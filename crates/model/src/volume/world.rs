@@ -94,13 +94,13 @@ impl World {
     /// Returns the PVC with this ID, even if it has been deleted.
     #[must_use]
     pub fn claim(&self, id: ClaimId) -> Option<&Claim> {
-        self.claims.get(id.0 as usize)
+        self.claims.get(id.index())
     }
 
     /// Returns the PV with this ID, even if it has been deleted.
     #[must_use]
     pub fn volume(&self, id: VolumeId) -> Option<&Volume> {
-        self.volumes.get(id.0 as usize)
+        self.volumes.get(id.index())
     }
 
     /// Returns the node with this ID.
@@ -112,7 +112,7 @@ impl World {
     /// Returns the StorageClass with this ID.
     #[must_use]
     pub fn class(&self, id: ClassId) -> Option<&StorageClass> {
-        self.classes.get(id.0 as usize)
+        self.classes.get(id.index())
     }
 
     /// Returns the IDs of all nodes, in their configured order.
@@ -141,15 +141,11 @@ impl World {
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {
-            let unconfirmed = volume
-                .unconfirmed
-                .iter()
-                .filter(|other| other.node == node)
-                .count();
-            unconfirmed
-                + volume
-                    .attachment_on(node)
-                    .map_or(0, |attachment| attachment.pods.len())
+            let unconfirmed = volume.unconfirmed.iter().filter(|pod| pod.node == node);
+            let mounted = volume
+                .attachment_on(node)
+                .map_or(0, |attachment| attachment.pods.len());
+            unconfirmed.count() + mounted
         });
         Command::Mount {
             claim,
@@ -166,9 +162,10 @@ impl World {
             .ok_or(Rejection::NotProvisioned { claim: id })
     }
 
+    /// Returns the PVC with this name, unless it has been removed.
     pub(super) fn find_claim(&self, name: &Name) -> Option<ClaimId> {
-        let last = self.claims_by_name.get(name)?;
-        self.claims[last.0 as usize].phase.exists().then_some(*last)
+        let id = *self.claims_by_name.get(name)?;
+        self.claims[id.index()].phase.exists().then_some(id)
     }
 
     pub(super) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
@@ -182,7 +179,7 @@ impl World {
 
     /// Returns a PV whose ID is known to come from this cluster.
     pub(super) fn volume_at(&self, id: VolumeId) -> &Volume {
-        &self.volumes[id.0 as usize]
+        &self.volumes[id.index()]
     }
 }
 

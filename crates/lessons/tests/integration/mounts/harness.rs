@@ -16,12 +16,13 @@ pub(crate) struct Harness {
 
 /// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
 pub(crate) fn linux_template(id: &str) -> Template {
-    let propagation = match id {
-        _ if id.contains("rprivate") => MountPropagation::None,
-        _ if id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared") => {
-            MountPropagation::Bidirectional
-        }
-        _ => MountPropagation::HostToContainer,
+    let is_shared = id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared");
+    let propagation = if id.contains("rprivate") {
+        MountPropagation::None
+    } else if is_shared {
+        MountPropagation::Bidirectional
+    } else {
+        MountPropagation::HostToContainer
     };
     Template {
         runtime: Runtime::Runc,
@@ -39,26 +40,24 @@ impl Harness {
     pub(crate) fn with_options(
         template: Template,
         mount_method: MountMethod,
-        shared: bool,
-        squash: bool,
+        shared_mounts: bool,
+        root_squash: bool,
     ) -> Harness {
         let mut setup = presets::setup();
-        (
-            setup.template,
-            setup.storage.mount_method,
-            setup.storage.root_squash,
-        ) = (template, mount_method, squash);
+        setup.template = template;
+        setup.storage.mount_method = mount_method;
+        setup.storage.root_squash = root_squash;
         setup.nodes.truncate(1);
-        setup.nodes[0].shared_mounts = shared;
+        setup.nodes[0].shared_mounts = shared_mounts;
+
         let mut world = World::new(setup);
         world.run_until_stable();
-        for guard in Rule::GUARDS {
-            world
-                .apply(&Command::BypassGuard {
-                    guard: *guard,
-                    bypass: true,
-                })
-                .unwrap();
+        for &guard in Rule::GUARDS {
+            let bypass = Command::BypassGuard {
+                guard,
+                bypass: true,
+            };
+            world.apply(&bypass).unwrap();
         }
         let pod = world.pod_ids().next().unwrap();
         Harness { world, pod }
@@ -70,11 +69,11 @@ impl Harness {
     }
 
     /// Provisions a volume with `files` files owned by the agent.
-    pub(crate) fn volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
-        self.volume_owned_by(name, files, nested, FileOwner::Agent)
+    pub(crate) fn create_volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
+        self.create_volume_owned_by(name, files, nested, FileOwner::Agent)
     }
 
-    pub(crate) fn volume_owned_by(
+    pub(crate) fn create_volume_owned_by(
         &mut self,
         name: &str,
         files: u32,
@@ -125,16 +124,11 @@ impl Harness {
     }
 
     pub(crate) fn bind_second(&mut self, volume: VolumeId) {
-        let (pod, mode, target) = (
-            self.second_pod(),
-            MountMode::ReadWrite,
-            MountTarget::Subdirectory,
-        );
         self.apply(Command::BindMount {
-            pod,
+            pod: self.second_pod(),
             volume,
-            mode,
-            target,
+            mode: MountMode::ReadWrite,
+            target: MountTarget::Subdirectory,
         });
     }
 
@@ -187,26 +181,28 @@ impl Harness {
         self.apply(Command::BeginEmptyDirRemoval { pod });
     }
 
-    /// Terminates the pod and returns the result of the removal: `ok` or its error.
-    pub(crate) fn remove(&mut self) -> &'static str {
+    /// Terminates the pod and returns the result of [`finish_removal`](Harness::finish_removal).
+    pub(crate) fn remove_empty_dir(&mut self) -> &'static str {
         self.begin_removal();
-        self.end_removal()
+        self.finish_removal()
     }
 
-    pub(crate) fn end_removal(&mut self) -> &'static str {
+    /// Finishes the removal. Returns `ok`, `not-wiped` if it failed without deleting the volume's
+    /// files, or else `busy`.
+    pub(crate) fn finish_removal(&mut self) -> &'static str {
         let events = self.apply(Command::FinishEmptyDirRemoval { pod: self.pod });
         match &events[..] {
             [.., Event::EmptyDirRemoved { .. }] => "ok",
-            [Event::VolumeNotWiped { .. }, ..] => "spared",
+            [Event::VolumeNotWiped { .. }, ..] => "not-wiped",
             _ => "busy",
         }
     }
 
     pub(crate) fn pod_state(&self) -> &Pod {
-        &self.world.pods()[self.pod.index()]
+        self.world.pod(self.pod)
     }
 
-    pub(crate) fn mounts(&self) -> usize {
+    pub(crate) fn mount_count(&self) -> usize {
         self.pod_state().mounts.len()
     }
 
@@ -216,7 +212,7 @@ impl Harness {
 
     pub(crate) fn pod_sees_volume(&self, pod: PodId) -> bool {
         matches!(
-            self.world.mount_view(&self.world.pods()[pod.index()]),
+            self.world.mount_view(self.world.pod(pod)),
             MountView::Volume(_)
         )
     }
@@ -227,17 +223,15 @@ impl Harness {
 
     /// Returns how many of the original files remain.
     pub(crate) fn files_left(&self, volume: VolumeId) -> u32 {
-        self.world.volumes()[volume.index()].initial_files
+        self.world.volume(volume).initial_files
     }
 
     pub(crate) fn wiped(&self, volume: VolumeId) -> Wiped {
-        self.world.volumes()[volume.index()].wiped
+        self.world.volume(volume).wiped
     }
 
-    /// Returns whether this pod's writes reached the volume.
-    pub(crate) fn wrote(&self, pod: PodId, volume: VolumeId) -> bool {
-        self.world.volumes()[volume.index()]
-            .written_by
-            .contains(&pod)
+    /// Returns `true` if the pod's writes reached the volume.
+    pub(crate) fn has_written(&self, pod: PodId, volume: VolumeId) -> bool {
+        self.world.volume(volume).written_by.contains(&pod)
     }
 }

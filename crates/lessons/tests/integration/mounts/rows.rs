@@ -1,72 +1,101 @@
 //! Maps each row ID to its steps and to the measurements that the model can reproduce.
 
 use super::harness::{Harness, linux_template};
-use super::storage::{miscellaneous, nfs};
+use super::storage::{replay_nfs, replay_other};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::{
     Command, Event, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Runtime,
-    TamperAction, Template, Wiped,
+    TamperAction, Template, VolumeId, Wiped,
 };
 
-/// The label, the measured value and the modeled value of each comparison.
-pub(crate) type Comparisons = Vec<(&'static str, Value, Value)>;
-
-pub(crate) fn compare(
-    comparisons: &mut Comparisons,
-    label: &'static str,
-    measured: impl Into<Value>,
-    modeled: impl Into<Value>,
-) {
-    comparisons.push((label, measured.into(), modeled.into()));
+/// A measured value and what the model predicts for it.
+pub(crate) struct Comparison {
+    pub(crate) label: &'static str,
+    pub(crate) measured: Value,
+    pub(crate) modeled: Value,
 }
 
-pub(crate) fn replay(id: &str, result: &Value) -> Comparisons {
-    let mut comparisons = Comparisons::new();
-    match id {
-        _ if id.starts_with("RM-") => removal(id, result, &mut comparisons),
-        _ if id.starts_with("RACE-") => race(id, result, &mut comparisons),
-        _ if id.starts_with("PROP-") => propagation(id, result, &mut comparisons),
-        _ if id.starts_with("BUSY-") => busy(id, result, &mut comparisons),
-        _ if id.starts_with("LAZY-") => lazy(id, result, &mut comparisons),
-        _ if id.starts_with("READY-") => ready(id, result, &mut comparisons),
-        _ if id.starts_with("PRIV-") || id.starts_with("SLAVE-") => {
-            tampering(id, result, &mut comparisons)
-        }
-        _ if id.starts_with("NFSv") => nfs(id, result, &mut comparisons),
-        _ => miscellaneous(id, result, &mut comparisons),
+/// The measurements of a row, and the comparisons made so far.
+pub(crate) struct Row<'a> {
+    pub(crate) result: &'a Value,
+    comparisons: Vec<Comparison>,
+}
+
+impl Row<'_> {
+    pub(crate) fn compare(
+        &mut self,
+        label: &'static str,
+        measured: impl Into<Value>,
+        modeled: impl Into<Value>,
+    ) {
+        self.comparisons.push(Comparison {
+            label,
+            measured: measured.into(),
+            modeled: modeled.into(),
+        });
     }
-    comparisons
+
+    /// Compares the measurement under `key` with the modeled value.
+    pub(crate) fn compare_field(&mut self, key: &'static str, modeled: impl Into<Value>) {
+        self.compare(key, self.result[key].clone(), modeled);
+    }
+
+    /// Compares the removal error under `key` with the modeled result.
+    pub(crate) fn compare_removal(&mut self, key: &'static str, modeled: &str) {
+        self.compare(key, removal_result(&self.result[key]), modeled);
+    }
+}
+
+/// Replays a row in the model. The prefix of its ID selects the experiment.
+pub(crate) fn replay(id: &str, measurements: &Value) -> Vec<Comparison> {
+    let mut row = Row {
+        result: measurements,
+        comparisons: Vec::new(),
+    };
+    let (prefix, _) = id.split_once('-').unwrap_or_default();
+    match prefix {
+        "RM" => replay_removal(id, &mut row),
+        "RACE" => replay_race(id, &mut row),
+        "PROP" => replay_propagation(id, &mut row),
+        "BUSY" => replay_busy(id, &mut row),
+        "LAZY" => replay_lazy_unmount(id, &mut row),
+        "READY" => replay_ready(id, &mut row),
+        "PRIV" | "SLAVE" => replay_tampering(id, &mut row),
+        _ if prefix.starts_with("NFSv") => replay_nfs(id, &mut row),
+        _ => replay_other(id, &mut row),
+    }
+    row.comparisons
 }
 
 /// Converts a measured removal error to the name that the harness uses.
-pub(crate) fn removal_result(text: &Value) -> &'static str {
-    match text.as_str().unwrap_or_default() {
-        text if text.ends_with("RemoveAll ok") => "ok",
-        text if text.contains("errno=16") => "busy",
-        text if ["errno=30", "errno=13", "errno=116"]
-            .iter()
-            .any(|errno| text.contains(errno)) =>
-        {
-            "spared"
-        }
-        text => panic!("unexpected error: {text}"),
+fn removal_result(error: &Value) -> &'static str {
+    let text = error.as_str().unwrap_or_default();
+    // EROFS, EACCES and ESTALE.
+    let harmless_errors = ["errno=30", "errno=13", "errno=116"];
+    if text.ends_with("RemoveAll ok") {
+        "ok"
+    } else if text.contains("errno=16") {
+        "busy"
+    } else if harmless_errors.iter().any(|errno| text.contains(errno)) {
+        "not-wiped"
+    } else {
+        panic!("unexpected error: {text}")
     }
 }
 
 /// Counts the files under `dir` in a listing. Empty directories are listed too, and are not
 /// counted.
 pub(crate) fn count_files(listing: &Value, dir: &str) -> usize {
-    let names = listing
+    listing
         .as_array()
         .unwrap()
         .iter()
-        .map(|name| name.as_str().unwrap());
-    names
+        .map(|name| name.as_str().unwrap())
         .filter(|name| name.starts_with(dir) && !name.ends_with('/'))
         .count()
 }
 
-fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_removal(id: &str, row: &mut Row<'_>) {
     let (kind, retry) = match id.strip_suffix("-b") {
         Some(first) => (first, true),
         None => (id, false),
@@ -81,9 +110,8 @@ fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
         MountMethod::Bind
     };
     let mut harness = Harness::new(linux_template("rslave"), mount_method);
-    let (a, b) = (harness.volume("a", 4, true), harness.volume("b", 2, true));
-    let two = ["stack2-umount1-diff", "stack2-umount0", "ro-over-rw"].contains(&kind);
-    let sub = MountTarget::Subdirectory;
+    let a = harness.create_volume("a", 4, true);
+    let b = harness.create_volume("b", 2, true);
     match kind {
         "sub-bind-samefs" | "sub-bind-otherfs" | "sub-direct-fs" => {
             harness.bind(a);
@@ -94,86 +122,75 @@ fn removal(id: &str, result: &Value, comparisons: &mut Comparisons) {
         "stack2-umount1-same" => {
             harness.bind(a);
             harness.bind(a);
-            compare(comparisons, "umount", "ok", harness.umount());
+            row.compare("umount", "ok", harness.umount());
         }
         "stack2-umount1-diff" => {
             harness.bind(a);
             harness.bind(b);
-            compare(comparisons, "umount", "ok", harness.umount());
+            row.compare("umount", "ok", harness.umount());
         }
         "stack2-umount0" => {
             harness.bind(a);
             harness.bind(b);
         }
         "ro-remount" | "ro-onecmd" => {
-            harness.bind_as(a, MountMode::ReadOnly, sub);
+            harness.bind_as(a, MountMode::ReadOnly, MountTarget::Subdirectory);
         }
         "ro-syscall" => {
-            harness.bind_as(a, MountMode::ReadOnlyInOneCall, sub);
+            harness.bind_as(a, MountMode::ReadOnlyInOneCall, MountTarget::Subdirectory);
         }
         "ro-root" => {
             harness.bind_as(a, MountMode::ReadOnly, MountTarget::Root);
         }
         "ro-over-rw" => {
             harness.bind(a);
-            harness.bind_as(b, MountMode::ReadOnly, sub);
+            harness.bind_as(b, MountMode::ReadOnly, MountTarget::Subdirectory);
         }
         "after-umount" => {
             harness.bind(a);
-            compare(comparisons, "umount", "ok", harness.umount());
+            row.compare("umount", "ok", harness.umount());
         }
         "symlink" => {
-            harness.apply(Command::SignalReady {
-                pod: harness.pod,
-                location: ReadyLocation::Directory,
-            });
-            compare(
-                comparisons,
-                "symlink",
-                "ok",
-                harness.tamper(TamperAction::Symlink),
-            );
+            harness.signal_ready(ReadyLocation::Directory);
+            row.compare("symlink", "ok", harness.tamper(TamperAction::Symlink));
         }
         _ => panic!("unknown kind of row: {id}"),
     }
-    let mut error = harness.remove();
-    let mut mounts = harness.mounts();
+
+    let mut error = harness.remove_empty_dir();
+    let mut mounts = harness.mount_count();
     if retry && error != "ok" {
-        while harness.mounts() > 0 {
-            compare(comparisons, "umount", "ok", harness.umount());
+        while harness.mount_count() > 0 {
+            row.compare("umount", "ok", harness.umount());
         }
         // Nothing blocks the removal any more, so the kubelet retries.
         harness.apply(Command::BeginEmptyDirRemoval { pod: harness.pod });
-        error = harness.end_removal();
-        mounts = harness.mounts();
+        error = harness.finish_removal();
+        mounts = harness.mount_count();
     }
-    compare(
-        comparisons,
-        "error",
-        removal_result(&result["error"]),
-        error,
-    );
-    let listing = &result["volume_files_after"];
-    for (volume, dir) in [(a, if two { "a/" } else { "" }), (b, "b/")]
-        .into_iter()
-        .take(1 + usize::from(two))
-    {
-        compare(
-            comparisons,
+    row.compare_removal("error", error);
+    let listing = &row.result["volume_files_after"];
+    let directories = match kind {
+        "stack2-umount1-diff" | "stack2-umount0" | "ro-over-rw" => vec![(a, "a/"), (b, "b/")],
+        _ => vec![(a, "")],
+    };
+    for (volume, dir) in directories {
+        row.compare(
             "volume_files_after",
             count_files(listing, dir),
             harness.files_left(volume),
         );
     }
-    if let Some(left) = result["mounts_left"].as_u64() {
-        compare(comparisons, "mounts_left", left, mounts);
+    if let Some(left) = row.result["mounts_left"].as_u64() {
+        row.compare("mounts_left", left, mounts);
     }
 }
 
-fn race(id: &str, result: &Value, comparisons: &mut Comparisons) {
-    let (nested, lazy) = (id.contains("nested"), id.contains("lazy"));
+fn replay_race(id: &str, row: &mut Row<'_>) {
+    let nested = id.contains("nested");
+    let lazy = id.contains("lazy");
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.volume("a", 20_000, nested);
+    let volume = harness.create_volume("a", 20_000, nested);
     harness.bind(volume);
     harness.begin_removal();
     let umount = if lazy {
@@ -181,43 +198,25 @@ fn race(id: &str, result: &Value, comparisons: &mut Comparisons) {
     } else {
         harness.umount()
     };
-    compare(
-        comparisons,
-        "umount",
-        result["umount"]
-            .as_str()
-            .unwrap()
-            .to_lowercase()
-            .replace("ebusy", "busy"),
-        umount,
-    );
-    compare(
-        comparisons,
-        "removeall",
-        removal_result(&result["removeall"]),
-        harness.end_removal(),
-    );
-    let left = match result["files_left_at_end"].as_u64().unwrap() {
+    let measured = row.result["umount"].as_str().unwrap().to_lowercase();
+    row.compare("umount", measured.replace("ebusy", "busy"), umount);
+    row.compare_removal("removeall", harness.finish_removal());
+    let left = match row.result["files_left_at_end"].as_u64().unwrap() {
         0 => Wiped::All,
         _ => Wiped::Partly,
     };
-    compare(
-        comparisons,
+    row.compare(
         "files_left_at_end",
         format!("{left:?}"),
         format!("{:?}", harness.wiped(volume)),
     );
 }
 
-fn propagation(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_propagation(id: &str, row: &mut Row<'_>) {
     let template = linux_template(id.rsplit('-').next().unwrap());
-    let mut harness = Harness::with_options(
-        template,
-        MountMethod::Bind,
-        id.contains("hostshared"),
-        false,
-    );
-    let volume = harness.volume("a", 1, true);
+    let shared_mounts = id.contains("hostshared");
+    let mut harness = Harness::with_options(template, MountMethod::Bind, shared_mounts, false);
+    let volume = harness.create_volume("a", 1, true);
     let pod = harness.pod;
     let root = id.contains("-root-");
     let target = if root {
@@ -225,329 +224,182 @@ fn propagation(id: &str, result: &Value, comparisons: &mut Comparisons) {
     } else {
         MountTarget::Subdirectory
     };
-    match id {
-        _ if id.starts_with("PROP-restart-") => {
-            harness.bind(volume);
-            harness.apply(Command::RestartContainer { pod });
-            compare(
-                comparisons,
-                "sees_volume",
-                result["sees_volume"].clone(),
-                harness.sees_volume(),
-            );
-            compare(
-                comparisons,
-                "host_umount",
-                result["host_umount"].clone(),
-                harness.umount(),
-            );
-            let still = &result["still_sees_volume_after_host_umount"];
-            compare(
-                comparisons,
-                "still_sees_volume_after_host_umount",
-                still.clone(),
-                harness.sees_volume(),
-            );
-            harness.start_agent(pod);
-            harness.write(pod);
-            let lands = &result["write_after_host_umount_lands_on_volume"];
-            compare(
-                comparisons,
-                "write_after_host_umount_lands_on_volume",
-                lands.clone(),
-                harness.wrote(pod, volume),
-            );
-        }
-        _ if id.starts_with("PROP-inner-umount-") => {
-            harness.bind(volume);
-            let events = harness.apply(Command::UnmountInside { pod });
-            let nothing = matches!(events[..], [Event::NothingMounted { .. }]);
-            compare(
-                comparisons,
-                "umount_in_container",
-                result["umount_in_container"][0] == 32,
-                nothing,
-            );
-            let left = result["host_mounts_left"].as_array().unwrap().len();
-            compare(comparisons, "host_mounts_left", left, harness.mounts());
-            compare(
-                comparisons,
-                "sees the volume afterwards",
-                false,
-                harness.sees_volume(),
-            );
-        }
-        _ if id.contains("-umount-") => {
-            harness.bind_as(volume, MountMode::ReadWrite, target);
-            compare(
-                comparisons,
-                "host_umount",
-                result["host_umount"].clone(),
-                harness.umount(),
-            );
-            let measured = if root {
-                &result["sees_volume"]
-            } else {
-                &result["container_still_sees_volume"]
+    if id.starts_with("PROP-restart-") {
+        harness.bind(volume);
+        harness.apply(Command::RestartContainer { pod });
+        row.compare_field("sees_volume", harness.sees_volume());
+        row.compare_field("host_umount", harness.umount());
+        row.compare_field("still_sees_volume_after_host_umount", harness.sees_volume());
+        harness.start_agent(pod);
+        harness.write(pod);
+        row.compare_field(
+            "write_after_host_umount_lands_on_volume",
+            harness.has_written(pod, volume),
+        );
+    } else if id.starts_with("PROP-inner-umount-") {
+        harness.bind(volume);
+        let events = harness.apply(Command::UnmountInside { pod });
+        let not_mounted = matches!(events[..], [Event::NothingMounted { .. }]);
+        row.compare(
+            "umount_in_container",
+            row.result["umount_in_container"][0] == 32,
+            not_mounted,
+        );
+        let left = row.result["host_mounts_left"].as_array().unwrap().len();
+        row.compare("host_mounts_left", left, harness.mount_count());
+        row.compare("sees the volume afterwards", false, harness.sees_volume());
+    } else if id.contains("-umount-") {
+        harness.bind_as(volume, MountMode::ReadWrite, target);
+        row.compare_field("host_umount", harness.umount());
+        let key = if root {
+            "sees_volume"
+        } else {
+            "container_still_sees_volume"
+        };
+        row.compare_field(key, harness.sees_volume());
+    } else if root {
+        harness.bind_as(volume, MountMode::ReadWrite, target);
+        row.compare_field("path_lookup_sees_volume", harness.sees_volume());
+        harness.signal_ready(ReadyLocation::Directory);
+        let on_volume = harness.world.volume(volume).has_ready_file;
+        let key = ".ready written by host after the mount lands on volume";
+        row.compare_field(key, on_volume);
+        row.compare_field(".ready seen by path", harness.sees_ready());
+        // A gVisor gofer keeps the old root open, like the process that held the root fd.
+        if template.propagation != MountPropagation::Bidirectional {
+            let gvisor = Template {
+                runtime: Runtime::Gvisor,
+                ..template
             };
-            compare(
-                comparisons,
-                "sees the volume",
-                measured.clone(),
-                harness.sees_volume(),
-            );
-        }
-        _ if root => {
+            let mut harness =
+                Harness::with_options(gvisor, MountMethod::Bind, shared_mounts, false);
+            let volume = harness.create_volume("a", 1, true);
             harness.bind_as(volume, MountMode::ReadWrite, target);
-            let by_path = &result["path_lookup_sees_volume"];
-            compare(
-                comparisons,
-                "path_lookup_sees_volume",
-                by_path.clone(),
-                harness.sees_volume(),
-            );
             harness.signal_ready(ReadyLocation::Directory);
-            let on_volume = harness.world.volumes()[volume.index()].has_ready_file;
-            let key = ".ready written by host after the mount lands on volume";
-            compare(
-                comparisons,
-                "ready lands on the volume",
-                result[key].clone(),
-                on_volume,
-            );
-            compare(
-                comparisons,
-                "ready by path",
-                result[".ready seen by path"].clone(),
-                harness.sees_ready(),
-            );
-            // A gVisor gofer keeps the old root open, like the process that held the root fd.
-            if template.propagation != MountPropagation::Bidirectional {
-                let gvisor = Template {
-                    runtime: Runtime::Gvisor,
-                    ..template
-                };
-                let mut harness = Harness::with_options(
-                    gvisor,
-                    MountMethod::Bind,
-                    id.contains("hostshared"),
-                    false,
-                );
-                let volume = harness.volume("a", 1, true);
-                harness.bind_as(volume, MountMode::ReadWrite, target);
-                harness.signal_ready(ReadyLocation::Directory);
-                let measured = &result[".ready seen via root fd/cwd"];
-                compare(
-                    comparisons,
-                    "ready by root fd",
-                    measured.clone(),
-                    harness.sees_ready(),
-                );
-                let old = result["via_root_fd_from_before"] == json!(["early.txt", "user_data"]);
-                compare(
-                    comparisons,
-                    "the old directory by root fd",
-                    old,
-                    !harness.sees_volume(),
-                );
-            }
-        }
-        _ => {
-            harness.bind(volume);
-            compare(
-                comparisons,
-                "path_lookup_sees_volume",
-                result["path_lookup_sees_volume"].clone(),
-                harness.sees_volume(),
-            );
-            let mounts = 1 + u64::from(harness.sees_volume());
-            compare(
-                comparisons,
-                "mounts_in_container",
-                result["mounts_in_container"].clone(),
-                mounts,
-            );
-            harness.start_agent(pod);
-            harness.write(pod);
-            let lands = &result["write_lands_on_volume"];
-            compare(
-                comparisons,
-                "write_lands_on_volume",
-                lands.clone(),
-                harness.wrote(pod, volume),
+            row.compare_field(".ready seen via root fd/cwd", harness.sees_ready());
+            let sees_old_root =
+                row.result["via_root_fd_from_before"] == json!(["early.txt", "user_data"]);
+            row.compare(
+                "the old directory by root fd",
+                sees_old_root,
+                !harness.sees_volume(),
             );
         }
+    } else {
+        harness.bind(volume);
+        row.compare_field("path_lookup_sees_volume", harness.sees_volume());
+        let mounts = 1 + u64::from(harness.sees_volume());
+        row.compare_field("mounts_in_container", mounts);
+        harness.start_agent(pod);
+        harness.write(pod);
+        row.compare_field("write_lands_on_volume", harness.has_written(pod, volume));
     }
 }
 
-fn busy(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_busy(id: &str, row: &mut Row<'_>) {
     let mut harness = match id {
         "BUSY-privatecopy" => Harness::new(linux_template("rprivate"), MountMethod::Bind),
         _ => Harness::new(linux_template(id), MountMethod::Bind),
     };
-    let volume = harness.volume("a", 1, true);
+    let volume = harness.create_volume("a", 1, true);
     let pod = harness.pod;
     harness.bind(volume);
     if id == "BUSY-privatecopy" {
         harness.apply(Command::RestartContainer { pod });
         harness.start_agent(pod);
-        compare(
-            comparisons,
-            "umount2",
-            result["umount2"].clone(),
-            harness.umount(),
-        );
-        compare(
-            comparisons,
-            "new_file",
-            result["new_file"].clone(),
-            harness.write(pod),
-        );
-        compare(
-            comparisons,
-            "on_volume",
-            result["on_volume"].clone(),
-            harness.wrote(pod, volume),
-        );
+        row.compare_field("umount2", harness.umount());
+        row.compare_field("new_file", harness.write(pod));
+        row.compare_field("on_volume", harness.has_written(pod, volume));
         return;
     }
     // A working directory stands in for anything that the agent holds open.
     if !id.contains("idle") {
         harness.start_agent(pod);
     }
-    let measured = if result["umount2"] == "EBUSY" {
+    let measured = if row.result["umount2"] == "EBUSY" {
         "busy"
     } else {
         "ok"
     };
-    compare(comparisons, "umount2", measured, harness.umount());
-    let sees = &result["container_sees_volume_after"];
-    compare(
-        comparisons,
-        "container_sees_volume_after",
-        sees.clone(),
-        harness.sees_volume(),
-    );
+    row.compare("umount2", measured, harness.umount());
+    row.compare_field("container_sees_volume_after", harness.sees_volume());
 }
 
-fn lazy(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_lazy_unmount(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template(id), MountMethod::Bind);
-    let volume = harness.volume("a", 2, true);
-    lazy_unmount_with_writer(&mut harness, volume, comparisons);
+    let volume = harness.create_volume("a", 2, true);
+    lazy_unmount_with_writer(&mut harness, volume, row);
     if id.ends_with("-teardown") {
-        compare(
-            comparisons,
-            "error",
-            removal_result(&result["error"]),
-            harness.remove(),
-        );
-        compare(
-            comparisons,
+        row.compare_removal("error", harness.remove_empty_dir());
+        row.compare(
             "volume_after",
             4,
-            result["volume_after"].as_array().unwrap().len(),
+            row.result["volume_after"].as_array().unwrap().len(),
         );
-        compare(comparisons, "files left", 2, harness.files_left(volume));
+        row.compare("files left", 2, harness.files_left(volume));
         return;
     }
-    compare(comparisons, "umount_l", result["umount_l"].clone(), "ok");
-    let created = &result["create_via_cwd"];
-    compare(
-        comparisons,
-        "create_via_cwd",
-        created.clone(),
-        harness.write(harness.pod),
-    );
+    row.compare_field("umount_l", "ok");
+    row.compare_field("create_via_cwd", harness.write(harness.pod));
     let second = harness.second_pod();
-    let both = harness.wrote(harness.pod, volume) && harness.wrote(second, volume);
-    compare(
-        comparisons,
+    let both = harness.has_written(harness.pod, volume) && harness.has_written(second, volume);
+    row.compare(
         "log_final",
-        result["log_final"] == "late1 SECOND late5 ",
+        row.result["log_final"] == "late1 SECOND late5 ",
         both,
     );
-    compare(
-        comparisons,
-        "writers",
-        2,
-        harness.world.writers(volume).count(),
-    );
+    row.compare("writers", 2, harness.world.writers(volume).count());
 }
 
 /// Sets up an agent whose working directory is in the volume, unmounts lazily, and mounts the
 /// volume into a second pod.
-pub(crate) fn lazy_unmount_with_writer(
-    harness: &mut Harness,
-    volume: tsunagu_model::sandbox::VolumeId,
-    comparisons: &mut Comparisons,
-) {
+pub(crate) fn lazy_unmount_with_writer(harness: &mut Harness, volume: VolumeId, row: &mut Row<'_>) {
     let (pod, second) = (harness.pod, harness.second_pod());
     harness.bind(volume);
     harness.start_agent(pod);
-    compare(comparisons, "umount_l", "ok", harness.umount_lazy());
-    compare(
-        comparisons,
+    row.compare("umount_l", "ok", harness.umount_lazy());
+    row.compare(
         "visible by path after the lazy unmount",
         false,
         harness.sees_volume(),
     );
-    compare(
-        comparisons,
-        "write after the lazy unmount",
-        "ok",
-        harness.write(pod),
-    );
+    row.compare("write after the lazy unmount", "ok", harness.write(pod));
     harness.bind_second(volume);
     harness.start_agent(second);
-    compare(
-        comparisons,
+    row.compare(
         "the second pod sees it",
         true,
         harness.pod_sees_volume(second),
     );
-    compare(
-        comparisons,
-        "the second pod writes",
-        "ok",
-        harness.write(second),
-    );
+    row.compare("the second pod writes", "ok", harness.write(second));
 }
 
-fn ready(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_ready(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.volume("a", 1, true);
+    let volume = harness.create_volume("a", 1, true);
     let pod = harness.pod;
     match id {
         "READY-parent" | "READY-after-unbind" => {
             harness.signal_ready(ReadyLocation::Directory);
             harness.bind(volume);
-            let parent = id == "READY-parent";
-            let before = if parent {
-                &result["before_visible"]
+            if id == "READY-parent" {
+                row.compare_field("before_visible", harness.sees_ready());
+                harness.signal_ready(ReadyLocation::Directory);
+                row.compare_field("after_visible", harness.sees_ready());
             } else {
-                &result["before"]
-            };
-            compare(comparisons, "before", before.clone(), harness.sees_ready());
-            harness.signal_ready(ReadyLocation::Directory);
-            if !parent {
-                compare(comparisons, "umount", "ok", harness.umount());
+                row.compare_field("before", harness.sees_ready());
+                harness.signal_ready(ReadyLocation::Directory);
+                row.compare("umount", "ok", harness.umount());
+                row.compare_field("after", harness.sees_ready());
             }
-            let after = if parent {
-                &result["after_visible"]
-            } else {
-                &result["after"]
-            };
-            compare(comparisons, "after", after.clone(), harness.sees_ready());
-            compare(
-                comparisons,
+            row.compare(
                 "on_volume",
                 false,
-                harness.world.volumes()[volume.index()].has_ready_file,
+                harness.world.volume(volume).has_ready_file,
             );
         }
         "READY-hidden-writes" | "READY-hidden-teardown" => {
-            compare(
-                comparisons,
+            row.compare(
                 "the agent creates its own directory",
                 "ok",
                 harness.tamper(TamperAction::OwnDirectory),
@@ -557,47 +409,24 @@ fn ready(id: &str, result: &Value, comparisons: &mut Comparisons) {
             harness.bind(volume);
             let late = harness.write(pod);
             if id == "READY-hidden-writes" {
-                compare(
-                    comparisons,
-                    "write_before_mount",
-                    result["write_before_mount"].clone(),
-                    early,
-                );
-                let creates = &result["writer_with_cwd_from_before_creates"];
-                compare(
-                    comparisons,
-                    "writer_with_cwd_from_before_creates",
-                    creates.clone(),
-                    late,
-                );
+                row.compare_field("write_before_mount", early);
+                row.compare_field("writer_with_cwd_from_before_creates", late);
             }
-            let on_volume = result["cwd_write_on_volume"].as_bool().unwrap_or(false);
-            compare(
-                comparisons,
+            let on_volume = row.result["cwd_write_on_volume"].as_bool().unwrap_or(false);
+            row.compare(
                 "cwd_write_on_volume",
                 on_volume,
-                harness.wrote(pod, volume),
+                harness.has_written(pod, volume),
             );
-            compare(comparisons, "umount", "ok", harness.umount());
-            compare(
-                comparisons,
+            row.compare("umount", "ok", harness.umount());
+            row.compare(
                 "the writes went to the local directory",
                 true,
                 harness.pod_state().has_local_work,
             );
             if id == "READY-hidden-teardown" {
-                compare(
-                    comparisons,
-                    "error",
-                    removal_result(&result["error"]),
-                    harness.remove(),
-                );
-                compare(
-                    comparisons,
-                    "the writes are lost",
-                    true,
-                    harness.pod_state().work_lost,
-                );
+                row.compare_removal("error", harness.remove_empty_dir());
+                row.compare("the writes are lost", true, harness.pod_state().work_lost);
             }
         }
         "READY-inside-volume" => {
@@ -606,41 +435,26 @@ fn ready(id: &str, result: &Value, comparisons: &mut Comparisons) {
                 ("rslave", "slave_sees_inner", "slave_sees_root_ready"),
             ] {
                 let mut harness = Harness::new(linux_template(template), MountMethod::Bind);
-                let volume = harness.volume("a", 1, true);
+                let volume = harness.create_volume("a", 1, true);
                 harness.bind(volume);
                 harness.signal_ready(ReadyLocation::Volume);
-                compare(
-                    comparisons,
-                    "inner",
-                    result[inner].clone(),
-                    harness.sees_ready(),
-                );
+                row.compare_field(inner, harness.sees_ready());
                 harness.signal_ready(ReadyLocation::Directory);
-                compare(
-                    comparisons,
-                    "root",
-                    result[root].clone(),
-                    harness.sees_ready(),
-                );
+                row.compare_field(root, harness.sees_ready());
             }
         }
         _ => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Volume);
-            compare(comparisons, "umount", "ok", harness.umount());
+            row.compare("umount", "ok", harness.umount());
             harness.bind_second(volume);
-            let second = &harness.world.pods()[harness.second_pod().index()];
-            compare(
-                comparisons,
-                "stale",
-                result["stale"].clone(),
-                harness.world.sees_ready_file(second),
-            );
+            let second = harness.world.pod(harness.second_pod());
+            row.compare_field("stale", harness.world.sees_ready_file(second));
         }
     }
 }
 
-fn tampering(id: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_tampering(id: &str, row: &mut Row<'_>) {
     let slave = id.starts_with("SLAVE-");
     let sticky = id.ends_with("-sticky");
     let template = Template {
@@ -648,65 +462,52 @@ fn tampering(id: &str, result: &Value, comparisons: &mut Comparisons) {
         ..linux_template(if slave { "rslave" } else { "rprivate" })
     };
     let mut harness = Harness::new(template, MountMethod::Bind);
-    let volume = harness.volume("a", 1, true);
+    let volume = harness.create_volume("a", 1, true);
     harness.bind(volume);
     if slave {
         let removed = harness.try_apply(Command::RemoveFiles { pod: harness.pod });
-        compare(comparisons, "rm", "ok", removed);
-        compare(
-            comparisons,
+        row.compare("rm", "ok", removed);
+        row.compare(
             "the mount point",
             "busy",
             harness.tamper(TamperAction::Remove),
         );
-        compare(
-            comparisons,
+        row.compare(
             "volume",
-            count_files(&result["volume"], ""),
+            count_files(&row.result["volume"], ""),
             harness.files_left(volume),
         );
-        compare(
-            comparisons,
-            "host_mount_left",
-            result["host_mount_left"].clone(),
-            harness.mounts(),
-        );
+        row.compare_field("host_mount_left", harness.mount_count());
         return;
     }
     let rmdir = harness.tamper(TamperAction::Remove);
-    let rc = result
+    let rc = row
+        .result
         .get("rmdir_rc")
-        .unwrap_or(&result["rmdir_in_private_container"][0]);
-    compare(
-        comparisons,
+        .unwrap_or(&row.result["rmdir_in_private_container"][0]);
+    row.compare(
         "rmdir",
         if *rc == 0 { "ok" } else { "permission-denied" },
         rmdir,
     );
-    let left = result
+    let left = row
+        .result
         .get("host_mounts_left")
-        .unwrap_or(&result["host_mount_left"]);
-    compare(
-        comparisons,
-        "host mounts left",
-        left.clone(),
-        harness.mounts(),
-    );
-    if result["volume"].is_array() {
-        compare(
-            comparisons,
+        .unwrap_or(&row.result["host_mount_left"]);
+    row.compare("host mounts left", left.clone(), harness.mount_count());
+    if row.result["volume"].is_array() {
+        row.compare(
             "volume",
-            count_files(&result["volume"], ""),
+            count_files(&row.result["volume"], ""),
             harness.files_left(volume),
         );
     }
-    if result.get("host_then_writes_to_user_data").is_some() {
+    if row.result.get("host_then_writes_to_user_data").is_some() {
         harness.signal_ready(ReadyLocation::Volume);
-        compare(
-            comparisons,
+        row.compare(
             "a later host write reaches the volume",
             false,
-            harness.world.volumes()[volume.index()].has_ready_file,
+            harness.world.volume(volume).has_ready_file,
         );
     }
 }

@@ -1,171 +1,123 @@
 //! Rows about the storage itself: NFS, root squash, stacked mounts, ownership and timing.
 
 use super::harness::{Harness, linux_template};
-use super::rows::{Comparisons, compare, count_files, lazy_unmount_with_writer, removal_result};
+use super::rows::{Row, count_files, lazy_unmount_with_writer};
 use serde_json::{Value, json};
 use tsunagu_lessons::late_binding::latency::{self, Phase};
 use tsunagu_model::sandbox::{
     Command, Event, FileOwner, MountMethod, MountMode, MountTarget, ReadyLocation, TamperAction,
     Template,
 };
+use tsunagu_model::time::Timing;
 
-pub(crate) fn nfs(id: &str, result: &Value, comparisons: &mut Comparisons) {
+pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
     let (version, kind) = id.split_once('-').unwrap();
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Nfs);
     match kind {
         "RM-sub" | "RM-root" | "RM-ro" => {
-            let volume = harness.volume("a", 4, true);
+            let volume = harness.create_volume("a", 4, true);
             let (mode, target) = match kind {
                 "RM-root" => (MountMode::ReadWrite, MountTarget::Root),
                 "RM-ro" => (MountMode::ReadOnly, MountTarget::Subdirectory),
                 _ => (MountMode::ReadWrite, MountTarget::Subdirectory),
             };
             harness.bind_as(volume, mode, target);
-            compare(
-                comparisons,
-                "removeall",
-                removal_result(&result["removeall"]),
-                harness.remove(),
-            );
-            compare(
-                comparisons,
+            row.compare_removal("removeall", harness.remove_empty_dir());
+            row.compare(
                 "server_files_after",
-                count_files(&result["server_files_after"], ""),
+                count_files(&row.result["server_files_after"], ""),
                 harness.files_left(volume),
             );
         }
         "RM-bindsub" | "RM-bindtwice" => {
             // The session's directory within a share that all sessions use.
             let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-            let (own, rest) = (
-                harness.volume("u1", 1, true),
-                harness.volume("rest", 4, true),
-            );
+            let own = harness.create_volume("u1", 1, true);
+            let rest = harness.create_volume("rest", 4, true);
             harness.bind(own);
             if kind == "RM-bindtwice" {
                 harness.bind(own);
-                compare(comparisons, "umount", "ok", harness.umount());
+                row.compare("umount", "ok", harness.umount());
             }
-            compare(
-                comparisons,
-                "removeall",
-                removal_result(&result["removeall"]),
-                harness.remove(),
-            );
-            let listing = &result["server_files_after"];
-            compare(
-                comparisons,
+            row.compare_removal("removeall", harness.remove_empty_dir());
+            let listing = &row.result["server_files_after"];
+            row.compare(
                 "users/u1",
                 count_files(listing, "users/u1/"),
                 harness.files_left(own),
             );
-            compare(
-                comparisons,
+            row.compare(
                 "other files",
                 count_files(listing, ""),
                 harness.files_left(rest),
             );
         }
-        "STACK" | "STACK-bind" => stack(kind, result, comparisons),
+        "STACK" | "STACK-bind" => replay_stack(kind, row),
         "BUSY-cwd" | "BUSY-openfd" | "BUSY-idle" => {
-            let volume = harness.volume("a", 1, true);
+            let volume = harness.create_volume("a", 1, true);
             harness.bind(volume);
-            compare(
-                comparisons,
-                "visible_in_container",
-                result["visible_in_container"].clone(),
-                harness.sees_volume(),
-            );
+            row.compare_field("visible_in_container", harness.sees_volume());
             if kind != "BUSY-idle" {
                 harness.start_agent(harness.pod);
             }
-            let measured = if result["umount2"] == "EBUSY" {
+            let measured = if row.result["umount2"] == "EBUSY" {
                 "busy"
             } else {
                 "ok"
             };
-            compare(comparisons, "umount2", measured, harness.umount());
-            compare(
-                comparisons,
-                "container_still_sees",
-                result["container_still_sees"].clone(),
-                harness.sees_volume(),
-            );
+            row.compare("umount2", measured, harness.umount());
+            row.compare_field("container_still_sees", harness.sees_volume());
         }
         "LAZY" => {
-            let volume = harness.volume("a", 4, true);
-            lazy_unmount_with_writer(&mut harness, volume, comparisons);
-            compare(
-                comparisons,
-                "create_cwd",
-                result["create_cwd"].clone(),
-                harness.write(harness.pod),
-            );
-            compare(
-                comparisons,
-                "teardown_first",
-                removal_result(&result["teardown_first"]),
-                harness.remove(),
-            );
-            compare(comparisons, "files left", 4, harness.files_left(volume));
+            let volume = harness.create_volume("a", 4, true);
+            lazy_unmount_with_writer(&mut harness, volume, row);
+            row.compare_field("create_cwd", harness.write(harness.pod));
+            row.compare_removal("teardown_first", harness.remove_empty_dir());
+            row.compare("files left", 4, harness.files_left(volume));
         }
-        "ROOT_SQUASH" | "NO_ROOT_SQUASH" => squash(kind == "ROOT_SQUASH", result, comparisons),
+        "ROOT_SQUASH" | "NO_ROOT_SQUASH" => replay_root_squash(kind == "ROOT_SQUASH", row),
         "GONE" => {
-            let volume = harness.volume("a", 4, true);
+            let volume = harness.create_volume("a", 4, true);
             let pod = harness.pod;
             harness.bind(volume);
             harness.start_agent(pod);
             harness.apply(Command::DeleteVolume { volume });
             let create = harness.write(pod);
-            compare(
-                comparisons,
+            row.compare(
                 "create",
-                result["create"] == "ERR ENOENT",
+                row.result["create"] == "ERR ENOENT",
                 create == "stale-handle",
             );
-            compare(
-                comparisons,
+            row.compare(
                 "umount_busy",
-                result["umount_busy"]["rc"] == 16,
+                row.result["umount_busy"]["rc"] == 16,
                 harness.umount() == "busy",
             );
-            compare(
-                comparisons,
-                "removeall",
-                removal_result(&result["removeall"]),
-                harness.remove(),
-            );
-            compare(
-                comparisons,
+            row.compare_removal("removeall", harness.remove_empty_dir());
+            row.compare(
                 "umount_after_exit",
-                result["umount_after_exit"]["rc"] == 0,
+                row.result["umount_after_exit"]["rc"] == 0,
                 harness.umount() == "ok",
             );
         }
-        "DOWN" => down(&mut harness, result, comparisons),
+        "DOWN" => replay_server_down(&mut harness, row),
         "DOWN-idle" => {
-            let volume = harness.volume("a", 4, true);
+            let volume = harness.create_volume("a", 4, true);
             harness.bind(volume);
             harness.apply(Command::StorageDown);
-            compare(comparisons, "umount", "ok", harness.umount());
-            compare(
-                comparisons,
-                "mounted_after",
-                result["mounted_after"].clone(),
-                harness.mounts(),
-            );
+            row.compare("umount", "ok", harness.umount());
+            row.compare_field("mounted_after", harness.mount_count());
         }
         "RPC" => {
-            let volume = harness.volume_owned_by("a", 1_000, true, FileOwner::Root);
+            let volume = harness.create_volume_owned_by("a", 1_000, true, FileOwner::Root);
             let events = harness.bind(volume);
-            let calls = result["chown_R_1000_files"]["calls"].as_u64().unwrap();
+            let calls = row.result["chown_R_1000_files"]["calls"].as_u64().unwrap();
             let chowned = events.iter().find_map(|event| match event {
                 Event::Chowned { files, .. } => Some(u64::from(*files)),
                 _ => None,
             });
             // There is one call per file, plus a few for the directory.
-            compare(
-                comparisons,
+            row.compare(
                 "chown_R_1000_files",
                 true,
                 chowned.is_some_and(|files| (files..files + 10).contains(&calls)),
@@ -175,48 +127,29 @@ pub(crate) fn nfs(id: &str, result: &Value, comparisons: &mut Comparisons) {
     }
 }
 
-fn stack(kind: &str, result: &Value, comparisons: &mut Comparisons) {
+fn replay_stack(kind: &str, row: &mut Row<'_>) {
     let mount_method = if kind == "STACK" {
         MountMethod::Nfs
     } else {
         MountMethod::Bind
     };
     let mut harness = Harness::new(linux_template("rslave"), mount_method);
-    let (a, b) = (harness.volume("a", 1, true), harness.volume("b", 1, true));
+    let a = harness.create_volume("a", 1, true);
+    let b = harness.create_volume("b", 1, true);
     harness.bind(a);
     harness.bind(a);
     if kind == "STACK-bind" {
-        compare(
-            comparisons,
-            "mounts",
-            result["mounts"].clone(),
-            harness.mounts(),
-        );
+        row.compare_field("mounts", harness.mount_count());
         return;
     }
-    compare(
-        comparisons,
-        "mounts_after_two",
-        result["mounts_after_two"].clone(),
-        harness.mounts(),
-    );
+    row.compare_field("mounts_after_two", harness.mount_count());
     harness.bind(b);
-    compare(
-        comparisons,
-        "mounts_after_three",
-        result["mounts_after_three"].clone(),
-        harness.mounts(),
-    );
-    compare(
-        comparisons,
-        "umounts",
-        result["umounts"].clone(),
-        umounts(&mut harness),
-    );
+    row.compare_field("mounts_after_three", harness.mount_count());
+    row.compare_field("umounts", umount_three_times(&mut harness));
 }
 
 /// Unmounts three times and returns the results as umount(2) reports them.
-fn umounts(harness: &mut Harness) -> Value {
+fn umount_three_times(harness: &mut Harness) -> Value {
     let mut results = Vec::new();
     for _ in 0..3 {
         let events = harness.apply(Command::Unmount {
@@ -232,241 +165,168 @@ fn umounts(harness: &mut Harness) -> Value {
     json!(results)
 }
 
-fn squash(squash: bool, result: &Value, comparisons: &mut Comparisons) {
-    let eacces = |value: &Value| {
-        if *value == "EACCES" {
-            "permission-denied"
-        } else {
-            "ok"
-        }
-    };
+/// Converts a measured write result to the name that the harness uses.
+fn write_result(value: &Value) -> &'static str {
+    if *value == "EACCES" {
+        "permission-denied"
+    } else {
+        "ok"
+    }
+}
+
+fn replay_root_squash(squash: bool, row: &mut Row<'_>) {
     // A share owned by root.
     let mut harness =
         Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
-    let volume = harness.volume_owned_by("a", 4, true, FileOwner::Root);
+    let volume = harness.create_volume_owned_by("a", 4, true, FileOwner::Root);
     let chown_denied = harness
         .bind(volume)
         .iter()
         .any(|event| matches!(event, Event::ChownDenied { .. }));
-    compare(
-        comparisons,
-        "chown",
-        result["chown"]["rc"] == 1,
-        chown_denied,
-    );
+    row.compare("chown", row.result["chown"]["rc"] == 1, chown_denied);
     if squash {
         harness.start_agent(harness.pod);
-        let create = eacces(&result["uid1000_create_root_owned_export"]);
-        compare(
-            comparisons,
+        let create = write_result(&row.result["uid1000_create_root_owned_export"]);
+        row.compare(
             "uid1000_create_root_owned_export",
             create,
             harness.write(harness.pod),
         );
     }
+
     // A share owned by the agent.
     let mut harness =
         Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
-    let volume = harness.volume("a", 4, true);
+    let volume = harness.create_volume("a", 4, true);
     harness.bind(volume);
     harness.start_agent(harness.pod);
-    let create = eacces(&result["uid1000_create_export_owned_by_1000"]);
-    compare(
-        comparisons,
+    let create = write_result(&row.result["uid1000_create_export_owned_by_1000"]);
+    row.compare(
         "uid1000_create_export_owned_by_1000",
         create,
         harness.write(harness.pod),
     );
-    compare(
-        comparisons,
-        "removeall_as_root",
-        removal_result(&result["removeall_as_root"]),
-        harness.remove(),
-    );
-    let kept = count_files(&result["server_files_after"], "") > 0;
-    compare(
-        comparisons,
-        "server_files_after",
-        kept,
-        harness.files_left(volume) > 0,
-    );
+    row.compare_removal("removeall_as_root", harness.remove_empty_dir());
+    let kept = count_files(&row.result["server_files_after"], "") > 0;
+    row.compare("server_files_after", kept, harness.files_left(volume) > 0);
 }
 
-fn down(harness: &mut Harness, result: &Value, comparisons: &mut Comparisons) {
-    let (volume, pod) = (harness.volume("a", 4, true), harness.pod);
+fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
+    let volume = harness.create_volume("a", 4, true);
+    let pod = harness.pod;
     harness.bind(volume);
     harness.start_agent(pod);
     harness.apply(Command::StorageDown);
     let hangs = harness.apply(Command::Write { pod }) == [Event::WriteBlocked { pod }];
-    compare(comparisons, "write", result["write"]["rc"] == "hung", hangs);
+    row.compare("write", row.result["write"]["rc"] == "hung", hangs);
     let strict = harness.umount();
-    let hung = result["umount_strict_with_blocked_writer"]["rc"] == "hung";
-    compare(
-        comparisons,
+    let hung = row.result["umount_strict_with_blocked_writer"]["rc"] == "hung";
+    row.compare(
         "umount_strict_with_blocked_writer",
         hung,
         strict == "storage-unreachable",
     );
-    let (second, mode, target) = (
-        harness.second_pod(),
-        MountMode::ReadWrite,
-        MountTarget::Subdirectory,
-    );
     let mount = harness.try_apply(Command::BindMount {
-        pod: second,
+        pod: harness.second_pod(),
         volume,
-        mode,
-        target,
+        mode: MountMode::ReadWrite,
+        target: MountTarget::Subdirectory,
     });
-    compare(
-        comparisons,
+    row.compare(
         "mount_new_while_down",
-        result["mount_new_while_down"]["rc"] != 0,
+        row.result["mount_new_while_down"]["rc"] != 0,
         mount == "storage-unreachable",
     );
-    compare(
-        comparisons,
+    row.compare(
         "umount_l",
-        result["umount_l"]["rc"] == 0,
+        row.result["umount_l"]["rc"] == 0,
         harness.umount_lazy() == "ok",
     );
-    compare(
-        comparisons,
-        "mounts_after",
-        result["mounts_after"].clone(),
-        harness.mounts(),
-    );
+    row.compare_field("mounts_after", harness.mount_count());
     harness.apply(Command::StorageUp);
-    let queued = result["server_files"]
+    let queued = row.result["server_files"]
         .as_array()
         .unwrap()
         .contains(&json!("queued.txt"));
-    compare(
-        comparisons,
-        "queued write",
-        queued,
-        harness.wrote(pod, volume),
-    );
+    row.compare("queued write", queued, harness.has_written(pod, volume));
 }
 
-pub(crate) fn miscellaneous(id: &str, result: &Value, comparisons: &mut Comparisons) {
+pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.volume("a", 1, true);
+    let volume = harness.create_volume("a", 1, true);
     let pod = harness.pod;
     match id {
         "FD-walk" => {
             let mut harness = Harness::new(Template::LATE_BINDING, MountMethod::Bind);
-            let volume = harness.volume("a", 1, true);
+            let volume = harness.create_volume("a", 1, true);
             let before = harness.sees_volume();
             harness.bind(volume);
-            compare(
-                comparisons,
-                "dev_changed",
-                result["dev_changed"].clone(),
-                before != harness.sees_volume(),
-            );
+            row.compare_field("dev_changed", before != harness.sees_volume());
         }
         "STACK-bind2" => {
             let mut mounts = Vec::new();
-            for step in 0..4 {
-                match step {
-                    0 | 1 => drop(harness.bind(volume)),
-                    _ => assert_eq!(harness.umount(), "ok"),
-                }
-                mounts.push(harness.mounts());
+            for _ in 0..2 {
+                harness.bind(volume);
+                mounts.push(harness.mount_count());
             }
-            compare(
-                comparisons,
-                "mounts",
-                result["mounts"].clone(),
-                json!(mounts),
-            );
-            compare(
-                comparisons,
-                "third_umount",
-                result["third_umount"].clone(),
-                umounts(&mut harness)[0].clone(),
-            );
+            for _ in 0..2 {
+                assert_eq!(harness.umount(), "ok");
+                mounts.push(harness.mount_count());
+            }
+            row.compare_field("mounts", json!(mounts));
+            row.compare_field("third_umount", umount_three_times(&mut harness)[0].clone());
         }
         "STACK-inside" => {
             harness.bind(volume);
             harness.bind(volume);
-            compare(
-                comparisons,
-                "after_two_binds",
-                result["after_two_binds"].clone(),
-                1 + harness.mounts(),
-            );
+            row.compare_field("after_two_binds", 1 + harness.mount_count());
             harness.umount();
-            compare(
-                comparisons,
-                "after_one_umount",
-                result["after_one_umount"].clone(),
-                1 + harness.mounts(),
-            );
-            compare(
-                comparisons,
-                "volume_still_visible",
-                result["volume_still_visible"].clone(),
-                harness.sees_volume(),
-            );
+            row.compare_field("after_one_umount", 1 + harness.mount_count());
+            row.compare_field("volume_still_visible", harness.sees_volume());
             harness.umount();
-            compare(
-                comparisons,
-                "after_two_umounts",
-                result["after_two_umounts"].clone(),
-                1 + harness.mounts(),
-            );
+            row.compare_field("after_two_umounts", 1 + harness.mount_count());
         }
-        "PERM" => permissions(result, comparisons),
+        "PERM" => replay_permissions(row),
         "SYMLINK-target" => {
-            compare(
-                comparisons,
-                "symlink",
-                "ok",
-                harness.tamper(TamperAction::Symlink),
-            );
+            row.compare("symlink", "ok", harness.tamper(TamperAction::Symlink));
             harness.bind(volume);
             let outside = harness.pod_state().mounts[0].location == MountTarget::HostPath;
-            compare(
-                comparisons,
+            row.compare(
                 "mounted_at",
-                result["mounted_at"] == json!(["W/host/etc-like"]),
+                row.result["mounted_at"] == json!(["W/host/etc-like"]),
                 outside,
             );
-            compare(
-                comparisons,
+            row.compare(
                 "umount_via_same_path",
-                result["umount_via_same_path"] == 0,
+                row.result["umount_via_same_path"] == 0,
                 harness.umount() == "ok",
             );
         }
         "NFS-CACHE" => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Server);
-            let late = harness.apply(Command::WakeAgent { pod });
-            let late = matches!(
-                late[..],
+            let events = harness.apply(Command::WakeAgent { pod });
+            let delayed = matches!(
+                events[..],
                 [Event::AgentStarted {
                     delayed_by_cache: true,
                     ..
                 }]
             );
-            let parts = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
-            let cache = parts
+            let phases = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
+            let cache = phases
                 .iter()
                 .find(|entry| entry.phase == Phase::NegativeCache)
                 .unwrap()
                 .duration;
             for version in ["v3 default", "v4.1 default"] {
-                for seconds in result[version].as_array().unwrap() {
+                for seconds in row.result[version].as_array().unwrap() {
                     let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
-                    let within = (cache.earliest.0..=cache.latest.0).contains(&millis);
-                    compare(
-                        comparisons,
+                    let in_range = (cache.earliest.0..=cache.latest.0).contains(&millis);
+                    row.compare(
                         "seconds until visible",
                         millis > 20_000,
-                        late && within,
+                        delayed && in_range,
                     );
                 }
             }
@@ -474,15 +334,15 @@ pub(crate) fn miscellaneous(id: &str, result: &Value, comparisons: &mut Comparis
         "NFS-CACHE-self" => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Volume);
-            let woke = harness.apply(Command::WakeAgent { pod });
-            let at_once = matches!(
-                woke[..],
+            let events = harness.apply(Command::WakeAgent { pod });
+            let immediate = matches!(
+                events[..],
                 [Event::AgentStarted {
                     delayed_by_cache: false,
                     ..
                 }]
             );
-            compare(comparisons, "visible", result["visible"].clone(), at_once);
+            row.compare_field("visible", immediate);
         }
         "TIME-bind-0ctr" | "TIME-nsenter-ext4" => {
             let key = if id == "TIME-bind-0ctr" {
@@ -490,36 +350,38 @@ pub(crate) fn miscellaneous(id: &str, result: &Value, comparisons: &mut Comparis
             } else {
                 "nsenter_mount_bind_cmd"
             };
-            compare(
-                comparisons,
+            row.compare(
                 "bind mount command, ms",
                 true,
-                within(MountMethod::Bind, Phase::Mount, &result[key]["median_ms"]),
+                is_in_range(
+                    MountMethod::Bind,
+                    Phase::Mount,
+                    &row.result[key]["median_ms"],
+                ),
             );
         }
         "NFS-TIME" => {
             // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
             // meaningful.
-            let (mount, bind) = (&result["mount_v3_cmd"][0], &result["bind_cmd"][0]);
+            let mount = &row.result["mount_v3_cmd"][0];
+            let bind = &row.result["bind_cmd"][0];
             let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();
             let bind = timing_of(MountMethod::Bind, Phase::Mount);
             let scaled = json!(ratio * bind.typical.0 as f64);
-            compare(
-                comparisons,
+            row.compare(
                 "NFS mount time relative to a bind mount",
                 true,
-                within(MountMethod::Nfs, Phase::Mount, &scaled),
+                is_in_range(MountMethod::Nfs, Phase::Mount, &scaled),
             );
         }
         "NFS-CHOWN" => {
             for version in ["v3", "v4.1"] {
-                let per_file = result[version]["first_ms_per_file"].as_f64().unwrap();
+                let per_file = row.result[version]["first_ms_per_file"].as_f64().unwrap();
                 let thousand = json!(per_file * 1_000.0);
-                compare(
-                    comparisons,
+                row.compare(
                     "ms for a thousand files",
                     true,
-                    within(MountMethod::Nfs, Phase::Chown, &thousand),
+                    is_in_range(MountMethod::Nfs, Phase::Chown, &thousand),
                 );
             }
         }
@@ -527,91 +389,73 @@ pub(crate) fn miscellaneous(id: &str, result: &Value, comparisons: &mut Comparis
     }
 }
 
-fn timing_of(mount_method: MountMethod, phase: Phase) -> tsunagu_model::time::Timing {
-    let parts = latency::warm_start(mount_method, 1_000, ReadyLocation::Directory);
-    parts
+fn timing_of(mount_method: MountMethod, phase: Phase) -> Timing {
+    latency::warm_start(mount_method, 1_000, ReadyLocation::Directory)
         .iter()
         .find(|entry| entry.phase == phase)
         .unwrap()
         .duration
 }
 
-fn within(mount_method: MountMethod, phase: Phase, millis: &Value) -> bool {
+fn is_in_range(mount_method: MountMethod, phase: Phase, millis: &Value) -> bool {
     let timing = timing_of(mount_method, phase);
     let millis = millis.as_f64().unwrap();
     timing.earliest.0 as f64 <= millis && millis <= timing.latest.0 as f64
 }
 
-fn permissions(result: &Value, comparisons: &mut Comparisons) {
-    let eacces = |value: &Value| {
-        if *value == "EACCES" {
-            "permission-denied"
-        } else {
-            "ok"
-        }
-    };
+fn replay_permissions(row: &mut Row<'_>) {
     let running_agent = |squash: bool| {
         let mut harness =
             Harness::with_options(linux_template("rslave"), MountMethod::Bind, true, squash);
-        let volume = harness.volume_owned_by("a", 1, true, FileOwner::Root);
+        let volume = harness.create_volume_owned_by("a", 1, true, FileOwner::Root);
         harness.bind(volume);
         harness.start_agent(harness.pod);
         harness
     };
+
     // Files stay owned by root unless they are chowned to the agent, which root squash prevents
     // here.
     let mut before = running_agent(true);
-    let measured = eacces(&result["after_mount_volume_root_owned"]);
-    compare(
-        comparisons,
+    let measured = write_result(&row.result["after_mount_volume_root_owned"]);
+    row.compare(
         "after_mount_volume_root_owned",
         measured,
         before.write(before.pod),
     );
+
     let mut after = running_agent(false);
-    compare(
-        comparisons,
-        "after_chown",
-        result["after_chown"].clone(),
-        after.write(after.pod),
-    );
+    row.compare_field("after_chown", after.write(after.pod));
     let rename = after.tamper(TamperAction::OwnDirectory);
-    compare(
-        comparisons,
+    row.compare(
         "rename while mounted",
-        result["rename_user_data_by_1000_while_mounted"] == "EBUSY",
+        row.result["rename_user_data_by_1000_while_mounted"] == "EBUSY",
         rename == "busy",
     );
     after.umount_lazy();
     let pod = after.pod;
     after.apply(Command::RestartContainer { pod });
     after.apply(Command::WakeAgent { pod });
-    compare(
-        comparisons,
+    row.compare(
         "after_umount_new_file",
-        eacces(&result["after_umount_new_file"]),
+        write_result(&row.result["after_umount_new_file"]),
         after.write(pod),
     );
-    compare(
-        comparisons,
+    row.compare(
         "uid1000_in_root_made_dir",
-        eacces(&result["uid1000_in_root_made_dir"]),
+        write_result(&row.result["uid1000_in_root_made_dir"]),
         after.write(pod),
     );
     let renamed = after.tamper(TamperAction::OwnDirectory);
-    compare(
-        comparisons,
+    row.compare(
         "rename",
-        result["rmdir_user_data_by_1000_in_0777"] == "renamed ok",
+        row.result["rmdir_user_data_by_1000_in_0777"] == "renamed ok",
         renamed == "ok",
     );
-    let mut bare = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    bare.start_agent(bare.pod);
-    let root = &result["uid1000_in_emptydir_root_0777"];
-    compare(
-        comparisons,
+
+    let mut unmounted = Harness::new(linux_template("rslave"), MountMethod::Bind);
+    unmounted.start_agent(unmounted.pod);
+    row.compare_field(
         "uid1000_in_emptydir_root_0777",
-        root.clone(),
-        bare.write(bare.pod),
+        unmounted.write(unmounted.pod),
     );
 }

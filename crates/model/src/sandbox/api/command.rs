@@ -202,7 +202,7 @@ pub enum Actor {
     Any,
     /// A user with `kubectl`.
     User,
-    /// The component that the article leaves out. It mounts, signals, unmounts and manages the
+    /// The application that manages sessions. It mounts, signals, unmounts and manages the
     /// finalizers.
     Orchestrator,
     /// The process in the sandbox.

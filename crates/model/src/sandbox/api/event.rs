@@ -133,7 +133,7 @@ pub enum Event {
     MountVerified { pod: PodId, volume: VolumeId },
     /// The agent exited.
     AgentExited { pod: PodId },
-    /// The topmost mount was removed. `lingers` is `true` if the agent is still working in it.
+    /// The topmost mount was removed. `still_in_use` is `true` if the agent is still working in it.
     Unmounted {
         pod: PodId,
         volume: VolumeId,
@@ -225,7 +225,8 @@ impl Event {
             | Event::SandboxExpired { sandbox }
             | Event::SandboxDeleted { sandbox } => refs.sandbox = Some(*sandbox),
             Event::DiskCreated { volume, sandbox } => {
-                (refs.volume, refs.sandbox) = (Some(*volume), Some(*sandbox));
+                refs.volume = Some(*volume);
+                refs.sandbox = Some(*sandbox);
             }
             Event::ClaimCreated { claim, .. }
             | Event::WaitingForPoolMember { claim }
@@ -237,19 +238,25 @@ impl Event {
             | Event::SandboxAdopted { claim, sandbox }
             | Event::AdoptionConflict { claim, sandbox }
             | Event::ColdStarted { claim, sandbox } => {
-                (refs.claim, refs.sandbox) = (Some(*claim), Some(*sandbox));
+                refs.claim = Some(*claim);
+                refs.sandbox = Some(*sandbox);
             }
             Event::VolumeRequested { volume, .. }
             | Event::WaitForFirstConsumer { volume }
             | Event::VolumeBound { volume }
             | Event::VolumeReleased { volume }
             | Event::VolumeDeleted { volume, .. } => refs.volume = Some(*volume),
-            Event::Chowned { volume, files } => (refs.volume, refs.count) = (Some(*volume), *files),
+            Event::Chowned { volume, files } => {
+                refs.volume = Some(*volume);
+                refs.count = *files;
+            }
             Event::VolumeSelected { claim, volume } => {
-                (refs.claim, refs.volume) = (Some(*claim), Some(*volume));
+                refs.claim = Some(*claim);
+                refs.volume = Some(*volume);
             }
             Event::PodCreated { pod, sandbox } => {
-                (refs.pod, refs.sandbox) = (Some(*pod), Some(*sandbox));
+                refs.pod = Some(*pod);
+                refs.sandbox = Some(*sandbox);
             }
             Event::PodRunning { pod }
             | Event::PodFinalizerAdded { pod }
@@ -267,9 +274,13 @@ impl Event {
             | Event::UnmountedInside { pod }
             | Event::EmptyDirRemovalStuck { pod }
             | Event::EmptyDirRemoved { pod, .. } => refs.pod = Some(*pod),
-            Event::PodScheduled { pod, node } => (refs.pod, refs.node) = (Some(*pod), Some(*node)),
+            Event::PodScheduled { pod, node } => {
+                refs.pod = Some(*pod);
+                refs.node = Some(*node);
+            }
             Event::Mounted { pod, mount } => {
-                (refs.pod, refs.volume) = (Some(*pod), Some(mount.volume))
+                refs.pod = Some(*pod);
+                refs.volume = Some(mount.volume);
             }
             Event::AgentStarted { pod, cwd, .. } => {
                 refs.pod = Some(*pod);
@@ -286,7 +297,8 @@ impl Event {
             | Event::VolumeWiped { pod, volume }
             | Event::VolumePartlyWiped { pod, volume }
             | Event::VolumeNotWiped { pod, volume } => {
-                (refs.pod, refs.volume) = (Some(*pod), Some(*volume))
+                refs.pod = Some(*pod);
+                refs.volume = Some(*volume);
             }
             Event::Unmounted {
                 pod,
@@ -294,7 +306,9 @@ impl Event {
                 remaining,
                 ..
             } => {
-                (refs.pod, refs.volume, refs.count) = (Some(*pod), Some(*volume), *remaining);
+                refs.pod = Some(*pod);
+                refs.volume = Some(*volume);
+                refs.count = *remaining;
             }
             Event::ReadySignaled {
                 pod,
@@ -302,7 +316,8 @@ impl Event {
                 ..
             }
             | Event::EmptyDirRemovalStarted { pod, volume } => {
-                (refs.pod, refs.volume) = (Some(*pod), *volume);
+                refs.pod = Some(*pod);
+                refs.volume = *volume;
             }
             Event::NodePoweredOff { node }
             | Event::NodeDisconnected { node }

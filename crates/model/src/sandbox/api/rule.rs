@@ -149,6 +149,10 @@ impl ObjectRefs {
         }
     }
 
+    pub(crate) fn with_node(self, node: Option<NodeId>) -> ObjectRefs {
+        ObjectRefs { node, ..self }
+    }
+
     pub(crate) fn with_volume(self, volume: VolumeId) -> ObjectRefs {
         ObjectRefs {
             volume: Some(volume),

@@ -88,7 +88,7 @@ pub struct Template {
 }
 
 impl Template {
-    /// The template from the article.
+    /// The template from the guide.
     pub const LATE_BINDING: Template = Template {
         runtime: Runtime::Gvisor,
         propagation: MountPropagation::HostToContainer,
@@ -109,10 +109,11 @@ impl Template {
     /// are ignored.
     #[must_use]
     pub fn makes_stale(&self, other: &Template) -> bool {
-        Template {
+        let same_annotations = Template {
             force_shared: other.force_shared,
             ..*self
-        } != *other
+        };
+        same_annotations != *other
     }
 }
 
@@ -178,7 +179,7 @@ pub struct ClaimSpec {
 }
 
 impl ClaimSpec {
-    /// Creates a claim with the article's settings.
+    /// Creates a claim with the guide's settings.
     #[must_use]
     pub const fn new(name: Name) -> ClaimSpec {
         ClaimSpec {
@@ -230,19 +231,14 @@ pub struct VolumeSpec {
 }
 
 impl VolumeSpec {
-    /// Creates an empty volume with the article's settings.
+    /// Creates an empty volume with the guide's settings.
     #[must_use]
     pub const fn new(name: Name) -> VolumeSpec {
-        let (binding, reclaim, owner) = (
-            VolumeBindingMode::Immediate,
-            ReclaimPolicy::Delete,
-            FileOwner::Root,
-        );
         VolumeSpec {
             name,
-            binding,
-            reclaim,
-            owner,
+            binding: VolumeBindingMode::Immediate,
+            reclaim: ReclaimPolicy::Delete,
+            owner: FileOwner::Root,
             files: 0,
             nested: true,
         }
@@ -397,7 +393,7 @@ impl TamperAction {
 /// How the daemon mounts a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum MountMethod {
-    /// `mount -t nfs` for each volume, as in the article. Mounting the same share on the same
+    /// `mount -t nfs` for each volume, as in the guide. Mounting the same share on the same
     /// directory again has no effect.
     #[strum(serialize = "nfs")]
     Nfs,

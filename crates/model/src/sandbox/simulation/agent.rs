@@ -14,18 +14,11 @@ impl World {
     /// Returns the pod if its agent can act: its containers are really running, on a node that has
     /// power.
     fn require_running_agent(&self, id: PodId) -> Result<&Pod, Rejection> {
-        let refs = || ObjectRefs::for_pod(id);
         let Some(pod) = self.pods.get(id.index()) else {
-            return Err(Rejection {
-                rule: Rule::UnknownPod,
-                refs: ObjectRefs::default(),
-            });
+            return reject(Rule::UnknownPod, ObjectRefs::default());
         };
         if !self.is_running(pod) || pod.agent == Agent::Exited || pod.write_blocked {
-            return Err(Rejection {
-                rule: Rule::AgentNotRunning,
-                refs: refs(),
-            });
+            return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         }
         Ok(pod)
     }
@@ -44,7 +37,7 @@ impl World {
             events.emit(Event::WroteLocally { pod: id });
             return Ok(());
         };
-        if self.blocks_on_storage(id, volume, events)? {
+        if self.block_if_storage_down(id, volume, events)? {
             return Ok(());
         }
         self.check_writable(id, volume, writable)?;
@@ -52,8 +45,9 @@ impl World {
         Ok(())
     }
 
-    /// Returns `true` if the agent blocks on the file server. A deleted volume fails immediately.
-    fn blocks_on_storage(
+    /// Blocks the agent's write if the file server is down, and returns whether it did. A write to
+    /// a deleted volume fails immediately.
+    fn block_if_storage_down(
         &self,
         id: PodId,
         volume: VolumeId,
@@ -61,10 +55,7 @@ impl World {
     ) -> Result<bool, Rejection> {
         if self.volume(volume).phase == VolumePhase::Deleted {
             let refs = ObjectRefs::for_pod(id).with_volume(volume);
-            return Err(Rejection {
-                rule: Rule::StaleHandle,
-                refs,
-            });
+            return reject(Rule::StaleHandle, refs);
         }
         if !self.storage.up {
             events.emit(Event::WriteBlocked { pod: id });
@@ -89,7 +80,7 @@ impl World {
         let MountView::Volume(Mount { volume, mode, .. }) = self.mount_view(pod) else {
             return reject(Rule::NotVisible, ObjectRefs::for_pod(id));
         };
-        if self.blocks_on_storage(id, volume, events)? {
+        if self.block_if_storage_down(id, volume, events)? {
             return Ok(());
         }
         self.check_writable(id, volume, mode.is_writable())?;
@@ -107,29 +98,23 @@ impl World {
     ) -> CheckResult {
         let pod = self.require_running_agent(id)?;
         let template = &self.sandbox(pod.sandbox).template;
+        let refs = ObjectRefs::for_pod(id);
         match self.mount_view(pod) {
-            MountView::Volume(mount) => {
-                return reject(
-                    Rule::Busy,
-                    ObjectRefs::for_pod(id).with_volume(mount.volume),
-                );
-            }
-            MountView::Internal => return reject(Rule::NotVisible, ObjectRefs::for_pod(id)),
+            MountView::Volume(mount) => return reject(Rule::Busy, refs.with_volume(mount.volume)),
+            MountView::Internal => return reject(Rule::NotVisible, refs),
             MountView::Directory if template.sticky && pod.mount_point == MountPoint::Root => {
-                return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
+                return reject(Rule::PermissionDenied, refs);
             }
             MountView::Directory => {}
         }
-        let hidden = pod
-            .mounts
-            .iter()
-            .rev()
-            .filter(|mount| mount.location == MountTarget::Subdirectory);
-        for Mount { volume, .. } in hidden {
-            events.emit(Event::MountLost {
-                pod: id,
-                volume: *volume,
-            });
+
+        for mount in pod.mounts.iter().rev() {
+            if mount.location == MountTarget::Subdirectory {
+                events.emit(Event::MountLost {
+                    pod: id,
+                    volume: mount.volume,
+                });
+            }
         }
         let unchanged = match action {
             TamperAction::Symlink => pod.mount_point == MountPoint::Symlink,
@@ -156,11 +141,9 @@ impl World {
             events.emit(Event::NothingMounted { pod: id });
             return Ok(());
         };
-        if self.is_mount_busy(pod) || pod.private_mount.is_some() && pod.works_in(mount.volume) {
-            return reject(
-                Rule::Busy,
-                ObjectRefs::for_pod(id).with_volume(mount.volume),
-            );
+        if self.is_mount_busy(pod) || (pod.private_mount.is_some() && pod.works_in(mount.volume)) {
+            let refs = ObjectRefs::for_pod(id).with_volume(mount.volume);
+            return reject(Rule::Busy, refs);
         }
         if template.propagation == MountPropagation::Bidirectional && pod.private_mount.is_none() {
             let remaining = pod.mounts.len() as u32 - 1;

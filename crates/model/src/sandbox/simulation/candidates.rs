@@ -2,9 +2,9 @@
 
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::object::{
-    Agent, ContainerState, NodeHealth, Pod, SandboxOwner, SandboxPhase, VolumePhase,
+    Agent, Claim, NodeHealth, Pod, SandboxOwner, SandboxPhase, Volume, VolumePhase,
 };
-use crate::sandbox::api::spec::{Cascade, MountMode, MountTarget, PodId, ReadyLocation};
+use crate::sandbox::api::spec::{Cascade, ClaimId, MountMode, MountTarget, PodId, ReadyLocation};
 use crate::sandbox::state::world::World;
 use crate::testing::Explorable;
 use alloc::vec::Vec;
@@ -14,30 +14,10 @@ impl Explorable for World {
     /// that are due. Commands that need input, such as a name or template, are left to the caller.
     fn candidate_commands(&self) -> Vec<Command> {
         let mut commands = Vec::new();
-        for (claim, object) in self
-            .claim_ids()
-            .zip(&self.claims)
-            .filter(|(_, claim)| !claim.removed)
-        {
-            for volume in self.volume_ids() {
-                let exists = matches!(
-                    self.volume(volume).phase,
-                    VolumePhase::Pending | VolumePhase::Bound
-                );
-                if exists && self.volume(volume).owner.is_none() && object.volume != Some(volume) {
-                    commands.push(Command::SelectVolume { claim, volume });
-                }
+        for (id, claim) in self.claim_ids().zip(&self.claims) {
+            if !claim.removed {
+                self.push_claim_commands(id, claim, &mut commands);
             }
-            commands.push(Command::DeleteClaim {
-                claim,
-                cascade: Cascade::Background,
-            });
-            commands.push(Command::DeleteClaim {
-                claim,
-                cascade: Cascade::Foreground,
-            });
-            commands.push(Command::RemoveFinalizers { claim });
-            commands.push(Command::ExpireClaim { claim });
         }
         for (id, pod) in self.pod_ids().zip(&self.pods) {
             self.push_pod_commands(id, pod, &mut commands);
@@ -54,9 +34,7 @@ impl Explorable for World {
             commands.push(Command::DeleteSandbox { sandbox });
         }
         for (volume, object) in self.volume_ids().zip(&self.volumes) {
-            if matches!(object.phase, VolumePhase::Pending | VolumePhase::Bound)
-                && object.owner.is_none()
-            {
+            if is_session_volume(object) {
                 commands.push(Command::DeleteVolume { volume });
             }
         }
@@ -73,9 +51,10 @@ impl Explorable for World {
                     commands.extend([Command::RestoreNode { node }, Command::Fence { node }]);
                 }
             }
-            commands.push(match object.daemon_running {
-                true => Command::StopDaemon { node },
-                false => Command::StartDaemon { node },
+            commands.push(if object.daemon_running {
+                Command::StopDaemon { node }
+            } else {
+                Command::StartDaemon { node }
             });
         }
         commands.push(if self.storage.up {
@@ -88,18 +67,37 @@ impl Explorable for World {
     }
 }
 
+/// Returns `true` if the volume's PVC exists and no sandbox owns it.
+fn is_session_volume(volume: &Volume) -> bool {
+    matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound) && volume.owner.is_none()
+}
+
 impl World {
+    fn push_claim_commands(&self, id: ClaimId, claim: &Claim, commands: &mut Vec<Command>) {
+        for volume in self.volume_ids() {
+            if is_session_volume(self.volume(volume)) && claim.volume != Some(volume) {
+                commands.push(Command::SelectVolume { claim: id, volume });
+            }
+        }
+        for cascade in [Cascade::Background, Cascade::Foreground] {
+            commands.push(Command::DeleteClaim { claim: id, cascade });
+        }
+        commands.push(Command::RemoveFinalizers { claim: id });
+        commands.push(Command::ExpireClaim { claim: id });
+    }
+
     fn push_pod_commands(&self, id: PodId, pod: &Pod, commands: &mut Vec<Command>) {
-        if let Some(volume) = self.volume_for(id).filter(|_| !pod.removed) {
+        if !pod.removed
+            && let Some(volume) = self.volume_for(id)
+        {
             if !pod.finalizer {
                 commands.push(Command::AddFinalizer { pod: id });
             }
-            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
             commands.push(Command::BindMount {
                 pod: id,
                 volume,
-                mode,
-                target,
+                mode: MountMode::ReadWrite,
+                target: MountTarget::Subdirectory,
             });
             commands.push(Command::SignalReady {
                 pod: id,
@@ -107,16 +105,11 @@ impl World {
             });
         }
         if !pod.mounts.is_empty() {
-            commands.push(Command::Unmount {
-                pod: id,
-                lazy: false,
-            });
-            commands.push(Command::Unmount {
-                pod: id,
-                lazy: true,
-            });
+            for lazy in [false, true] {
+                commands.push(Command::Unmount { pod: id, lazy });
+            }
         }
-        if pod.containers == ContainerState::Running && self.is_running(pod) {
+        if self.is_running(pod) {
             if matches!(pod.agent, Agent::Working(_)) {
                 commands.push(Command::Write { pod: id });
             }

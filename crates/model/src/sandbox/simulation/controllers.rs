@@ -42,11 +42,11 @@ impl World {
                 let Some(sandbox) = self.require_claim(claim)?.picked else {
                     return not_due(ObjectRefs::for_claim(claim));
                 };
-                let available = self.is_candidate(self.sandbox(sandbox));
-                events.emit(match available {
-                    true => Event::SandboxAdopted { claim, sandbox },
-                    false => Event::AdoptionConflict { claim, sandbox },
-                });
+                if self.is_candidate(self.sandbox(sandbox)) {
+                    events.emit(Event::SandboxAdopted { claim, sandbox });
+                } else {
+                    events.emit(Event::AdoptionConflict { claim, sandbox });
+                }
             }
             Command::RefillPool => {
                 if !self.needs_pool_member() {
@@ -67,9 +67,8 @@ impl World {
                 if object.owner != SandboxOwner::Pool || self.is_sandbox_ready(object) {
                     return not_due(ObjectRefs::for_sandbox(sandbox));
                 }
-                if object
-                    .pod
-                    .is_some_and(|pod| self.pod(pod).containers == ContainerState::Unscheduled)
+                if let Some(pod) = object.pod
+                    && self.pod(pod).containers == ContainerState::Unscheduled
                 {
                     return reject(Rule::PoolNotProgressing, ObjectRefs::for_sandbox(sandbox));
                 }
@@ -89,10 +88,7 @@ impl World {
                 let target = self.require_node(node)?;
                 let fits = target.health == NodeHealth::Up && !target.cordoned;
                 if object.containers != ContainerState::Unscheduled || object.terminating || !fits {
-                    return not_due(ObjectRefs {
-                        node: Some(node),
-                        ..ObjectRefs::for_pod(pod)
-                    });
+                    return not_due(ObjectRefs::for_pod(pod).with_node(Some(node)));
                 }
                 events.emit(Event::PodScheduled { pod, node });
             }
@@ -108,6 +104,14 @@ impl World {
                 }
                 events.emit(Event::ClaimDeleted { claim });
             }
+            _ => return self.run_pod_action(command, events),
+        }
+        Ok(())
+    }
+
+    /// Runs an action of a pod's kubelet or agent if it is due.
+    fn run_pod_action(&self, command: &Command, events: &mut Events) -> CheckResult {
+        match *command {
             Command::StartContainers { pod } => {
                 self.require_pod_action_due(pod, World::should_start)?;
                 events.emit(Event::PodRunning { pod });
@@ -144,122 +148,86 @@ impl World {
         is_due: fn(&World, &Pod) -> bool,
     ) -> Result<&Pod, Rejection> {
         let Some(pod) = self.pods.get(id.index()) else {
-            return Err(Rejection {
-                rule: Rule::UnknownPod,
-                refs: ObjectRefs::default(),
-            });
+            return reject(Rule::UnknownPod, ObjectRefs::default());
         };
-        if is_due(self, pod) {
-            return Ok(pod);
+        if !is_due(self, pod) {
+            return reject(Rule::NotDue, ObjectRefs::for_pod(id));
         }
-        Err(Rejection {
-            rule: Rule::NotDue,
-            refs: ObjectRefs::for_pod(id),
-        })
+        Ok(pod)
     }
 
     /// Returns all actions that components are ready to take on their own, in a fixed order.
     #[must_use]
     pub fn due_actions(&self) -> Vec<Command> {
-        let mut due_actions = Vec::new();
-        let push_if = |due_actions: &mut Vec<Command>, condition: bool, command: Command| {
-            if condition {
-                due_actions.push(command);
-            }
-        };
+        let mut due = Vec::new();
         for volume in self.volume_ids() {
-            push_if(
-                &mut due_actions,
-                self.should_provision(volume),
-                Command::BindVolume { volume },
-            );
+            if self.should_provision(volume) {
+                due.push(Command::BindVolume { volume });
+            }
         }
         for (claim, object) in self.claim_ids().zip(&self.claims) {
             let can_pick =
                 self.needs_sandbox(object) && (self.pool.exists || object.sandbox.is_some());
-            let waiting = self.should_wait_for_member(object);
-            push_if(
-                &mut due_actions,
-                can_pick && !waiting,
-                Command::PickSandbox {
+            if can_pick && !self.should_wait_for_member(object) {
+                due.push(Command::PickSandbox {
                     claim,
                     waited: false,
-                },
-            );
-            push_if(
-                &mut due_actions,
-                object.picked.is_some() && !object.removed,
-                Command::AdoptSandbox { claim },
-            );
-            push_if(
-                &mut due_actions,
-                self.can_finish_deletion(object),
-                Command::FinishClaimDeletion { claim },
-            );
+                });
+            }
+            if object.picked.is_some() && !object.removed {
+                due.push(Command::AdoptSandbox { claim });
+            }
+            if self.can_finish_deletion(object) {
+                due.push(Command::FinishClaimDeletion { claim });
+            }
         }
         for (sandbox, object) in self.sandbox_ids().zip(&self.sandboxes) {
-            push_if(
-                &mut due_actions,
-                self.is_collectable(object),
-                Command::CollectSandbox { sandbox },
-            );
-            push_if(
-                &mut due_actions,
-                self.needs_pod(object),
-                Command::CreatePod { sandbox },
-            );
-        }
-        for (pod, object) in self.pod_ids().zip(&self.pods) {
-            if object.containers == ContainerState::Unscheduled
-                && !object.terminating
-                && !object.removed
-            {
-                due_actions.extend(
-                    self.best_node()
-                        .map(|node| Command::SchedulePod { pod, node }),
-                );
+            if self.is_collectable(object) {
+                due.push(Command::CollectSandbox { sandbox });
             }
-            push_if(
-                &mut due_actions,
-                self.should_start(object),
-                Command::StartContainers { pod },
-            );
-            push_if(
-                &mut due_actions,
-                self.should_wake(object),
-                Command::WakeAgent { pod },
-            );
-            push_if(
-                &mut due_actions,
-                self.should_stop(object),
-                Command::StopContainers { pod },
-            );
-            push_if(
-                &mut due_actions,
-                self.should_begin_removal(object),
-                Command::BeginEmptyDirRemoval { pod },
-            );
-            push_if(
-                &mut due_actions,
-                self.should_finish_removal(object),
-                Command::FinishEmptyDirRemoval { pod },
-            );
-            push_if(
-                &mut due_actions,
-                self.should_remove_pod(object),
-                Command::RemovePod { pod },
-            );
+            if self.needs_pod(object) {
+                due.push(Command::CreatePod { sandbox });
+            }
         }
-        due_actions.extend(
-            self.surplus_member()
-                .map(|sandbox| Command::DeletePoolMember { sandbox }),
-        );
-        push_if(
-            &mut due_actions,
-            self.needs_pool_member(),
-            Command::RefillPool,
-        );
-        due_actions
+        for pod in self.pod_ids() {
+            self.push_due_pod_actions(pod, &mut due);
+        }
+        if let Some(sandbox) = self.surplus_member() {
+            due.push(Command::DeletePoolMember { sandbox });
+        }
+        if self.needs_pool_member() {
+            due.push(Command::RefillPool);
+        }
+        due
+    }
+
+    fn push_due_pod_actions(&self, id: PodId, due: &mut Vec<Command>) {
+        let pod = self.pod(id);
+        if pod.containers == ContainerState::Unscheduled
+            && !pod.terminating
+            && !pod.removed
+            && let Some(node) = self.best_node()
+        {
+            due.push(Command::SchedulePod { pod: id, node });
+        }
+        if self.should_start(pod) {
+            due.push(Command::StartContainers { pod: id });
+        }
+        if self.should_wake(pod) {
+            due.push(Command::WakeAgent { pod: id });
+        }
+        if self.should_stop(pod) {
+            due.push(Command::StopContainers { pod: id });
+        }
+        if self.should_begin_removal(pod) {
+            due.push(Command::BeginEmptyDirRemoval { pod: id });
+        }
+        if self.should_finish_removal(pod) {
+            due.push(Command::FinishEmptyDirRemoval { pod: id });
+        }
+        if self.should_remove_pod(pod) {
+            due.push(Command::RemovePod { pod: id });
+        }
     }
 
     fn should_provision(&self, id: VolumeId) -> bool {
@@ -313,16 +281,16 @@ impl World {
 
     /// Picks the oldest available member on the node with the most available members.
     fn pick_sandbox(&self, claim: ClaimId, object: &Claim, waited: bool, events: &mut Events) {
-        let node = |sandbox: &Sandbox| sandbox.pod.and_then(|pod| self.pod(pod).node);
+        let node_of = |sandbox: &Sandbox| sandbox.pod.and_then(|pod| self.pod(pod).node);
         let is_available = |id: &SandboxId| {
             let sandbox = self.sandbox(*id);
             self.is_candidate(sandbox) && self.is_sandbox_ready(sandbox)
         };
         let available_on_same_node = |id: SandboxId| {
-            let own_node = node(self.sandbox(id));
+            let own_node = node_of(self.sandbox(id));
             self.sandbox_ids()
                 .filter(is_available)
-                .filter(|&other| node(self.sandbox(other)) == own_node)
+                .filter(|&other| node_of(self.sandbox(other)) == own_node)
                 .count()
         };
         let mut best: Option<SandboxId> = None;
@@ -331,12 +299,14 @@ impl World {
                 best = Some(id);
             }
         }
-        match best.filter(|_| !object.spec.has_overrides) {
-            Some(sandbox) => events.emit(Event::SandboxPicked { claim, sandbox }),
-            None if self.should_wait_for_member(object) && !waited => {
+        match best {
+            Some(sandbox) if !object.spec.has_overrides => {
+                events.emit(Event::SandboxPicked { claim, sandbox })
+            }
+            _ if self.should_wait_for_member(object) && !waited => {
                 events.emit(Event::WaitingForPoolMember { claim })
             }
-            None => {
+            _ => {
                 let sandbox = SandboxId(self.sandboxes.len() as u32);
                 events.emit(Event::ColdStarted { claim, sandbox });
                 self.emit_disk_created(sandbox, events);
@@ -344,6 +314,7 @@ impl World {
         }
     }
 
+    /// Creates a new sandbox's dedicated disk, if the template has one.
     fn emit_disk_created(&self, sandbox: SandboxId, events: &mut Events) {
         if self.template.disk.is_some() {
             events.emit(Event::DiskCreated {
@@ -369,28 +340,26 @@ impl World {
 
     /// Returns a member to delete: a stale one, or a surplus one (unready first, then the newest).
     pub(crate) fn surplus_member(&self) -> Option<SandboxId> {
-        let member = |id: &SandboxId| {
-            let sandbox = self.sandbox(*id);
-            sandbox.owner == SandboxOwner::Pool
-                && sandbox.phase != SandboxPhase::Deleted
-                && self.pool.exists
-        };
-        let stale = self
-            .sandbox_ids()
-            .filter(member)
-            .find(|&id| self.sandbox(id).stale && self.pool.strategy == UpdateStrategy::Recreate);
-        if stale.is_some() {
-            return stale;
-        }
-        if self.sandbox_ids().filter(member).count() <= self.pool.replicas as usize {
+        if !self.pool.exists {
             return None;
         }
-        let unready = self
-            .sandbox_ids()
-            .filter(member)
-            .filter(|&id| !self.is_sandbox_ready(self.sandbox(id)))
-            .last();
-        unready.or(self.sandbox_ids().filter(member).last())
+        let members = || {
+            self.sandbox_ids().filter(|&id| {
+                let sandbox = self.sandbox(id);
+                sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
+            })
+        };
+
+        if self.pool.strategy == UpdateStrategy::Recreate
+            && let Some(stale) = members().find(|&id| self.sandbox(id).stale)
+        {
+            return Some(stale);
+        }
+        if members().count() <= self.pool.replicas as usize {
+            return None;
+        }
+        let unready = members().filter(|&id| !self.is_sandbox_ready(self.sandbox(id)));
+        unready.last().or_else(|| members().last())
     }
 
     fn delete_pool_member(&self, id: SandboxId, events: &mut Events) {
@@ -408,7 +377,7 @@ impl World {
 
     /// Returns the first of the nodes with the fewest pods.
     fn best_node(&self) -> Option<NodeId> {
-        let pods = |node: NodeId| {
+        let pod_count = |node: NodeId| {
             self.pods
                 .iter()
                 .filter(|pod| pod.node == Some(node) && !pod.removed)
@@ -420,7 +389,7 @@ impl World {
         };
         self.node_ids()
             .filter(is_schedulable)
-            .min_by_key(|&node| pods(node))
+            .min_by_key(|&node| pod_count(node))
     }
 
     /// Returns `true` if the sandbox's owner is gone or in foreground deletion.

@@ -1,7 +1,6 @@
 //! Dispatches every command to its checks, and enforces the guards.
 
 use crate::Model;
-use crate::place::NodeId;
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{NodeHealth, Pod};
@@ -25,7 +24,7 @@ impl Events {
 }
 
 #[inline(never)]
-pub(super) fn reject(rule: Rule, refs: ObjectRefs) -> CheckResult {
+pub(super) fn reject<T>(rule: Rule, refs: ObjectRefs) -> Result<T, Rejection> {
     Err(Rejection { rule, refs })
 }
 
@@ -86,7 +85,7 @@ impl World {
                 Ok(())
             }
             Command::CreateClaim { spec } => self.create_claim(spec, events),
-            Command::CreateVolume { spec } => self.decide_create_volume(spec, events),
+            Command::CreateVolume { spec } => self.create_volume(spec, events),
             Command::SelectVolume { claim, volume } => self.select_volume(*claim, *volume, events),
             Command::AddFinalizer { pod } => self.add_finalizer(*pod, events),
             Command::BindMount {
@@ -99,7 +98,7 @@ impl World {
             Command::VerifyMount { pod } => self.verify_mount(*pod, events),
             Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
             Command::StopAgent { pod } => self.stop_agent(*pod, events),
-            Command::Unmount { pod, lazy } => self.decide_unmount(*pod, *lazy, events),
+            Command::Unmount { pod, lazy } => self.unmount(*pod, *lazy, events),
             Command::RemoveFinalizers { claim } => self.remove_finalizers(*claim, events),
             Command::RemovePodFinalizer { pod } => {
                 self.require_pod(*pod)?;
@@ -121,13 +120,13 @@ impl World {
             Command::RestartContainer { pod } => self.restart_container(*pod, events),
             Command::PowerOff { node } => self.fail_node(*node, NodeHealth::PoweredOff, events),
             Command::Disconnect { node } => self.fail_node(*node, NodeHealth::Partitioned, events),
-            Command::RestoreNode { node } => self.decide_restore_node(*node, events),
-            Command::Fence { node } => self.decide_fence(*node, events),
+            Command::RestoreNode { node } => self.restore_node(*node, events),
+            Command::Fence { node } => self.fence(*node, events),
             Command::StopDaemon { node } => self.set_daemon_running(*node, false, events),
             Command::StartDaemon { node } => self.set_daemon_running(*node, true, events),
             Command::StorageDown => self.set_storage_up(false, events),
             Command::StorageUp => self.set_storage_up(true, events),
-            due => self.run_controller_action(due, events),
+            _ => self.run_controller_action(command, events),
         }
     }
 
@@ -140,14 +139,14 @@ impl World {
         refs: ObjectRefs,
         events: &mut Events,
     ) -> CheckResult {
-        match harmful {
-            false => Ok(()),
-            true if self.is_bypassed(guard) => {
-                events.emit(Event::GuardBypassed { guard });
-                Ok(())
-            }
-            true => reject(guard, refs),
+        if !harmful {
+            return Ok(());
         }
+        if !self.is_bypassed(guard) {
+            return reject(guard, refs);
+        }
+        events.emit(Event::GuardBypassed { guard });
+        Ok(())
     }
 
     fn set_guard(&self, guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
@@ -172,8 +171,8 @@ impl World {
             if world.dispatch(&next, events).is_err() {
                 break;
             }
-            for index in start..events.0.len() {
-                world.evolve(&events.0[index]);
+            for event in &events.0[start..] {
+                world.evolve(event);
             }
         }
         if events.0.is_empty() {
@@ -182,32 +181,26 @@ impl World {
         Ok(())
     }
 
-    /// Returns the pod and its node if the daemon on that node is reachable and running.
-    pub(super) fn require_daemon(&self, id: PodId) -> Result<(&Pod, NodeId), Rejection> {
+    /// Returns the pod, unless its node is unreachable.
+    pub(super) fn require_reachable_pod(&self, id: PodId) -> Result<&Pod, Rejection> {
         let pod = self.require_pod(id)?;
-        let refs = ObjectRefs {
-            node: pod.node,
-            ..ObjectRefs::for_pod(id)
-        };
-        let Some(node) = pod.node else {
-            return Err(Rejection {
-                rule: Rule::NoDaemonOnNode,
-                refs,
-            });
-        };
-        let node_object = self.require_node(node)?;
-        if node_object.health != NodeHealth::Up {
-            return Err(Rejection {
-                rule: Rule::NodeUnreachable,
-                refs,
-            });
+        if self.node_health(pod) != NodeHealth::Up {
+            let refs = ObjectRefs::for_pod(id).with_node(pod.node);
+            return reject(Rule::NodeUnreachable, refs);
         }
-        if !node_object.daemon_running {
-            return Err(Rejection {
-                rule: Rule::NoDaemonOnNode,
-                refs,
-            });
+        Ok(pod)
+    }
+
+    /// Returns the pod if the daemon on its node is reachable and running.
+    pub(super) fn require_daemon(&self, id: PodId) -> Result<&Pod, Rejection> {
+        let pod = self.require_reachable_pod(id)?;
+        let has_daemon = pod
+            .node
+            .is_some_and(|node| self.nodes[node.index()].daemon_running);
+        if !has_daemon {
+            let refs = ObjectRefs::for_pod(id).with_node(pod.node);
+            return reject(Rule::NoDaemonOnNode, refs);
         }
-        Ok((pod, node))
+        Ok(pod)
     }
 }

@@ -3,23 +3,14 @@
 use super::decide::{CheckResult, Events, reject};
 use crate::place::NodeId;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Agent, ContainerState, Cwd, Mount, NodeHealth, VolumePhase};
+use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, VolumePhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
 use crate::sandbox::api::spec::{MountTarget, PodId};
 use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn evict(&self, id: PodId, events: &mut Events) -> CheckResult {
-        let pod = self.require_pod(id)?;
-        if self.node_health(pod) != NodeHealth::Up {
-            return reject(
-                Rule::NodeUnreachable,
-                ObjectRefs {
-                    node: pod.node,
-                    ..ObjectRefs::for_pod(id)
-                },
-            );
-        }
+        let pod = self.require_reachable_pod(id)?;
         let stopped = pod.failed || pod.containers == ContainerState::Stopped;
         events.emit(if stopped {
             Event::NothingToDo
@@ -37,15 +28,11 @@ impl World {
             return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         }
         let template = &self.sandbox(pod.sandbox).template;
-        let is_in_empty_dir = |mount: &&Mount| mount.location == MountTarget::Subdirectory;
-        let copies_mount = template.shares_empty_dir() && !self.propagates_mounts(pod);
-        let private_mount = pod
-            .mounts
-            .iter()
-            .rev()
-            .find(is_in_empty_dir)
-            .copied()
-            .filter(|_| copies_mount);
+        let private_mount = if template.shares_empty_dir() && !self.propagates_mounts(pod) {
+            pod.top_mount_at(MountTarget::Subdirectory)
+        } else {
+            None
+        };
         events.emit(Event::ContainerRestarted {
             pod: id,
             private_mount,
@@ -70,7 +57,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn decide_restore_node(&self, id: NodeId, events: &mut Events) -> CheckResult {
+    pub(super) fn restore_node(&self, id: NodeId, events: &mut Events) -> CheckResult {
         let node = self.require_node(id)?;
         let unchanged = node.health == NodeHealth::Up && !node.cordoned;
         events.emit(if unchanged {
@@ -81,7 +68,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn decide_fence(&self, id: NodeId, events: &mut Events) -> CheckResult {
+    pub(super) fn fence(&self, id: NodeId, events: &mut Events) -> CheckResult {
         if self.require_node(id)?.health == NodeHealth::Up {
             return reject(Rule::NodeStillReachable, ObjectRefs::for_node(id));
         }
@@ -96,32 +83,37 @@ impl World {
         events: &mut Events,
     ) -> CheckResult {
         let node = self.require_node(id)?;
-        events.emit(match running {
-            _ if node.daemon_running == running => Event::NothingToDo,
-            true => Event::DaemonStarted { node: id },
-            false => Event::DaemonStopped { node: id },
-        });
+        if node.daemon_running == running {
+            events.emit(Event::NothingToDo);
+        } else if running {
+            events.emit(Event::DaemonStarted { node: id });
+        } else {
+            events.emit(Event::DaemonStopped { node: id });
+        }
         Ok(())
     }
 
     /// Takes the file server down or brings it back. Blocked writes complete as soon as it
     /// responds, even if the volume has been unmounted since.
     pub(super) fn set_storage_up(&self, up: bool, events: &mut Events) -> CheckResult {
-        events.emit(match up {
-            _ if self.storage.up == up => Event::NothingToDo,
-            true => Event::StorageRecovered,
-            false => Event::StorageFailed,
-        });
-        for pod in self
-            .pod_ids()
-            .filter(|&pod| up && self.pod(pod).write_blocked)
-        {
-            let blocked = self.pod(pod);
-            if let Agent::Working(Cwd::Volume(volume, true)) = blocked.agent
-                && self.is_running(blocked)
+        if self.storage.up == up {
+            events.emit(Event::NothingToDo);
+        } else if up {
+            events.emit(Event::StorageRecovered);
+        } else {
+            events.emit(Event::StorageFailed);
+        }
+        if !up {
+            return Ok(());
+        }
+
+        for (id, pod) in self.pod_ids().zip(&self.pods) {
+            if pod.write_blocked
+                && let Agent::Working(Cwd::Volume(volume, true)) = pod.agent
+                && self.is_running(pod)
                 && self.volume(volume).phase != VolumePhase::Deleted
             {
-                events.emit(Event::WroteToVolume { pod, volume });
+                events.emit(Event::WroteToVolume { pod: id, volume });
             }
         }
         Ok(())

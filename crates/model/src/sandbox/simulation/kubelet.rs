@@ -56,7 +56,7 @@ impl World {
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
         let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;
-        let has_files = volume.initial_files > 0 || !volume.written_by.is_empty();
+        let has_files = volume.files() > 0;
         mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
     }
 
@@ -67,13 +67,13 @@ impl World {
         if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
             let volume = mount.volume;
             let still_mounted = pod.mounts.contains(&mount);
-            events.emit(match self.would_wipe(mount) {
-                false => Event::VolumeNotWiped { pod: id, volume },
-                true if still_mounted || self.volume(volume).spec.nested => {
-                    Event::VolumeWiped { pod: id, volume }
-                }
-                true => Event::VolumePartlyWiped { pod: id, volume },
-            });
+            if !self.would_wipe(mount) {
+                events.emit(Event::VolumeNotWiped { pod: id, volume });
+            } else if still_mounted || self.volume(volume).spec.nested {
+                events.emit(Event::VolumeWiped { pod: id, volume });
+            } else {
+                events.emit(Event::VolumePartlyWiped { pod: id, volume });
+            }
         }
         events.emit(match pod.top_mount_in_empty_dir() {
             Some(_) => Event::EmptyDirRemovalStuck { pod: id },

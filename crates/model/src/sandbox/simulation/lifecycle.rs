@@ -10,6 +10,7 @@ use crate::sandbox::api::spec::{
     Cascade, ClaimId, MountPropagation, PodId, Runtime, SandboxId, ShutdownPolicy, Template,
 };
 use crate::sandbox::state::world::World;
+use crate::volume::ReclaimPolicy;
 
 impl World {
     pub(super) fn edit_template(&self, template: &Template, events: &mut Events) -> CheckResult {
@@ -18,14 +19,14 @@ impl World {
         {
             return reject(Rule::BidirectionalUnsupported, ObjectRefs::default());
         }
-        let makes_stale = self.template.makes_stale(template);
-        events.emit(match self.template == *template {
-            true => Event::NothingToDo,
-            false => Event::TemplateEdited {
+        if self.template == *template {
+            events.emit(Event::NothingToDo);
+        } else {
+            events.emit(Event::TemplateEdited {
                 template: *template,
-                makes_stale,
-            },
-        });
+                makes_stale: self.template.makes_stale(template),
+            });
+        }
         Ok(())
     }
 
@@ -90,26 +91,25 @@ impl World {
     }
 
     pub(super) fn emit_disk_deletion(&self, id: SandboxId, events: &mut Events) {
-        for volume in self
-            .volume_ids()
-            .filter(|&volume| self.volume(volume).owner == Some(id))
-        {
-            events.emit(match self.volume(volume).spec.reclaim {
-                crate::volume::ReclaimPolicy::Delete => Event::VolumeDeleted {
+        for (volume, object) in self.volume_ids().zip(&self.volumes) {
+            if object.owner != Some(id) {
+                continue;
+            }
+            events.emit(match object.spec.reclaim {
+                ReclaimPolicy::Delete => Event::VolumeDeleted {
                     volume,
                     mounted: false,
                 },
-                crate::volume::ReclaimPolicy::Retain => Event::VolumeReleased { volume },
+                ReclaimPolicy::Retain => Event::VolumeReleased { volume },
             });
         }
     }
 
     pub(super) fn emit_pod_deletion(&self, id: SandboxId, events: &mut Events) {
-        let active = self
-            .sandbox(id)
-            .pod
-            .filter(|&pod| !self.pod(pod).removed && !self.pod(pod).terminating);
-        if let Some(pod) = active {
+        if let Some(pod) = self.sandbox(id).pod
+            && !self.pod(pod).removed
+            && !self.pod(pod).terminating
+        {
             events.emit(Event::PodTerminating { pod });
         }
     }
@@ -122,21 +122,17 @@ impl World {
         }
         let mounted_pod = self.pod_of(id).filter(|&pod| self.has_mounts(pod));
         let harmful = mounted_pod.is_some() && claim.spec.shutdown != ShutdownPolicy::Delete;
-        self.check_guard(
-            Rule::UnmountFirst,
-            harmful,
-            ObjectRefs {
-                pod: mounted_pod,
-                ..ObjectRefs::for_claim(id)
-            },
-            events,
-        )?;
+        let refs = ObjectRefs {
+            pod: mounted_pod,
+            ..ObjectRefs::for_claim(id)
+        };
+        self.check_guard(Rule::UnmountFirst, harmful, refs, events)?;
+
         events.emit(Event::ClaimExpired { claim: id });
         match claim.spec.shutdown {
             ShutdownPolicy::Retain => {
-                if let Some(sandbox) = claim
-                    .sandbox
-                    .filter(|&id| self.sandbox(id).phase != SandboxPhase::Deleted)
+                if let Some(sandbox) = claim.sandbox
+                    && self.sandbox(sandbox).phase != SandboxPhase::Deleted
                 {
                     self.emit_sandbox_deletion(sandbox, events);
                 }
@@ -154,10 +150,7 @@ impl World {
     pub(super) fn delete_pod(&self, id: PodId, force: bool, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         let unreachable = self.node_health(pod) != NodeHealth::Up;
-        let refs = ObjectRefs {
-            node: pod.node,
-            ..ObjectRefs::for_pod(id)
-        };
+        let refs = ObjectRefs::for_pod(id).with_node(pod.node);
         if unreachable {
             let running = pod.containers != ContainerState::Stopped;
             self.check_guard(Rule::NodeNotFenced, force && running, refs, events)?;

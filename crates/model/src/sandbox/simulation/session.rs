@@ -33,11 +33,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn decide_create_volume(
-        &self,
-        spec: &VolumeSpec,
-        events: &mut Events,
-    ) -> CheckResult {
+    pub(super) fn create_volume(&self, spec: &VolumeSpec, events: &mut Events) -> CheckResult {
         if let Some(volume) = self.volume_named(&spec.name) {
             return reject(Rule::VolumeExists, ObjectRefs::for_volume(volume));
         }
@@ -91,76 +87,23 @@ impl World {
         events: &mut Events,
     ) -> CheckResult {
         if self.require_pod(id)?.removal == EmptyDirRemoval::Done {
-            // The daemon requires the pod's directory to exist. The article's `mkdir -p` would
+            // The daemon requires the pod's directory to exist. The guide's `mkdir -p` would
             // recreate it.
             return reject(Rule::UnknownPod, ObjectRefs::for_pod(id));
         }
         let share = self.require_volume(volume)?;
-        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
+        let refs = ObjectRefs::for_pod(id).with_volume(volume);
         if share.phase == VolumePhase::Pending {
-            return reject(Rule::PvcNotBound, refs());
+            return reject(Rule::PvcNotBound, refs);
         }
-        let (pod, _) = self.require_daemon(id)?;
+        let pod = self.require_daemon(id)?;
         if !self.storage.up {
-            return reject(Rule::StorageUnreachable, refs());
+            return reject(Rule::StorageUnreachable, refs);
         }
-        let claim = self
-            .claim_of(id)
-            .filter(|claim| !self.claims[claim.index()].finalizer);
-        self.check_guard(
-            Rule::ClaimFinalizer,
-            claim.is_some(),
-            ObjectRefs { claim, ..refs() },
-            events,
-        )?;
-        self.check_guard(
-            Rule::MountBeforeOwnership,
-            !self.owns_volume(pod, volume),
-            refs(),
-            events,
-        )?;
-        self.check_guard(
-            Rule::PodUnprotected,
-            !pod.finalizer || self.is_terminating(pod),
-            refs(),
-            events,
-        )?;
-        self.check_guard(
-            Rule::MountOnRoot,
-            target == MountTarget::Root,
-            refs(),
-            events,
-        )?;
-        let follows_mount_point = target == MountTarget::Subdirectory;
-        let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
-        let outside_empty_dir = target == MountTarget::HostPath
-            || follows_mount_point && tampered && pod.mounts.is_empty();
-        self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
-        self.check_guard(
-            Rule::IncompatibleTemplate,
-            !self.has_compatible_template(pod),
-            refs(),
-            events,
-        )?;
-        // The first session's `.ready` is never removed, so it would wake the agent too early.
-        self.check_guard(
-            Rule::AlreadyMounted,
-            !pod.mounts.is_empty() || pod.has_ready_file,
-            refs(),
-            events,
-        )?;
-        let conflict = self.conflicting_pod(id, volume, mode);
-        self.check_guard(
-            Rule::VolumeHasLiveWriter,
-            conflict.is_some(),
-            ObjectRefs {
-                other_pod: conflict,
-                ..refs()
-            },
-            events,
-        )?;
+        self.check_mount_guards(id, volume, mode, target, events)?;
 
-        let is_symlink = follows_mount_point && pod.mount_point == MountPoint::Symlink;
+        let is_symlink =
+            target == MountTarget::Subdirectory && pod.mount_point == MountPoint::Symlink;
         let location = if is_symlink {
             MountTarget::HostPath
         } else {
@@ -180,10 +123,11 @@ impl World {
         } else {
             events.emit(Event::Mounted { pod: id, mount });
         }
+
         // A read-only session does not need to own the files. Once changed, the ownership is
         // permanent.
         if mode.is_writable() && share.files_owner == FileOwner::Root {
-            let files = share.initial_files + share.written_by.len() as u32;
+            let files = share.files();
             events.emit(if self.storage.root_squash {
                 Event::ChownDenied { pod: id, volume }
             } else {
@@ -191,6 +135,56 @@ impl World {
             });
         }
         Ok(())
+    }
+
+    /// Checks the guards of a mount request, in order of precedence.
+    fn check_mount_guards(
+        &self,
+        id: PodId,
+        volume: VolumeId,
+        mode: MountMode,
+        target: MountTarget,
+        events: &mut Events,
+    ) -> CheckResult {
+        let pod = self.pod(id);
+        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
+
+        if let Some(claim) = self.claim_of(id) {
+            let unprotected = !self.claims[claim.index()].finalizer;
+            let refs = ObjectRefs {
+                claim: Some(claim),
+                ..refs()
+            };
+            self.check_guard(Rule::ClaimFinalizer, unprotected, refs, events)?;
+        }
+
+        let foreign = !self.owns_volume(pod, volume);
+        self.check_guard(Rule::MountBeforeOwnership, foreign, refs(), events)?;
+
+        let unprotected = !pod.finalizer || self.is_terminating(pod);
+        self.check_guard(Rule::PodUnprotected, unprotected, refs(), events)?;
+
+        let on_root = target == MountTarget::Root;
+        self.check_guard(Rule::MountOnRoot, on_root, refs(), events)?;
+
+        let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
+        let outside_empty_dir = target == MountTarget::HostPath
+            || (target == MountTarget::Subdirectory && tampered && pod.mounts.is_empty());
+        self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
+
+        let incompatible = !self.has_compatible_template(pod);
+        self.check_guard(Rule::IncompatibleTemplate, incompatible, refs(), events)?;
+
+        // The first session's `.ready` is never removed, so it would wake the agent too early.
+        let already_used = !pod.mounts.is_empty() || pod.has_ready_file;
+        self.check_guard(Rule::AlreadyMounted, already_used, refs(), events)?;
+
+        let other_pod = self.conflicting_pod(id, volume, mode);
+        let refs = ObjectRefs {
+            other_pod,
+            ..refs()
+        };
+        self.check_guard(Rule::VolumeHasLiveWriter, other_pod.is_some(), refs, events)
     }
 
     /// Returns `true` if the pod's sandbox belongs to a claim, and the volume is that claim's.
@@ -240,38 +234,22 @@ impl World {
         location: ReadyLocation,
         events: &mut Events,
     ) -> CheckResult {
-        let (pod, _) = self.require_daemon(id)?;
+        let pod = self.require_daemon(id)?;
         let top = pod.mounts.last();
-        let usable = |mount: &Mount| {
-            !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent
-        };
         let refs = ObjectRefs {
             volume: top.map(|mount| mount.volume),
             ..ObjectRefs::for_pod(id)
         };
-        self.check_guard(
-            Rule::SignalBeforeMount,
-            !top.is_some_and(usable),
-            refs.clone(),
-            events,
-        )?;
-        self.check_guard(
-            Rule::ReadyOnVolume,
-            location != ReadyLocation::Directory,
-            refs,
-            events,
-        )?;
+        let usable = top.is_some_and(|mount| {
+            !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent
+        });
+        self.check_guard(Rule::SignalBeforeMount, !usable, refs.clone(), events)?;
+        let is_local = location == ReadyLocation::Directory;
+        self.check_guard(Rule::ReadyOnVolume, !is_local, refs, events)?;
+
         // With a mount over the emptyDir, even a local file ends up on the volume.
-        let root_mount = pod
-            .mounts
-            .iter()
-            .rev()
-            .find(|mount| mount.location == MountTarget::Root);
-        let subdirectory_mount = pod
-            .mounts
-            .iter()
-            .rev()
-            .find(|mount| mount.location == MountTarget::Subdirectory);
+        let root_mount = pod.top_mount_at(MountTarget::Root);
+        let subdirectory_mount = pod.top_mount_at(MountTarget::Subdirectory);
         let on_volume = match location {
             ReadyLocation::Volume | ReadyLocation::Server => subdirectory_mount.or(root_mount),
             ReadyLocation::Directory => root_mount,
@@ -286,25 +264,16 @@ impl World {
 
     pub(super) fn verify_mount(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
+        let expected = self.volume_for(id);
         let refs = ObjectRefs {
-            volume: self.volume_for(id),
+            volume: expected,
             ..ObjectRefs::for_pod(id)
         };
         if self.node_health(pod) != NodeHealth::Up {
-            return reject(
-                Rule::NodeUnreachable,
-                ObjectRefs {
-                    node: pod.node,
-                    ..refs
-                },
-            );
+            return reject(Rule::NodeUnreachable, refs.with_node(pod.node));
         }
         match self.mount_view(pod) {
-            MountView::Volume(mount)
-                if self
-                    .volume_for(id)
-                    .is_none_or(|volume| volume == mount.volume) =>
-            {
+            MountView::Volume(mount) if expected.is_none_or(|volume| volume == mount.volume) => {
                 events.emit(Event::MountVerified {
                     pod: id,
                     volume: mount.volume,
@@ -323,16 +292,7 @@ impl World {
     }
 
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
-        let pod = self.require_pod(id)?;
-        if self.node_health(pod) != NodeHealth::Up {
-            return reject(
-                Rule::NodeUnreachable,
-                ObjectRefs {
-                    node: pod.node,
-                    ..ObjectRefs::for_pod(id)
-                },
-            );
-        }
+        let pod = self.require_reachable_pod(id)?;
         let exited = pod.agent == Agent::Exited && !pod.signaled;
         events.emit(if exited {
             Event::NothingToDo
@@ -342,8 +302,8 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn decide_unmount(&self, id: PodId, lazy: bool, events: &mut Events) -> CheckResult {
-        let (pod, _) = self.require_daemon(id)?;
+    pub(super) fn unmount(&self, id: PodId, lazy: bool, events: &mut Events) -> CheckResult {
+        let pod = self.require_daemon(id)?;
         let Some(top) = pod.mounts.last() else {
             events.emit(Event::NothingMounted { pod: id });
             return Ok(());
@@ -356,23 +316,20 @@ impl World {
         }
         // An agent that is still waiting could start after the volume is gone.
         let agent_active = self.is_running(pod) && pod.agent != Agent::Exited;
-        self.check_guard(
-            Rule::StopWritersFirst,
-            agent_active || pod.private_mount.is_some(),
-            refs(),
-            events,
-        )?;
+        let has_writers = agent_active || pod.private_mount.is_some();
+        self.check_guard(Rule::StopWritersFirst, has_writers, refs(), events)?;
         if busy && !lazy {
             return reject(Rule::Busy, refs());
         }
+
         let remaining = pod.mounts.len() as u32 - 1;
-        let lingers =
+        let still_in_use =
             pod.works_in(volume) || pod.private_mount.is_some_and(|copy| copy.volume == volume);
         events.emit(Event::Unmounted {
             pod: id,
             volume,
             remaining,
-            still_in_use: lingers,
+            still_in_use,
         });
         Ok(())
     }
@@ -466,17 +423,10 @@ impl World {
         };
         let refs = ObjectRefs {
             volume: pod.mounts.last().map(|mount| mount.volume),
+            node: pod.node,
             ..ObjectRefs::for_pod(id)
         };
-        self.check_guard(
-            guard,
-            self.has_mounts(id),
-            ObjectRefs {
-                node: pod.node,
-                ..refs
-            },
-            events,
-        )
+        self.check_guard(guard, self.has_mounts(id), refs, events)
     }
 
     pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> CheckResult {
@@ -486,16 +436,16 @@ impl World {
             !pod.removed
                 && (pod.mounts.iter().any(|mount| mount.volume == id) || self.can_write(pod, id))
         };
-        let other = self.pod_ids().find(uses_volume);
+        let other_pod = self.pod_ids().find(uses_volume);
         let refs = ObjectRefs {
-            other_pod: other,
+            other_pod,
             ..ObjectRefs::for_volume(id)
         };
-        self.check_guard(Rule::VolumeInUse, other.is_some(), refs, events)?;
+        self.check_guard(Rule::VolumeInUse, other_pod.is_some(), refs, events)?;
         events.emit(match volume.spec.reclaim {
             ReclaimPolicy::Delete => Event::VolumeDeleted {
                 volume: id,
-                mounted: other.is_some(),
+                mounted: other_pod.is_some(),
             },
             ReclaimPolicy::Retain => Event::VolumeReleased { volume: id },
         });

@@ -12,6 +12,7 @@ use crate::sandbox::api::spec::{
     ClaimId, FileOwner, MountTarget, PodId, ReadyLocation, SandboxId, TamperAction, VolumeId,
     VolumeSpec,
 };
+use crate::volume::ReclaimPolicy;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -30,61 +31,57 @@ impl World {
                 }
             }
             Event::PoolEdited { replicas, strategy } => {
-                (self.pool.replicas, self.pool.strategy) = (*replicas, *strategy);
+                self.pool.replicas = *replicas;
+                self.pool.strategy = *strategy;
             }
             Event::PoolDeleted => self.pool.exists = false,
             Event::PoolMemberCreated { .. } => {
-                let name =
-                    Name::numbered(&with_suffix(&self.pool.name, "-"), self.sandboxes.len() + 1);
-                self.create_sandbox(name, SandboxOwner::Pool);
+                let prefix = String::from(self.pool.name.as_str()) + "-";
+                let name = Name::numbered(&prefix, self.sandboxes.len() + 1);
+                self.add_sandbox(name, SandboxOwner::Pool);
             }
             Event::DiskCreated { sandbox, .. } => {
-                let owner_sandbox = &self.sandboxes[sandbox.index()];
+                let owner = self.sandbox(*sandbox);
+                let name = String::from("data-") + owner.name.as_str();
                 let spec = VolumeSpec {
-                    reclaim: owner_sandbox
-                        .template
-                        .disk
-                        .unwrap_or(crate::volume::ReclaimPolicy::Delete),
+                    reclaim: owner.template.disk.unwrap_or(ReclaimPolicy::Delete),
                     owner: FileOwner::Agent,
-                    ..VolumeSpec::new(Name::new_unchecked(
-                        &(String::from("data-") + owner_sandbox.name.as_str()),
-                    ))
+                    ..VolumeSpec::new(Name::new_unchecked(&name))
                 };
-                self.create_volume(spec, Some(*sandbox), VolumePhase::Bound);
+                self.add_volume(spec, Some(*sandbox), VolumePhase::Bound);
             }
             Event::PoolMemberDeleted { sandbox } | Event::SandboxDeleted { sandbox } => {
                 self.sandbox_mut(*sandbox).phase = SandboxPhase::Deleted;
             }
             Event::ClaimCreated { spec, .. } => {
-                let finalizer = spec.finalizer;
-                let (spec, deletion, picked, sandbox, volume) =
-                    (spec.clone(), None, None, None, None);
-                let (removed, expired) = (false, false);
                 self.claims.push(Claim {
-                    spec,
-                    finalizer,
-                    deletion,
-                    removed,
-                    expired,
-                    picked,
-                    sandbox,
-                    volume,
+                    spec: spec.clone(),
+                    finalizer: spec.finalizer,
+                    deletion: None,
+                    removed: false,
+                    expired: false,
+                    picked: None,
+                    sandbox: None,
+                    volume: None,
                 });
             }
             Event::SandboxPicked { claim, sandbox } => {
                 let claim = self.claim_mut(*claim);
-                (claim.picked, claim.sandbox) = (Some(*sandbox), None);
+                claim.picked = Some(*sandbox);
+                claim.sandbox = None;
             }
             Event::SandboxAdopted { claim, sandbox } => {
                 let adopted = self.sandbox_mut(*sandbox);
-                (adopted.owner, adopted.warm) = (SandboxOwner::Claim(*claim), Some(true));
+                adopted.owner = SandboxOwner::Claim(*claim);
+                adopted.warm = Some(true);
                 let claim = self.claim_mut(*claim);
-                (claim.picked, claim.sandbox) = (None, Some(*sandbox));
+                claim.picked = None;
+                claim.sandbox = Some(*sandbox);
             }
             Event::AdoptionConflict { claim, .. } => self.claim_mut(*claim).picked = None,
             Event::ColdStarted { claim, sandbox } => {
                 let name = self.claims[claim.index()].spec.name.clone();
-                self.create_sandbox(name, SandboxOwner::Claim(*claim));
+                self.add_sandbox(name, SandboxOwner::Claim(*claim));
                 self.sandbox_mut(*sandbox).warm = Some(false);
                 self.claim_mut(*claim).sandbox = Some(*sandbox);
             }
@@ -95,7 +92,7 @@ impl World {
             Event::ClaimDeleted { claim } => self.claim_mut(*claim).removed = true,
             Event::ClaimExpired { claim } => self.claim_mut(*claim).expired = true,
             Event::VolumeRequested { spec, .. } => {
-                self.create_volume(spec.clone(), None, VolumePhase::Pending);
+                self.add_volume(spec.clone(), None, VolumePhase::Pending);
             }
             Event::VolumeBound { volume } => self.volume_mut(*volume).phase = VolumePhase::Bound,
             Event::VolumeSelected { claim, volume } => {
@@ -106,11 +103,9 @@ impl World {
             }
             Event::VolumeDeleted { volume, mounted } => {
                 let volume = self.volume_mut(*volume);
-                (
-                    volume.phase,
-                    volume.deleted_while_mounted,
-                    volume.initial_files,
-                ) = (VolumePhase::Deleted, *mounted, 0);
+                volume.phase = VolumePhase::Deleted;
+                volume.deleted_while_mounted = *mounted;
+                volume.initial_files = 0;
                 volume.written_by.clear();
             }
             Event::PodCreated { pod, sandbox } => {
@@ -119,7 +114,8 @@ impl World {
             }
             Event::PodScheduled { pod, node } => {
                 let pod = self.pod_mut(*pod);
-                (pod.node, pod.containers) = (Some(*node), ContainerState::Starting);
+                pod.node = Some(*node);
+                pod.containers = ContainerState::Starting;
             }
             Event::PodRunning { pod } => self.pod_mut(*pod).containers = ContainerState::Running,
             Event::PodFinalizerAdded { pod } => self.pod_mut(*pod).finalizer = true,
@@ -132,12 +128,10 @@ impl World {
             }
             Event::ContainerRestarted { pod, private_mount } => {
                 let pod = self.pod_mut(*pod);
-                (
-                    pod.agent,
-                    pod.unmounted_inside,
-                    pod.write_blocked,
-                    pod.private_mount,
-                ) = (Agent::Waiting, false, false, *private_mount);
+                pod.agent = Agent::Waiting;
+                pod.unmounted_inside = false;
+                pod.write_blocked = false;
+                pod.private_mount = *private_mount;
             }
             Event::ContainersStopped { pod } => self.pod_mut(*pod).stop(),
             Event::PodDeleted { pod } => self.pod_mut(*pod).removed = true,
@@ -159,7 +153,8 @@ impl World {
                 on_volume,
             } => {
                 let pod = self.pod_mut(*pod);
-                (pod.signaled, pod.signaled_remotely) = (true, *location == ReadyLocation::Server);
+                pod.signaled = true;
+                pod.signaled_remotely = *location == ReadyLocation::Server;
                 pod.has_ready_file |= *location == ReadyLocation::Directory && on_volume.is_none();
                 if let Some(volume) = on_volume {
                     self.volume_mut(*volume).has_ready_file = true;
@@ -168,15 +163,20 @@ impl World {
             Event::AgentStarted { pod, cwd, .. } => self.pod_mut(*pod).agent = Agent::Working(*cwd),
             Event::AgentExited { pod } => {
                 let pod = self.pod_mut(*pod);
-                (pod.agent, pod.signaled, pod.write_blocked) = (Agent::Exited, false, false);
+                pod.agent = Agent::Exited;
+                pod.signaled = false;
+                pod.write_blocked = false;
             }
-            Event::Unmounted { pod, .. } => self.unmount(*pod),
+            Event::Unmounted { pod, .. } => {
+                let pod = self.pod_mut(*pod);
+                pod.signaled = false;
+                pod.mounts.pop();
+            }
             Event::WroteToVolume { pod, volume } => {
                 self.pod_mut(*pod).write_blocked = false;
-                let written = &mut self.volume_mut(*volume).written_by;
-                let index = written.partition_point(|other| other < pod);
-                if written.get(index) != Some(pod) {
-                    written.insert(index, *pod);
+                let written_by = &mut self.volume_mut(*volume).written_by;
+                if let Err(index) = written_by.binary_search(pod) {
+                    written_by.insert(index, *pod);
                 }
             }
             Event::WroteLocally { pod } => {
@@ -214,13 +214,13 @@ impl World {
             }
             Event::EmptyDirRemovalStarted { pod, volume } => {
                 let pod = self.pod_mut(*pod);
-                pod.removal = EmptyDirRemoval::InProgress(
-                    pod.top_mount_in_empty_dir().filter(|_| volume.is_some()),
-                );
+                let mount = volume.and(pod.top_mount_in_empty_dir());
+                pod.removal = EmptyDirRemoval::InProgress(mount);
             }
             Event::VolumeWiped { volume, .. } => {
                 let volume = self.volume_mut(*volume);
-                (volume.wiped, volume.initial_files) = (Wiped::All, 0);
+                volume.wiped = Wiped::All;
+                volume.initial_files = 0;
                 volume.written_by.clear();
             }
             Event::VolumePartlyWiped { volume, .. } => {
@@ -228,7 +228,8 @@ impl World {
             }
             Event::EmptyDirRemovalStuck { pod } => {
                 let pod = self.pod_mut(*pod);
-                (pod.removal, pod.has_ready_file) = (EmptyDirRemoval::Stuck, false);
+                pod.removal = EmptyDirRemoval::Stuck;
+                pod.has_ready_file = false;
             }
             Event::EmptyDirRemoved { pod, work_lost } => {
                 self.pod_mut(*pod).finish_removal(*work_lost);
@@ -237,8 +238,8 @@ impl World {
             Event::NodeDisconnected { node } => {
                 self.node_mut(*node).health = NodeHealth::Partitioned
             }
-            Event::NodeRestored { node } => self.restore_node(*node),
-            Event::NodeFenced { node } => self.fence(*node),
+            Event::NodeRestored { node } => self.apply_node_restored(*node),
+            Event::NodeFenced { node } => self.apply_node_fenced(*node),
             Event::NodeCordoned { node } => self.node_mut(*node).cordoned = true,
             Event::DaemonStopped { node } => self.node_mut(*node).daemon_running = false,
             Event::DaemonStarted { node } => self.node_mut(*node).daemon_running = true,
@@ -265,54 +266,42 @@ impl World {
         };
     }
 
-    fn create_sandbox(&mut self, name: Name, owner: SandboxOwner) {
-        let template = self.template;
-        let (warm, phase, stale, pod) = (None, SandboxPhase::Running, false, None);
+    fn add_sandbox(&mut self, name: Name, owner: SandboxOwner) {
         self.sandboxes.push(Sandbox {
             name,
             owner,
-            warm,
-            phase,
-            template,
-            stale,
-            pod,
+            warm: None,
+            phase: SandboxPhase::Running,
+            template: self.template,
+            stale: false,
+            pod: None,
         });
     }
 
-    fn create_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
-        let (files_owner, initial_files, written_by) = (spec.owner, spec.files, Vec::new());
-        let (has_ready_file, wiped, deleted_while_mounted) = (false, Wiped::No, false);
+    fn add_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
         self.volumes.push(Volume {
+            files_owner: spec.owner,
+            initial_files: spec.files,
             spec,
             owner,
             phase,
-            files_owner,
-            initial_files,
-            written_by,
-            has_ready_file,
-            wiped,
-            deleted_while_mounted,
+            written_by: Vec::new(),
+            has_ready_file: false,
+            wiped: Wiped::No,
+            deleted_while_mounted: false,
         });
     }
 
-    /// Removes the topmost mount. A removal that is running inside a flat volume finds no more
-    /// files.
-    fn unmount(&mut self, id: PodId) {
-        let pod = self.pod_mut(id);
-        pod.signaled = false;
-        pod.mounts.pop();
-    }
-
     /// Restores a node. After a power loss, its mounts are gone and its containers restart.
-    fn restore_node(&mut self, id: NodeId) {
+    fn apply_node_restored(&mut self, id: NodeId) {
         let node = self.node_mut(id);
         let was_powered_off = node.health == NodeHealth::PoweredOff;
-        (node.health, node.cordoned) = (NodeHealth::Up, false);
-        for pod in self
-            .pods
-            .iter_mut()
-            .filter(|pod| was_powered_off && pod.node == Some(id))
-        {
+        node.health = NodeHealth::Up;
+        node.cordoned = false;
+        if !was_powered_off {
+            return;
+        }
+        for pod in self.pods.iter_mut().filter(|pod| pod.node == Some(id)) {
             pod.clear_mounts();
             if pod.containers == ContainerState::Running {
                 pod.agent = Agent::Waiting;
@@ -321,9 +310,10 @@ impl World {
     }
 
     /// Fences a node. Its pods have certainly stopped, and their mounts and emptyDirs are gone.
-    fn fence(&mut self, id: NodeId) {
+    fn apply_node_fenced(&mut self, id: NodeId) {
         let node = self.node_mut(id);
-        (node.health, node.cordoned) = (NodeHealth::PoweredOff, true);
+        node.health = NodeHealth::PoweredOff;
+        node.cordoned = true;
         for pod in self.pods.iter_mut().filter(|pod| pod.node == Some(id)) {
             pod.clear_mounts();
             pod.stop();
@@ -380,28 +370,29 @@ impl Pod {
 
     fn stop(&mut self) {
         self.containers = ContainerState::Stopped;
-        (
-            self.agent,
-            self.private_mount,
-            self.unmounted_inside,
-            self.write_blocked,
-            self.signaled,
-        ) = (Agent::Exited, None, false, false, false);
+        self.agent = Agent::Exited;
+        self.reset_container_state();
     }
 
     fn finish_removal(&mut self, work_lost: bool) {
-        (self.removal, self.mount_point) = (EmptyDirRemoval::Done, MountPoint::Absent);
-        (self.has_ready_file, self.has_local_work, self.work_lost) = (false, false, work_lost);
+        self.removal = EmptyDirRemoval::Done;
+        self.mount_point = MountPoint::Absent;
+        self.has_ready_file = false;
+        self.has_local_work = false;
+        self.work_lost = work_lost;
     }
 
     fn clear_mounts(&mut self) {
         self.mounts.clear();
-        (
-            self.private_mount,
-            self.unmounted_inside,
-            self.write_blocked,
-            self.signaled,
-        ) = (None, false, false, false);
+        self.reset_container_state();
+    }
+
+    /// Resets the state that does not outlive the pod's containers.
+    fn reset_container_state(&mut self) {
+        self.private_mount = None;
+        self.unmounted_inside = false;
+        self.write_blocked = false;
+        self.signaled = false;
     }
 
     /// Returns `true` if the agent's working directory is in this volume.
@@ -418,8 +409,13 @@ impl Pod {
             .find(|mount| mount.location != MountTarget::HostPath)
             .copied()
     }
-}
 
-fn with_suffix(name: &Name, suffix: &str) -> String {
-    String::from(name.as_str()) + suffix
+    /// Returns the topmost mount at this location.
+    pub(crate) fn top_mount_at(&self, location: MountTarget) -> Option<Mount> {
+        self.mounts
+            .iter()
+            .rev()
+            .find(|mount| mount.location == location)
+            .copied()
+    }
 }

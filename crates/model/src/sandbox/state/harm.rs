@@ -86,15 +86,12 @@ impl World {
             return false;
         }
         // Multiple writers are allowed if all of them mounted the volume as shared.
-        let is_exclusive = |pod: PodId| {
+        let is_shared = |pod: PodId| {
             let pod = self.pod(pod);
-            let mounts = pod.mounts.iter().chain(&pod.private_mount);
-            let shared = mounts
-                .filter(|mount| mount.volume == id)
-                .any(|mount| mount.mode == MountMode::Shared);
-            !shared
+            let mut mounts = pod.mounts.iter().chain(&pod.private_mount);
+            mounts.any(|mount| mount.volume == id && mount.mode == MountMode::Shared)
         };
-        self.writers(id).any(is_exclusive)
+        !self.writers(id).all(is_shared)
     }
 
     fn collect_pod_harms(&self, id: PodId, harms: &mut Vec<Harm>) {
@@ -114,11 +111,7 @@ impl World {
         if pod.mounts.len() > 1 {
             harms.push(Harm::StackedMounts(id));
         }
-        if pod
-            .mounts
-            .iter()
-            .any(|mount| mount.location == MountTarget::HostPath)
-        {
+        if pod.top_mount_at(MountTarget::HostPath).is_some() {
             harms.push(Harm::MountOutsidePod(id));
         }
         if running && pod.signaled && pod.agent == Agent::Working(Cwd::Directory) {

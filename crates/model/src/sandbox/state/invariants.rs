@@ -6,6 +6,7 @@ use crate::sandbox::api::object::{
     EmptyDirRemoval, MountPoint, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase,
 };
 
+/// Returns the first invariant that is violated.
 pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
     for (id, claim) in world.claim_ids().zip(&world.claims) {
         let is_owned = |sandbox| world.sandbox(sandbox).owner == SandboxOwner::Claim(id);
@@ -44,13 +45,13 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
             return Some("a pod was removed despite its finalizer");
         }
     }
-    let outlived_owner = |volume: &Volume| {
+    let has_outlived_owner = |volume: &Volume| {
         volume
             .owner
             .is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
             && volume.phase == VolumePhase::Bound
     };
-    if world.volumes.iter().any(outlived_owner) {
+    if world.volumes.iter().any(has_outlived_owner) {
         return Some("a disk outlived the sandbox that owns it");
     }
     None

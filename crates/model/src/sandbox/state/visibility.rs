@@ -102,14 +102,9 @@ impl World {
         let Some(top) = pod.mounts.last() else {
             return false;
         };
-        let agent = match pod.agent {
-            Agent::Working(Cwd::Volume(volume, _)) => {
-                volume == top.volume && pod.private_mount.is_none()
-            }
-            Agent::Working(Cwd::Directory) | Agent::Waiting | Agent::Exited => false,
-        };
-        let removal =
-            matches!(pod.removal, EmptyDirRemoval::InProgress(Some(current)) if current == *top);
-        agent && self.is_running(pod) || removal
+        let used_by_agent =
+            self.is_running(pod) && pod.works_in(top.volume) && pod.private_mount.is_none();
+        let used_by_kubelet = pod.removal == EmptyDirRemoval::InProgress(Some(*top));
+        used_by_agent || used_by_kubelet
     }
 }

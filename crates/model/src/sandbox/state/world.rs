@@ -47,17 +47,16 @@ impl World {
             pool,
             storage,
         } = setup;
-        let (sandboxes, pods, claims, volumes) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
         World {
             bypassed_guards: 0,
             nodes,
             template,
             pool,
             storage,
-            sandboxes,
-            pods,
-            claims,
-            volumes,
+            sandboxes: Vec::new(),
+            pods: Vec::new(),
+            claims: Vec::new(),
+            volumes: Vec::new(),
         }
     }
 
@@ -231,12 +230,12 @@ impl World {
 
     /// Returns the pod, or a rejection if it does not exist.
     pub(crate) fn require_pod(&self, id: PodId) -> Result<&Pod, Rejection> {
-        let refs = ObjectRefs {
-            pod: Some(id).filter(|id| id.index() < self.pods.len()),
-            ..ObjectRefs::default()
+        let refs = match self.pods.get(id.index()) {
+            Some(pod) if !pod.removed => return Ok(pod),
+            Some(_) => ObjectRefs::for_pod(id),
+            None => ObjectRefs::default(),
         };
-        let found = self.pods.get(id.index()).filter(|pod| !pod.removed);
-        found.ok_or(Rejection {
+        Err(Rejection {
             rule: Rule::UnknownPod,
             refs,
         })
@@ -244,12 +243,12 @@ impl World {
 
     /// Returns the claim, or a rejection if it does not exist.
     pub(crate) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
-        let refs = ObjectRefs {
-            claim: Some(id).filter(|id| id.index() < self.claims.len()),
-            ..ObjectRefs::default()
+        let refs = match self.claims.get(id.index()) {
+            Some(claim) if !claim.removed => return Ok(claim),
+            Some(_) => ObjectRefs::for_claim(id),
+            None => ObjectRefs::default(),
         };
-        let found = self.claims.get(id.index()).filter(|claim| !claim.removed);
-        found.ok_or(Rejection {
+        Err(Rejection {
             rule: Rule::UnknownClaim,
             refs,
         })
@@ -257,32 +256,29 @@ impl World {
 
     /// Returns the sandbox, or a rejection if it does not exist.
     pub(crate) fn require_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Rejection> {
-        let sandbox = Some(id).filter(|id| id.index() < self.sandboxes.len());
-        let found = self
-            .sandboxes
-            .get(id.index())
-            .filter(|sandbox| sandbox.phase != SandboxPhase::Deleted);
-        found.ok_or(Rejection {
+        let refs = match self.sandboxes.get(id.index()) {
+            Some(sandbox) if sandbox.phase != SandboxPhase::Deleted => return Ok(sandbox),
+            Some(_) => ObjectRefs::for_sandbox(id),
+            None => ObjectRefs::default(),
+        };
+        Err(Rejection {
             rule: Rule::UnknownSandbox,
-            refs: ObjectRefs {
-                sandbox,
-                ..ObjectRefs::default()
-            },
+            refs,
         })
     }
 
     /// Returns the volume, or a rejection unless it is Pending or Bound.
     pub(crate) fn require_volume(&self, id: VolumeId) -> Result<&Volume, Rejection> {
-        let volume = Some(id).filter(|id| id.index() < self.volumes.len());
-        let exists =
-            |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
-        let found = self.volumes.get(id.index()).filter(exists);
-        found.ok_or(Rejection {
-            rule: Rule::UnknownVolume,
-            refs: ObjectRefs {
-                volume,
-                ..ObjectRefs::default()
+        let refs = match self.volumes.get(id.index()) {
+            Some(volume) => match volume.phase {
+                VolumePhase::Pending | VolumePhase::Bound => return Ok(volume),
+                VolumePhase::Released | VolumePhase::Deleted => ObjectRefs::for_volume(id),
             },
+            None => ObjectRefs::default(),
+        };
+        Err(Rejection {
+            rule: Rule::UnknownVolume,
+            refs,
         })
     }
 
