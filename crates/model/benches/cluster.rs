@@ -4,8 +4,7 @@
 //! The cluster has 20 StatefulSets of 40 pods, each pod with its own volume, and 20 Deployments of
 //! 10 pods. Every 15 minutes, a node loses power or its network and returns 30 minutes later. Every
 //! hour a Deployment is rolled out, and every two hours a failed node is tainted.
-// A benchmark should panic if its setup fails.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, reason = "a benchmark panics if its setup fails")]
 
 use std::time::Instant;
 use tsunagu_model::Model;
@@ -26,25 +25,23 @@ fn main() {
     for _ in 0..5 {
         let started = Instant::now();
         let (world, events) = simulate_day();
-        times.push(started.elapsed().as_secs_f64());
+        let secs = started.elapsed().as_secs_f64();
+        times.push(secs);
         let running = world.pods().filter(|(_, pod)| pod.ready).count();
-        println!(
-            "{:.3} s: {events} events, {running} pods ready",
-            times[times.len() - 1]
-        );
+        println!("{secs:.3} s: {events} events, {running} pods ready");
         assert_eq!(world.now(), Millis::hours(24));
         assert_eq!(world.violated_invariant(), None);
     }
+
     times.sort_by(f64::total_cmp);
-    let verdict = if times[2] <= BUDGET_SECS {
+    let median = times[times.len() / 2];
+    let verdict = if median <= BUDGET_SECS {
         "met"
     } else {
         "MISSED"
     };
-    println!(
-        "one day with 1,000 pods on {NODES} nodes: median {:.3} s; budget {BUDGET_SECS} s: {verdict}",
-        times[2]
-    );
+    println!("one day with 1,000 pods on {NODES} nodes: median {median:.3} s");
+    println!("budget of {BUDGET_SECS} s: {verdict}");
 }
 
 /// Returns the state after one day, and the number of events emitted.
@@ -66,12 +63,14 @@ fn simulate_day() -> (World, usize) {
                 Command::TaintOutOfService(node, TaintEffect::NoExecute),
             );
         }
+
         if let Some(earlier) = quarter.checked_sub(2) {
             let node = NodeId::from_index(earlier * 37 % NODES);
             apply(&mut world, Command::PowerOn(node));
             apply(&mut world, Command::Connect(node));
             apply(&mut world, Command::RemoveOutOfServiceTaint(node));
         }
+
         if quarter % 4 == 3 {
             apply(
                 &mut world,
@@ -100,6 +99,7 @@ fn initial_world() -> World {
         is_default: false,
         allowed_topologies: Vec::new(),
     };
+
     let initial_state = InitialState {
         drivers: vec![CsiDriver::disk(name("disk"))],
         classes: vec![class],
@@ -120,24 +120,22 @@ fn initial_world() -> World {
         selector: Vec::new(),
         volume_name: None,
     };
+
     for index in 0..40 {
-        let stateful = index < 20;
-        let kind = match stateful {
-            true => WorkloadKind::StatefulSet,
-            false => WorkloadKind::RollingUpdate {
+        let (kind, replicas, claim_templates) = if index < 20 {
+            (WorkloadKind::StatefulSet, 40, vec![claim.clone()])
+        } else {
+            let kind = WorkloadKind::RollingUpdate {
                 max_surge: 3,
                 max_unavailable: 2,
-            },
+            };
+            (kind, 10, Vec::new())
         };
         let spec = WorkloadSpec {
             kind,
-            replicas: if stateful { 40 } else { 10 },
+            replicas,
             template: PodSpec::new(name(&format!("set-{index}")), Vec::new()),
-            claim_templates: if stateful {
-                vec![claim.clone()]
-            } else {
-                Vec::new()
-            },
+            claim_templates,
             when_scaled: ReclaimPolicy::Retain,
             when_deleted: ReclaimPolicy::Retain,
             stateful_set_policy: Default::default(),

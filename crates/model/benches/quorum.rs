@@ -40,9 +40,10 @@ fn large_placement() -> Placement {
         ]);
         Member::voter(&format!("m{index}"), dependencies)
     };
-    let link = |a: usize, b: usize, via: Dependencies| Link {
+
+    let link = |a: usize, b: usize, dependencies: Dependencies| Link {
         ends: LinkEnds::Domains(domain(a), domain(b)),
-        dependencies: via,
+        dependencies,
         round_trip: Millis(10),
     };
     let redundant = |index: usize| Dependencies(vec![single(index).with(domain(index + 1))]);

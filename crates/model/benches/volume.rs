@@ -15,8 +15,7 @@
 //!
 //! Each round measures both clusters, and the medians of the rounds are reported, so that other
 //! load on the machine affects both equally.
-// A benchmark should panic if its setup fails.
-#![allow(clippy::unwrap_used)]
+#![allow(clippy::unwrap_used, reason = "a benchmark panics if its setup fails")]
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};
@@ -32,8 +31,9 @@ const LARGE: usize = 1_000_000;
 const ROUNDS: usize = 5;
 /// The number of PVCs whose commands are prepared at a time, outside the timed section.
 const BATCH_SIZE: usize = 1000;
-/// The performance budget, from DESIGN.md.
+/// The budget for the cost in the large cluster, relative to the small one.
 const MAX_RATIO: f64 = 3.0;
+/// The budget for the cost in the large cluster, in nanoseconds per command.
 const MAX_NANOS: f64 = 500.0;
 
 /// The commands in the lifecycle of a PVC. Together they leave the number of existing volumes
@@ -55,37 +55,39 @@ const COMMAND_KINDS: [&str; 10] = [
 type Costs = [f64; COMMAND_KINDS.len()];
 
 fn main() {
-    let mut rounds: [[Vec<Costs>; 2]; 3] = Default::default();
+    // For each pattern, the results of every round with the small and the large cluster.
+    let [mut spread, mut in_turn, mut same]: [[Vec<Costs>; 2]; 3] = Default::default();
     for round in 1..=ROUNDS {
         println!("round {round} of {ROUNDS}");
         for (index, volumes) in [SMALL, LARGE].into_iter().enumerate() {
             let mut fixture = Fixture::new(volumes);
-            rounds[0][index].push(fixture.spread(LARGE, volumes));
-            rounds[1][index].push(fixture.in_turn(LARGE));
-            rounds[2][index].push(fixture.spread(LARGE / 10, SMALL));
+            spread[index].push(fixture.measure_spread(LARGE, volumes));
+            in_turn[index].push(fixture.measure_in_turn(LARGE));
+            same[index].push(fixture.measure_spread(LARGE / 10, SMALL));
         }
     }
+
     println!("\nnanoseconds per command, median of {ROUNDS} rounds");
     println!("{:<24}{SMALL:>10}{LARGE:>12}{:>8}", "", "ratio");
-    let row = |name: &str, [small, large]: [f64; 2]| {
+    let print_row = |name: &str, [small, large]: [f64; 2]| {
         println!("{name:<24}{small:>10.1}{large:>12.1}{:>8.2}", large / small);
     };
-    let [spread, in_turn, same] = rounds;
+
     for (kind, name) in COMMAND_KINDS.iter().enumerate() {
-        row(
-            &format!("spread, {name}"),
-            spread
-                .each_ref()
-                .map(|costs| median(costs, |costs| costs[kind])),
-        );
+        let medians = spread
+            .each_ref()
+            .map(|costs| median(costs, |costs| costs[kind]));
+        print_row(&format!("spread, {name}"), medians);
     }
+
     let mean = |costs: &Costs| costs.iter().sum::<f64>() / COMMAND_KINDS.len() as f64;
-    let patterns = [("spread", spread), ("in turn", in_turn), ("same", same)];
-    let patterns =
-        patterns.map(|(name, costs)| (name, costs.each_ref().map(|costs| median(costs, mean))));
+    let medians = |rounds: &[Vec<Costs>; 2]| rounds.each_ref().map(|costs| median(costs, mean));
     println!();
-    patterns.iter().for_each(|(name, costs)| row(name, *costs));
-    let [_, (_, [small, large]), _] = patterns;
+    print_row("spread", medians(&spread));
+    print_row("in turn", medians(&in_turn));
+    print_row("same", medians(&same));
+
+    let [small, large] = medians(&in_turn);
     let within_budget = large <= MAX_RATIO * small && large <= MAX_NANOS;
     let verdict = if within_budget { "met" } else { "MISSED" };
     println!("\nbudget, in turn: at most {MAX_RATIO} times and {MAX_NANOS} ns: {verdict}");
@@ -115,8 +117,8 @@ impl Fixture {
             pods: ["web-1", "web-2"].map(name),
         };
         for number in 0..volumes {
-            let request = fixture.request(number);
-            fixture.world.apply(&request).unwrap();
+            let create_claim = fixture.create_claim(number);
+            fixture.world.apply(&create_claim).unwrap();
         }
         fixture.order = fixture.world.claim_ids().zip(0..).collect();
         fixture
@@ -136,7 +138,7 @@ impl Fixture {
     }
 
     /// Applies each kind of command to the first `width` PVCs before moving on to the next kind.
-    fn spread(&mut self, claims: usize, width: usize) -> Costs {
+    fn measure_spread(&mut self, claims: usize, width: usize) -> Costs {
         self.shuffle();
         let mut costs = Costs::default();
         for _ in 0..claims / width {
@@ -156,7 +158,7 @@ impl Fixture {
 
     /// Applies all kinds of command to one PVC before moving on to the next. The kinds are not
     /// timed separately, so each gets the mean.
-    fn in_turn(&mut self, claims: usize) -> Costs {
+    fn measure_in_turn(&mut self, claims: usize) -> Costs {
         self.shuffle();
         let width = self.order.len();
         let mut time = Duration::ZERO;
@@ -190,10 +192,13 @@ impl Fixture {
         time
     }
 
+    /// Returns the command of this kind in `COMMAND_KINDS` for the PVC at this index in the access
+    /// order.
     fn command(&self, kind: usize, index: usize) -> Command {
         let (claim, number) = self.order[index];
         let mut nodes = self.world.node_ids();
-        let (node, other) = (nodes.next().unwrap(), nodes.next().unwrap());
+        let node = nodes.next().unwrap();
+        let other = nodes.next().unwrap();
         let pod = |index: usize| self.pods[index].clone();
         match kind {
             0 => Command::Attach { claim, node },
@@ -214,11 +219,11 @@ impl Fixture {
             },
             6 => Command::UnmountAll { claim },
             8 => Command::DeleteClaim { claim },
-            _ => self.request(number),
+            _ => self.create_claim(number),
         }
     }
 
-    fn request(&self, number: usize) -> Command {
+    fn create_claim(&self, number: usize) -> Command {
         let claim = name(&format!("claim-{number}"));
         Command::CreateClaim(ClaimSpec::new(
             claim,

@@ -232,6 +232,7 @@ pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: boo
     build_world(workload, false, pace, disable_force_detach)
 }
 
+/// Creates the cluster and its objects. With `shared`, the volume is a ReadWriteMany file share.
 fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detach: bool) -> World {
     let driver = if shared {
         CsiDriver::file
@@ -250,51 +251,47 @@ fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detac
         disable_force_detach,
         ..InitialState::default()
     };
+
     let mut claim = claim("data");
     if shared {
         claim.access_modes = AccessModes::from(AccessMode::ReadWriteMany);
     }
-    let controller = |kind, name, claim_template: Option<ClaimSpec>| {
-        let mounted = if claim_template.is_none() {
-            Vec::from([Name::new_unchecked("data")])
-        } else {
-            Vec::new()
-        };
-        let template = PodSpec::new(Name::new_unchecked(name), mounted);
+    let pod = |claims| PodSpec::new(Name::new_unchecked("web"), claims);
+    let create_workload = |kind, template, claim_templates| {
         Command::CreateWorkload(WorkloadSpec {
             kind,
             replicas: 1,
             template,
-            claim_templates: claim_template.into_iter().collect(),
+            claim_templates,
             when_scaled: ReclaimPolicy::Retain,
             when_deleted: ReclaimPolicy::Retain,
             stateful_set_policy: Default::default(),
         })
     };
-    let (shared, create_workload) = match workload {
+
+    let claim_names = Vec::from([claim.name.clone()]);
+    let commands = match workload {
         Workload::Deployment => {
             let kind = WorkloadKind::RollingUpdate {
                 max_surge: 1,
                 max_unavailable: 0,
             };
-            (Some(claim), controller(kind, "web", None))
+            let deployment = create_workload(kind, pod(claim_names), Vec::new());
+            Vec::from([Command::CreateClaim(claim), deployment])
         }
-        Workload::StatefulSet => (
-            None,
-            controller(WorkloadKind::StatefulSet, "web", Some(claim)),
-        ),
-        Workload::Pod => {
-            let pod = PodSpec::new(
-                Name::new_unchecked("web"),
-                Vec::from([Name::new_unchecked("data")]),
-            );
-            (Some(claim), Command::CreatePod(pod))
+        Workload::StatefulSet => {
+            let kind = WorkloadKind::StatefulSet;
+            Vec::from([create_workload(kind, pod(Vec::new()), Vec::from([claim]))])
         }
+        Workload::Pod => Vec::from([
+            Command::CreateClaim(claim),
+            Command::CreatePod(pod(claim_names)),
+        ]),
     };
+
     // This cannot fail, because there are no duplicate or unknown names.
     let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
-    let claim = shared.map(Command::CreateClaim);
-    for command in claim.into_iter().chain([create_workload]) {
+    for command in commands {
         let _ = world.apply(&command);
     }
     world
@@ -322,11 +319,8 @@ impl Outage {
     /// Returns the commands for the failure, the delay and the fix.
     #[must_use]
     pub fn commands(&self, world: &World) -> Vec<Command> {
-        let Some((pod, node)) = world
-            .pods()
-            .next()
-            .and_then(|(id, pod)| Some((id, pod.node_id()?)))
-        else {
+        let scheduled = |(id, pod): (PodId, &Pod)| Some((id, pod.node_id()?));
+        let Some((pod, node)) = world.pods().next().and_then(scheduled) else {
             return Vec::new();
         };
         let (fail, restore) = match self.failure {
@@ -351,13 +345,12 @@ impl Outage {
     pub fn outcome(&self) -> Outcome {
         let outcomes = Pace::ALL.map(|pace| self.outcome_at(pace));
         let recoveries = || outcomes.iter().filter_map(|run| run.recovery);
-        let recovery = recoveries()
-            .map(|recovery| recovery.0)
-            .min()
-            .zip(recoveries().map(|recovery| recovery.1).max());
+        let earliest = recoveries().map(|(earliest, _)| earliest).min();
+        let latest = recoveries().map(|(_, latest)| latest).max();
+        let recovered = recoveries().count();
         Outcome {
-            recovery,
-            certain: matches!(recoveries().count(), 0 | 3),
+            recovery: earliest.zip(latest),
+            certain: recovered == 0 || recovered == outcomes.len(),
             writers: outcomes.iter().map(|run| run.writers).max().unwrap_or(0),
             damage: outcomes.iter().filter_map(|run| run.damage).max(),
         }
@@ -369,6 +362,7 @@ impl Outage {
         for command in self.commands(&world) {
             let _ = world.apply(&command);
         }
+
         let _ = world.apply(&Command::Advance(HORIZON));
         // A pod that never stopped recovers when its node is reachable again.
         let ready_after = |(_, pod): (PodId, &Pod)| {

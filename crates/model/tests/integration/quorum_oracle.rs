@@ -6,24 +6,25 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId, Members,
-    Numbered, Placement, VoteResult, blocking_failures, fault_tolerance, joint_vote_result, quorum,
-    vote_result,
+    BitSet, Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Member, MemberId,
+    Members, Numbered, Placement, VoteResult, blocking_failures, fault_tolerance,
+    joint_vote_result, quorum, vote_result,
 };
 use tsunagu_model::time::Millis;
 
+/// The dependencies of a member or link, which is up while each group has a domain that is up.
 type Groups = Vec<BTreeSet<u8>>;
 
 /// A placement as plain data.
 #[derive(Clone, Debug)]
-struct Plan {
+struct PlacementSpec {
     domains: u8,
     voters: Vec<Groups>,
     learners: Vec<Groups>,
     links: Vec<(usize, usize, Groups)>,
 }
 
-fn plans() -> impl Strategy<Value = Plan> {
+fn placement_specs() -> impl Strategy<Value = PlacementSpec> {
     (1..=7_usize, 1..=8_u8, 0..=1_usize).prop_flat_map(|(voters, domains, learners)| {
         let groups = || vec(btree_set(0..domains, 1..=2), 0..=3);
         let link = (
@@ -31,33 +32,28 @@ fn plans() -> impl Strategy<Value = Plan> {
             0..voters + learners,
             vec(btree_set(0..domains, 1..=2), 1..=2),
         );
-        (
+        let parts = (
             vec(groups(), voters),
             vec(groups(), learners),
             vec(link, 0..=8),
-        )
-            .prop_map(move |(voters, learners, links)| {
-                let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
-                Plan {
-                    domains,
-                    voters,
-                    learners,
-                    links,
-                }
-            })
+        );
+        parts.prop_map(move |(voters, learners, links)| {
+            let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
+            PlacementSpec {
+                domains,
+                voters,
+                learners,
+                links,
+            }
+        })
     })
 }
 
 fn dependencies(groups: &Groups) -> Dependencies {
-    Dependencies(
-        groups
-            .iter()
-            .map(|group| group.iter().map(|&item| DomainId::numbered(item)).collect())
-            .collect(),
-    )
+    Dependencies(groups.iter().map(domains).collect())
 }
 
-impl Plan {
+impl PlacementSpec {
     /// Builds the placement, taking the member numbers from `order` so that they can be permuted.
     fn placement(&self, order: &[usize]) -> Placement {
         let count = self.voters.len() + self.learners.len();
@@ -70,6 +66,7 @@ impl Plan {
             members[order[index]] =
                 Some(Member::learner(&format!("l{index}"), dependencies(groups)));
         }
+
         let id = |index: usize| MemberId::numbered(order[index] as u8);
         let links = self.links.iter().map(|(a, b, groups)| Link {
             ends: LinkEnds::Members(id(*a), id(*b)),
@@ -100,24 +97,24 @@ impl Plan {
                 .iter()
                 .all(|group| group.iter().any(|item| !lost.contains(item)))
         };
-        let all = self.voters.len();
+        let voter_count = self.voters.len();
         let mut leaders = BTreeSet::new();
-        for candidate in 0..all {
+        for candidate in 0..voter_count {
             let mut votes = 0;
-            for voter in 0..all {
-                let between = |(a, b, _): &&(usize, usize, Groups)| {
+            for voter in 0..voter_count {
+                let is_between = |(a, b, _): &&(usize, usize, Groups)| {
                     BTreeSet::from([*a, *b]) == BTreeSet::from([candidate, voter])
                 };
                 let connected = self
                     .links
                     .iter()
-                    .filter(between)
+                    .filter(is_between)
                     .all(|(_, _, groups)| is_up(groups));
                 if is_up(&self.voters[candidate]) && is_up(&self.voters[voter]) && connected {
                     votes += 1;
                 }
             }
-            if 2 * votes > all {
+            if 2 * votes > voter_count {
                 leaders.insert(candidate);
             }
         }
@@ -132,17 +129,16 @@ impl Plan {
                 .filter(|index| bits >> index & 1 == 1)
                 .collect::<BTreeSet<u8>>()
         });
-        let fatal: Vec<BTreeSet<u8>> = subsets
+        let cuts: Vec<BTreeSet<u8>> = subsets
             .filter(|lost| self.leaders(lost).is_empty())
             .collect();
-        let minimal = |cut: &&BTreeSet<u8>| {
-            !fatal
+        let is_minimal = |cut: &&BTreeSet<u8>| {
+            !cuts
                 .iter()
                 .any(|other| other != *cut && other.is_subset(cut))
         };
-        fatal
-            .iter()
-            .filter(minimal)
+        cuts.iter()
+            .filter(is_minimal)
             .filter(|cut| cut.len() <= 3)
             .cloned()
             .collect()
@@ -153,7 +149,7 @@ fn domains(set: &BTreeSet<u8>) -> Domains {
     set.iter().map(|&item| DomainId::numbered(item)).collect()
 }
 
-fn numbers<T: Numbered>(set: tsunagu_model::quorum::BitSet<T>) -> BTreeSet<u8> {
+fn numbers<T: Numbered>(set: BitSet<T>) -> BTreeSet<u8> {
     set.iter().map(Numbered::number).collect()
 }
 
@@ -184,18 +180,34 @@ proptest! {
     #![proptest_config(config(10_000))]
 
     #[test]
-    fn leaders_and_cuts_match_the_oracle(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let lost: BTreeSet<u8> = lost.into_iter().filter(|&item| item < plan.domains).collect();
-        let placement = plan.default_placement();
-        let leaders: BTreeSet<usize> =
-            placement.possible_leaders(domains(&lost)).iter().map(MemberId::index).collect();
-        prop_assert_eq!(leaders, plan.leaders(&lost));
+    fn leaders_and_cuts_match_the_oracle(
+        spec in placement_specs(),
+        lost in btree_set(0..8_u8, 0..4),
+    ) {
+        let lost: BTreeSet<u8> = lost
+            .into_iter()
+            .filter(|&item| item < spec.domains)
+            .collect();
+        let placement = spec.default_placement();
+        let leaders: BTreeSet<usize> = placement
+            .possible_leaders(domains(&lost))
+            .iter()
+            .map(MemberId::index)
+            .collect();
+        prop_assert_eq!(leaders, spec.leaders(&lost));
+
         let cuts = placement.minimal_cuts(Domains::EMPTY, 3);
         prop_assert!(cuts.is_sorted_by_key(|cut| cut.len()));
         for (index, cut) in cuts.iter().enumerate() {
-            prop_assert!(!cuts.iter().enumerate().any(|(other, item)| other != index && item.is_subset(*cut)), "antichain");
+            let mut others = cuts.iter().enumerate().filter(|&(other, _)| other != index);
+            let is_minimal = !others.any(|(_, other)| other.is_subset(*cut));
+            prop_assert!(is_minimal, "one cut contains another");
         }
-        prop_assert_eq!(cuts.into_iter().map(numbers).collect::<BTreeSet<_>>(), plan.cuts());
+
+        prop_assert_eq!(
+            cuts.into_iter().map(numbers).collect::<BTreeSet<_>>(),
+            spec.cuts()
+        );
     }
 }
 
@@ -203,56 +215,94 @@ proptest! {
     #![proptest_config(config(1000))]
 
     #[test]
-    fn losing_more_never_helps(plan in plans(), lost in btree_set(0..8_u8, 0..4), more in 0..8_u8) {
-        let placement = plan.default_placement();
+    fn losing_more_never_helps(
+        spec in placement_specs(),
+        lost in btree_set(0..8_u8, 0..4),
+        more in 0..8_u8,
+    ) {
+        let placement = spec.default_placement();
         let lost = domains(&lost).intersection(placement.domain_ids());
-        let more = lost.union(Domains::singleton(DomainId::numbered(more)).intersection(placement.domain_ids()));
-        prop_assert!(placement.possible_leaders(more).is_subset(placement.possible_leaders(lost)));
+        let extra = Domains::singleton(DomainId::numbered(more));
+        let more = lost.union(extra.intersection(placement.domain_ids()));
+        prop_assert!(
+            placement
+                .possible_leaders(more)
+                .is_subset(placement.possible_leaders(lost))
+        );
         prop_assert!(placement.up(more).is_subset(placement.up(lost)));
     }
 
     #[test]
     fn member_order_does_not_matter(
-        plan in plans(), lost in btree_set(0..8_u8, 0..4), order in Just((0..8_usize).collect::<Vec<_>>()).prop_shuffle(),
+        spec in placement_specs(),
+        lost in btree_set(0..8_u8, 0..4),
+        order in Just((0..8_usize).collect::<Vec<_>>()).prop_shuffle(),
     ) {
-        let count = plan.voters.len() + plan.learners.len();
+        let count = spec.voters.len() + spec.learners.len();
         let order: Vec<usize> = order.into_iter().filter(|&index| index < count).collect();
-        let (plain, shuffled) = (plan.default_placement(), plan.placement(&order));
-        let lost = domains(&lost).intersection(plain.domain_ids());
-        let moved: Members =
-            plain.possible_leaders(lost).iter().map(|id| MemberId::numbered(order[id.index()] as u8)).collect();
+        let original = spec.default_placement();
+        let shuffled = spec.placement(&order);
+        let lost = domains(&lost).intersection(original.domain_ids());
+        let moved: Members = original
+            .possible_leaders(lost)
+            .iter()
+            .map(|id| MemberId::numbered(order[id.index()] as u8))
+            .collect();
         prop_assert_eq!(moved, shuffled.possible_leaders(lost));
-        prop_assert_eq!(plain.minimal_cuts(lost, 3), shuffled.minimal_cuts(lost, 3));
+        prop_assert_eq!(
+            original.minimal_cuts(lost, 3),
+            shuffled.minimal_cuts(lost, 3)
+        );
     }
 
     #[test]
-    fn learners_do_not_affect_availability(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let (with, mut plan) = (plan.default_placement(), plan);
-        let voters = plan.voters.len();
-        plan.learners.clear();
-        plan.links.retain(|&(a, b, _)| a < voters && b < voters);
-        let without = plan.default_placement();
-        let lost = domains(&lost).intersection(with.domain_ids());
-        prop_assert_eq!(with.possible_leaders(lost), without.possible_leaders(lost));
-        prop_assert_eq!(with.minimal_cuts(lost, 3), without.minimal_cuts(lost, 3));
+    fn learners_do_not_affect_availability(
+        spec in placement_specs(),
+        lost in btree_set(0..8_u8, 0..4),
+    ) {
+        let with_learners = spec.default_placement();
+        let mut spec = spec;
+        let voters = spec.voters.len();
+        spec.learners.clear();
+        spec.links.retain(|&(a, b, _)| a < voters && b < voters);
+        let without_learners = spec.default_placement();
+        let lost = domains(&lost).intersection(with_learners.domain_ids());
+        prop_assert_eq!(
+            with_learners.possible_leaders(lost),
+            without_learners.possible_leaders(lost)
+        );
+        prop_assert_eq!(
+            with_learners.minimal_cuts(lost, 3),
+            without_learners.minimal_cuts(lost, 3)
+        );
     }
 
     /// Two members that each reach a quorum may both be able to lead, but their quorums always
     /// overlap.
     #[test]
-    fn any_two_majorities_intersect(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let placement = plan.default_placement();
-        let reach = placement.reachability(domains(&lost).intersection(placement.domain_ids()));
-        for a in reach.possible_leaders().iter() {
-            for b in reach.possible_leaders().iter() {
-                prop_assert!(!reach.reachable_from(a).intersection(reach.reachable_from(b)).intersection(placement.voters()).is_empty());
+    fn any_two_majorities_intersect(spec in placement_specs(), lost in btree_set(0..8_u8, 0..4)) {
+        let placement = spec.default_placement();
+        let reachability =
+            placement.reachability(domains(&lost).intersection(placement.domain_ids()));
+        for a in reachability.possible_leaders().iter() {
+            for b in reachability.possible_leaders().iter() {
+                let from_a = reachability.reachable_from(a);
+                let shared = from_a.intersection(reachability.reachable_from(b));
+                prop_assert!(!shared.intersection(placement.voters()).is_empty());
             }
         }
     }
 
     #[test]
-    fn joint_vote_needs_both_majorities(old in 0..=127_u8, new in 0..=127_u8, yes in 0..=127_u8, no in 0..=127_u8) {
-        let (old, new, yes) = (members(old), members(new), members(yes));
+    fn joint_vote_needs_both_majorities(
+        old in 0..=127_u8,
+        new in 0..=127_u8,
+        yes in 0..=127_u8,
+        no in 0..=127_u8,
+    ) {
+        let old = members(old);
+        let new = members(new);
+        let yes = members(yes);
         let no = members(no).difference(yes);
         let both = [vote_result(old, yes, no), vote_result(new, yes, no)];
         let expected = match both {
@@ -261,16 +311,24 @@ proptest! {
             _ => VoteResult::Pending,
         };
         prop_assert_eq!(joint_vote_result(old, new, yes, no), expected);
-        prop_assert_eq!(joint_vote_result(old, Members::EMPTY, yes, no), vote_result(old, yes, no), "a joint vote with one empty half is a plain vote");
+        prop_assert_eq!(
+            joint_vote_result(old, Members::EMPTY, yes, no),
+            vote_result(old, yes, no),
+            "a joint vote with one empty half is a plain vote"
+        );
+
         // The result depends on what the missing votes can still change.
         let missing = old.difference(yes).difference(no);
         let won = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
         let can = (won(yes), won(yes.union(missing)));
-        prop_assert_eq!(vote_result(old, yes, no), match can {
-            (true, _) => VoteResult::Won,
-            (_, false) => VoteResult::Lost,
-            _ => VoteResult::Pending,
-        });
+        prop_assert_eq!(
+            vote_result(old, yes, no),
+            match can {
+                (true, _) => VoteResult::Won,
+                (_, false) => VoteResult::Lost,
+                _ => VoteResult::Pending,
+            }
+        );
     }
 }
 
@@ -296,8 +354,10 @@ fn quorum_sizes_match_raft() {
             "{voters}"
         );
     }
+
     // {1,2,3} becomes {3,4,5}: 1, 2, 4 and 5 commit; 1, 2 and 3 do not.
-    let (old, new) = (members(0b0_0111), members(0b1_1100));
+    let old = members(0b0_0111);
+    let new = members(0b1_1100);
     assert_eq!(
         joint_vote_result(old, new, members(0b1_1011), Members::EMPTY),
         VoteResult::Won
@@ -330,12 +390,12 @@ fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
     if sites == 0 {
         return if voters == 0 { vec![vec![]] } else { vec![] };
     }
-    let with = |first| {
+    let starting_with = |first| {
         let rest: Vec<Vec<usize>> = all_counts(voters - first, sites - 1);
         rest.into_iter()
             .map(move |rest| [vec![first], rest].concat())
     };
-    (0..=voters).flat_map(with).collect()
+    (0..=voters).flat_map(starting_with).collect()
 }
 
 /// Tries every redistribution to check that none is smaller than the recommended change.
@@ -355,22 +415,23 @@ fn recommended_change_is_minimal() {
             assert_eq!(change, None, "{counts:?}");
             continue;
         }
+
         let change = change.unwrap_or_else(|| panic!("{counts:?} needs a change"));
         let used: Vec<usize> = counts.iter().copied().filter(|&count| count > 0).collect();
         let slots = used.len() + 3;
         let mut best = None;
         for target in (1..=9).flat_map(|voters| all_counts(voters, slots)) {
-            let from = |index: usize| used.get(index).copied().unwrap_or_default();
+            let current = |index: usize| used.get(index).copied().unwrap_or_default();
             let removed: usize = (0..slots)
-                .map(|index| from(index).saturating_sub(target[index]))
+                .map(|index| current(index).saturating_sub(target[index]))
                 .sum();
             let added: usize = (0..slots)
-                .map(|index| target[index].saturating_sub(from(index)))
+                .map(|index| target[index].saturating_sub(current(index)))
                 .sum();
-            let new = (used.len()..slots)
+            let new_sites = (used.len()..slots)
                 .filter(|&index| target[index] > 0)
                 .count();
-            let cost = (removed.max(added), new, target.iter().sum::<usize>());
+            let cost = (removed.max(added), new_sites, target.iter().sum::<usize>());
             if best.is_none_or(|best| cost < best) && target.iter().any(|&count| count > 0) {
                 let filled: Vec<usize> =
                     target.iter().copied().filter(|&count| count > 0).collect();
@@ -379,6 +440,7 @@ fn recommended_change_is_minimal() {
                 }
             }
         }
+
         let cost = (
             change.moved + change.added + change.removed,
             change.new_domains,
@@ -388,8 +450,8 @@ fn recommended_change_is_minimal() {
     }
 }
 
-/// The article's placement needs one voting member moved to a third site; four members across three
-/// sites need one removed.
+/// Three members in two sites need one moved to a third site. Four members in three sites need one
+/// removed.
 #[test]
 fn recommended_changes_for_known_placements() {
     let change = |counts: &[usize]| {

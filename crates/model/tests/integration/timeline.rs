@@ -3,8 +3,9 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
+use std::collections::BTreeSet;
 use tsunagu_model::volume::{Command, World};
-use tsunagu_model::{Model, Timeline};
+use tsunagu_model::{Model, Step, Timeline};
 use tsunagu_tests::volume_fixture::Fixture;
 
 /// An operation on a timeline.
@@ -27,6 +28,7 @@ fn commands() -> Vec<Command> {
             lines.push(format!("request logs {class} {mode} 10 zone-b"));
         }
     }
+
     let mut commands: Vec<Command> = lines
         .iter()
         .filter_map(|line| fixture.command(line).ok())
@@ -35,16 +37,17 @@ fn commands() -> Vec<Command> {
         fixture.ok(&format!("request {name} now"));
         let mut lines = vec![];
         for node in ["node-a", "node-b"] {
-            lines.extend(
-                ["attach", "detach", "force-detach"].map(|text| format!("{text} {name} {node}")),
-            );
+            for verb in ["attach", "detach", "force-detach"] {
+                lines.push(format!("{verb} {name} {node}"));
+            }
             for pod in ["web-1", "web-2"] {
-                lines
-                    .extend(["mount", "unmount"].map(|text| format!("{text} {name} {node} {pod}")));
+                lines.push(format!("mount {name} {node} {pod}"));
+                lines.push(format!("unmount {name} {node} {pod}"));
             }
         }
-        lines
-            .extend(["unmount-all", "delete-claim", "detach"].map(|text| format!("{text} {name}")));
+        for verb in ["unmount-all", "delete-claim", "detach"] {
+            lines.push(format!("{verb} {name}"));
+        }
         commands.extend(lines.iter().filter_map(|line| fixture.command(line).ok()));
     }
     let volumes = fixture.world.volume_ids();
@@ -66,20 +69,20 @@ fn ops() -> impl Strategy<Value = Vec<Op>> {
     vec(op, 0..60)
 }
 
-fn start() -> World {
+fn initial_world() -> World {
     Fixture::new(true).world
 }
 
 /// Returns the state after these commands, computed without a timeline.
 fn apply_all<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
-    let mut world = start();
+    let mut world = initial_world();
     for command in commands {
         let _ = world.apply(command);
     }
     world
 }
 
-fn commands_of(steps: &[tsunagu_model::Step<World>]) -> Vec<Command> {
+fn commands_of(steps: &[Step<World>]) -> Vec<Command> {
     steps.iter().map(|step| step.command.clone()).collect()
 }
 
@@ -91,8 +94,9 @@ proptest! {
     /// A timeline is equivalent to a list of commands and a cursor into it.
     #[test]
     fn timeline_behaves_like_a_command_list_with_a_cursor(ops in ops()) {
-        let mut timeline = Timeline::new(start());
-        let (mut list, mut cursor) = (Vec::new(), 0);
+        let mut timeline = Timeline::new(initial_world());
+        let mut list = Vec::new();
+        let mut cursor = 0;
         for op in ops {
             match op {
                 Op::Apply(command) => {
@@ -116,6 +120,7 @@ proptest! {
                     cursor = list.len().min(step);
                 }
             }
+
             prop_assert_eq!(timeline.now(), &apply_all(&list[..cursor]));
             prop_assert_eq!(commands_of(timeline.past()), &list[..cursor]);
             prop_assert_eq!(commands_of(timeline.future()), &list[cursor..]);
@@ -126,7 +131,7 @@ proptest! {
 
     #[test]
     fn redo_reverts_undo(history in history(), steps in 1..10usize) {
-        let mut timeline = Timeline::replay(start(), history);
+        let mut timeline = Timeline::replay(initial_world(), history);
         let before = timeline.clone();
         let undone = (0..steps).filter(|_| timeline.undo()).count();
         prop_assert_eq!(timeline.past().len() + undone, before.past().len());
@@ -138,30 +143,37 @@ proptest! {
 
     #[test]
     fn seek_is_replay_of_the_first_steps(history in history(), step in 0..50usize) {
-        let mut timeline = Timeline::replay(start(), history.clone());
+        let mut timeline = Timeline::replay(initial_world(), history.clone());
         timeline.seek(step);
         let first = history[..step.min(history.len())].to_vec();
-        let replayed = Timeline::replay(start(), first);
+        let replayed = Timeline::replay(initial_world(), first);
         prop_assert_eq!(timeline.now(), replayed.now());
         prop_assert_eq!(timeline.past(), replayed.past());
     }
 
     #[test]
-    fn new_command_after_undo_discards_the_redo_history(history in history(), next in select(commands())) {
-        let mut timeline = Timeline::replay(start(), history.clone());
+    fn new_command_after_undo_discards_the_redo_history(
+        history in history(),
+        next in select(commands()),
+    ) {
+        let mut timeline = Timeline::replay(initial_world(), history.clone());
         timeline.undo();
         let kept = history.len().saturating_sub(1);
         timeline.apply(next.clone());
         prop_assert!(timeline.future().is_empty());
         prop_assert!(!timeline.redo());
         let list = history[..kept].iter().cloned().chain([next]);
-        prop_assert_eq!(timeline, Timeline::replay(start(), list));
+        prop_assert_eq!(timeline, Timeline::replay(initial_world(), list));
     }
 
     #[test]
-    fn rejected_command_adds_a_step_but_keeps_the_state(history in history(), next in select(commands())) {
-        let mut timeline = Timeline::replay(start(), history);
-        let (world, steps) = (timeline.now().clone(), timeline.past().len());
+    fn rejected_command_adds_a_step_but_keeps_the_state(
+        history in history(),
+        next in select(commands()),
+    ) {
+        let mut timeline = Timeline::replay(initial_world(), history);
+        let world = timeline.now().clone();
+        let steps = timeline.past().len();
         let rejected = timeline.apply(next).rejection().is_some();
         prop_assert_eq!(timeline.past().len(), steps + 1);
         if rejected {
@@ -176,15 +188,16 @@ fn random_histories_cover_accepted_and_rejected_commands() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();
-    let mut slugs = std::collections::BTreeSet::new();
+    let mut slugs = BTreeSet::new();
     for _ in 0..256 {
         let history = history()
             .new_tree(&mut runner)
             .expect("the strategy always yields a value")
             .current();
-        let timeline = Timeline::replay(start(), history);
+        let timeline = Timeline::replay(initial_world(), history);
         slugs.extend(timeline.past().iter().map(|step| step.slug()));
     }
+
     for slug in [
         "ok",
         "unknown-class",

@@ -1,6 +1,6 @@
 //! Explains why something is stuck, as a chain of blockers from the symptom to the root cause.
 
-use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
+use super::chain::{Blocker, BlockerChain, Resolution};
 use crate::cluster::api::call::{AttachOperation, OperationKind};
 use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
@@ -11,8 +11,11 @@ use crate::cluster::api::spec::{NoExecuteToleration, WorkloadKind};
 use crate::cluster::state::attach::{AttachedVolume, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD};
 use crate::cluster::state::world::World;
 use crate::place::NodeId;
-use crate::time::{Millis, Timing};
+use crate::time::Millis;
 use alloc::vec::Vec;
+
+/// How much later than requested the attach/detach reconciler may act.
+const RECONCILE_SLACK: Millis = Millis(2 * RECONCILER_LOOP_PERIOD.0);
 
 impl World {
     /// Returns why a pod is not running, or is stuck Terminating. The chain is empty if nothing
@@ -44,20 +47,13 @@ impl World {
         let waits_for_old_pods = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
         match (waiting, terminating) {
             _ if let Some(quota) = self.replica_set_quota(workload) => {
-                chain.push(
-                    Rule::QuotaExceeded,
-                    ObjectRefs {
-                        name: Some(quota.clone()),
-                        ..ObjectRefs::workload(id)
-                    },
-                );
+                let refs = ObjectRefs::workload(id).with_name(quota);
+                chain.push(Rule::QuotaExceeded, refs);
             }
             (Some((pod, _)), _) => self.explain_pod(pod, &mut chain),
             (None, Some((pod, _))) if waits_for_old_pods => {
-                chain.push(
-                    Rule::OldPodRemains,
-                    ObjectRefs::workload(id).with_holder(None, Some(pod)),
-                );
+                let refs = ObjectRefs::workload(id).with_other_pod(Some(pod));
+                chain.push(Rule::OldPodRemains, refs);
                 self.explain_pod(pod, &mut chain);
             }
             _ => self.explain_missing_replica(id, workload, &mut chain),
@@ -72,31 +68,31 @@ impl World {
         workload: &Workload,
         chain: &mut BlockerChain,
     ) {
-        let next = (0..)
-            .find(|ordinal| self.replica(workload, *ordinal).is_none())
-            .unwrap_or_default();
-        let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.removed;
-        if !stateful || next >= workload.spec.replicas {
+        if workload.spec.kind != WorkloadKind::StatefulSet || workload.removed {
             return;
         }
+        let is_missing = |ordinal: &u32| self.replica(workload, *ordinal).is_none();
+        let Some(next) = (0..workload.spec.replicas).find(is_missing) else {
+            return;
+        };
         let Some((rule, refs)) = self.replica_creation_blocker(workload, next) else {
             return;
         };
-        let (other, claim) = (refs.other_pod, refs.claim);
+
+        let other_pod = refs.other_pod;
+        let claim = refs.claim;
         let missed = claim.is_some_and(|claim| self.claims[claim.index()].removed);
         let rule = if missed {
             Rule::ClaimDeletionMissed
         } else {
             rule
         };
-        chain.push(
-            rule,
-            ObjectRefs {
-                workload: Some(id),
-                ..refs
-            },
-        );
-        if let Some(pod) = other {
+        let refs = ObjectRefs {
+            workload: Some(id),
+            ..refs
+        };
+        chain.push(rule, refs);
+        if let Some(pod) = other_pod {
             self.explain_pod(pod, chain);
         }
         if let Some(claim) = claim {
@@ -112,19 +108,20 @@ impl World {
         self.finish_with_api_outage(chain)
     }
 
+    /// Appends the reason why a PVC is not bound, not expanded or not removed.
     pub(crate) fn explain_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
+        if chain.is_full() {
+            return;
+        }
         match self.claim(id).filter(|claim| !claim.removed) {
-            _ if chain.is_full() => {}
             Some(claim) if claim.deletion_timestamp.is_some() => {
                 let mut users = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name);
                 if let Some(user) = users.next() {
-                    chain.push(
-                        Rule::ClaimInUse,
-                        ObjectRefs {
-                            pod: Some(user),
-                            ..ObjectRefs::claim(id)
-                        },
-                    );
+                    let refs = ObjectRefs {
+                        pod: Some(user),
+                        ..ObjectRefs::claim(id)
+                    };
+                    chain.push(Rule::ClaimInUse, refs);
                     if self.pods[user.index()].deletion_timestamp.is_some() {
                         self.explain_pod(user, chain);
                     }
@@ -144,21 +141,16 @@ impl World {
 
     /// Finishes a chain. During an API outage, the outage is the root cause of every wait.
     fn finish_with_api_outage(&self, mut chain: BlockerChain) -> Vec<Blocker> {
-        if let Some(last) = chain
-            .blockers
-            .last_mut()
-            .filter(|_| self.api_outage_since.is_some())
+        if self.api_outage_since.is_some()
+            && let Some(last) = chain.blockers.last_mut()
         {
             last.resolution = Resolution::WithNext;
-            chain.push_with_resolution(
-                Rule::ApiNotWritable,
-                ObjectRefs::default(),
-                Resolution::Never,
-            );
+            chain.push_permanent(Rule::ApiNotWritable, ObjectRefs::default());
         }
-        finish_chain(chain)
+        chain.finish()
     }
 
+    /// Appends the reason why a pod is not running, or is stuck Terminating.
     fn explain_pod(&self, id: PodId, chain: &mut BlockerChain) {
         let pod = &self.pods[id.index()];
         let finished = pod.is_finished() && pod.deletion_timestamp.is_none();
@@ -170,36 +162,33 @@ impl World {
             self.explain_unscheduled_pod(id, pod, chain);
             return;
         };
+
         let node = &self.nodes[node_id.index()];
         if pod.deletion_timestamp.is_some() {
             self.explain_terminating_pod(id, pod, node, chain);
-        } else if let Some(since) = self
-            .heartbeat_missing_since(node)
-            .filter(|_| pod.phase == PodPhase::Running && node.ready())
+        } else if pod.phase == PodPhase::Running
+            && node.ready()
+            && let Some(since) = self.heartbeat_missing_since(node)
         {
-            chain.push_with_resolution(
-                Rule::NodeMonitorGracePeriod,
-                refs,
-                Resolution::after(since, self.timings.node_unreachable),
-            );
+            let resolution = Resolution::after(since, self.timings.node_unreachable);
+            chain.push_with_resolution(Rule::NodeMonitorGracePeriod, refs, resolution);
         } else if pod.phase == PodPhase::Running && !pod.ready {
             self.explain_eviction_delay(id, node_id, chain);
-        } else if let Some(since) = pod
-            .mounted_at
-            .filter(|_| !pod.process_running && node.is_reachable())
+        } else if !pod.process_running
+            && node.is_reachable()
+            && let Some(since) = pod.mounted_at
         {
             if !self.explain_stall(Operation::Start(id), Some(node_id), chain) {
-                chain.push_with_resolution(
-                    Rule::ContainerCreating,
-                    refs,
-                    Resolution::after(since, self.timings.container_start),
-                );
+                let resolution = Resolution::after(since, self.timings.container_start);
+                chain.push_with_resolution(Rule::ContainerCreating, refs, resolution);
             }
         } else if !pod.process_running {
             match self.mount_blocker(pod) {
                 Some((rule, volume)) => self.explain_mount(id, rule, volume, chain),
                 None if !node.is_reachable() => self.explain_unreachable_node(refs, node, chain),
-                None => _ = self.explain_stall(Operation::Mount(id), Some(node_id), chain),
+                None => {
+                    self.explain_stall(Operation::Mount(id), Some(node_id), chain);
+                }
             }
         }
     }
@@ -207,7 +196,7 @@ impl World {
     fn explain_unreachable_node(&self, refs: ObjectRefs, node: &Node, chain: &mut BlockerChain) {
         let resolution = node
             .heartbeat_resumes_at
-            .map_or(Resolution::Never, |time| Resolution::Between(time, time));
+            .map_or(Resolution::Never, Resolution::at);
         chain.push_with_resolution(Rule::NodeUnreachable, refs, resolution);
     }
 
@@ -215,36 +204,31 @@ impl World {
     fn explain_terminating_pod(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut BlockerChain) {
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
         if self.explain_stall(Operation::FinalizePod(id), pod.node_id(), chain)
-            || node.is_reachable()
-                && self.explain_stall(Operation::Unmount(id), pod.node_id(), chain)
+            || (node.is_reachable()
+                && self.explain_stall(Operation::Unmount(id), pod.node_id(), chain))
         {
             return;
         }
+
         let since = pod.deletion_timestamp.unwrap_or_default();
+        let min_shutdown = self.timings.container_stop.earliest + self.timings.unmount.earliest;
+        let max_shutdown = self.timings.container_stop.latest + self.timings.unmount.latest;
         let resolution = if let Some(removed_at) = node.removed_at {
             Resolution::after(removed_at, self.timings.orphaned_pod_gc)
         } else if node.is_reachable() {
-            let shutdown_time = |bound: fn(Timing) -> Millis| {
-                bound(self.timings.container_stop) + bound(self.timings.unmount)
-            };
             let since = since.max(node.connected_since);
-            Resolution::Between(
-                since + shutdown_time(|timing| timing.earliest),
-                since + shutdown_time(|timing| timing.latest),
-            )
-        } else if let (Some(_), Some((_, tainted_at)), Some(not_ready_since)) = (
-            self.pod_gc_at(id),
-            node.out_of_service,
-            node.not_ready_since,
-        ) {
+            Resolution::Between(since + min_shutdown, since + max_shutdown)
+        } else if self.pod_gc_at(id).is_some()
+            && let Some((_, tainted_at)) = node.out_of_service
+            && let Some(not_ready_since) = node.not_ready_since
+        {
             Resolution::after(
                 since.max(tainted_at).max(not_ready_since),
                 self.timings.pod_gc,
             )
         } else {
-            let resolution = self.timings.container_stop.latest + self.timings.unmount.latest;
             node.heartbeat_resumes_at.map_or(Resolution::Never, |time| {
-                Resolution::Between(time, time + resolution)
+                Resolution::Between(time, time + max_shutdown)
             })
         };
         chain.push_with_resolution(Rule::TerminationUnconfirmed, refs, resolution);
@@ -252,68 +236,52 @@ impl World {
 
     /// Appends the reason why a pod on an unreachable node has not been evicted yet.
     fn explain_eviction_delay(&self, id: PodId, node_id: NodeId, chain: &mut BlockerChain) {
-        let (pod, node) = (&self.pods[id.index()], &self.nodes[node_id.index()]);
-        let refs = || ObjectRefs::pod(id).with_node(Some(node_id));
-        let zone = self
+        let pod = &self.pods[id.index()];
+        let node = &self.nodes[node_id.index()];
+        let evictions_stopped = self
             .zones
             .all()
             .iter()
-            .find(|zone_status| zone_status.zone == node.spec.zone);
-        match (pod.spec.unreachable_toleration, node.no_execute_since) {
-            _ if node.removed_at.is_some() => {
-                let since = node.removed_at.unwrap_or_default();
-                chain.push_with_resolution(
-                    Rule::NodeDeleted,
-                    refs(),
-                    Resolution::after(since, self.timings.orphaned_pod_gc),
-                );
+            .any(|status| status.zone == node.spec.zone && status.eviction_interval.is_none());
+
+        let (rule, resolution) = match (pod.spec.unreachable_toleration, node.no_execute_since) {
+            _ if let Some(removed_at) = node.removed_at => {
+                let resolution = Resolution::after(removed_at, self.timings.orphaned_pod_gc);
+                (Rule::NodeDeleted, resolution)
             }
-            (NoExecuteToleration::Forever, _) => {
-                chain.push_with_resolution(Rule::TaintTolerated, refs(), Resolution::Never)
+            (NoExecuteToleration::Forever, _) => (Rule::TaintTolerated, Resolution::Never),
+            (NoExecuteToleration::For(toleration), Some(tainted_at)) => {
+                let bound_at = pod.node.map_or(tainted_at, |(_, bound_at)| bound_at);
+                let time = tainted_at.max(bound_at) + toleration;
+                (Rule::TaintTolerated, Resolution::at(time))
             }
-            (NoExecuteToleration::For(toleration), Some(since)) => {
-                let time = since.max(pod.node.map_or(since, |(_, bound_at)| bound_at)) + toleration;
-                chain.push_with_resolution(
-                    Rule::TaintTolerated,
-                    refs(),
-                    Resolution::Between(time, time),
-                );
-            }
-            (_, None)
-                if zone.is_some_and(|zone_status| zone_status.eviction_interval.is_none()) =>
-            {
-                chain.push_with_resolution(Rule::EvictionStopped, refs(), Resolution::Never);
-            }
+            (_, None) if evictions_stopped => (Rule::EvictionStopped, Resolution::Never),
             (NoExecuteToleration::For(toleration), None) => {
+                // The node is still queued for its taint, and a zone gets one every 10 s.
                 let time = self.now + toleration;
-                chain.push_with_resolution(
-                    Rule::TaintTolerated,
-                    refs(),
-                    Resolution::Between(time, time + Millis::secs(10)),
-                );
+                let resolution = Resolution::Between(time, time + Millis::secs(10));
+                (Rule::TaintTolerated, resolution)
             }
-        }
+        };
+        let refs = ObjectRefs::pod(id).with_node(Some(node_id));
+        chain.push_with_resolution(rule, refs, resolution);
     }
 
     /// Appends the reason why a pod has no node.
     fn explain_unscheduled_pod(&self, id: PodId, pod: &Pod, chain: &mut BlockerChain) {
         if let Some(node) = pod.selected_node {
-            chain.push(
-                Rule::VolumesPending,
-                ObjectRefs::pod(id).with_node(Some(node)),
-            );
-            let mut claims = self.claims_of(pod).flatten();
-            if let Some(claim) = claims.find(|claim| !self.claims[claim.index()].bound) {
+            let refs = ObjectRefs::pod(id).with_node(Some(node));
+            chain.push(Rule::VolumesPending, refs);
+            if let Some(claim) = self.first_unbound_claim(pod) {
                 self.explain_unbound_claim(claim, chain);
             }
             return;
         }
-        if let Some(since) = pod.missed_event_at.filter(|_| self.find_node(id).is_ok()) {
-            chain.push_with_resolution(
-                Rule::SchedulerEventMissed,
-                ObjectRefs::pod(id),
-                Resolution::after(since, self.timings.scheduler_flush),
-            );
+        if let Some(since) = pod.missed_event_at
+            && self.find_node(id).is_ok()
+        {
+            let resolution = Resolution::after(since, self.timings.scheduler_flush);
+            chain.push_with_resolution(Rule::SchedulerEventMissed, ObjectRefs::pod(id), resolution);
             return;
         }
         if !self.stalls.is_empty()
@@ -322,6 +290,7 @@ impl World {
         {
             return;
         }
+
         for &(rule, count) in &pod.unschedulable {
             chain.push(rule, ObjectRefs::pod(id).with_count(count as usize));
         }
@@ -331,15 +300,10 @@ impl World {
                 Rule::UnboundImmediateClaim | Rule::ReadWriteOncePodConflict
             )
         };
-        match pod
-            .unschedulable
-            .iter()
-            .map(|reason| reason.0)
-            .find(has_root_cause)
-        {
+        let mut reasons = pod.unschedulable.iter().map(|&(rule, _)| rule);
+        match reasons.find(has_root_cause) {
             Some(Rule::UnboundImmediateClaim) => {
-                let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
-                if let Some(claim) = self.claims_of(pod).flatten().find(unbound) {
+                if let Some(claim) = self.first_unbound_claim(pod) {
                     self.explain_unbound_claim(claim, chain);
                 }
             }
@@ -355,29 +319,33 @@ impl World {
         }
     }
 
+    fn first_unbound_claim(&self, pod: &Pod) -> Option<ClaimId> {
+        let mut claims = self.claims_of(pod).flatten();
+        claims.find(|claim| !self.claims[claim.index()].bound)
+    }
+
+    /// Appends the reason why a PVC is Pending or Lost.
     pub(crate) fn explain_unbound_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
+        if chain.is_full() {
+            return;
+        }
         let claim = &self.claims[id.index()];
         match (self.claim_pending_reason(id), claim.driver_call) {
-            _ if chain.is_full() => {}
             (None, _) if self.explain_stall(Operation::Provision(id), None, chain) => {}
             (Some(Rule::SourceNotReady), _) => {
                 chain.push(Rule::SourceNotReady, ObjectRefs::claim(id));
                 self.explain_data_source(claim, chain);
             }
-            (Some(rule), _) => {
-                chain.push_with_resolution(rule, ObjectRefs::claim(id), Resolution::Never)
-            }
+            (Some(rule), _) => chain.push_permanent(rule, ObjectRefs::claim(id)),
             (None, Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _))) => {
-                chain.push_with_resolution(
-                    Rule::VolumesPending,
-                    ObjectRefs::claim(id),
-                    Resolution::Between(time, time),
-                );
+                let resolution = Resolution::at(time);
+                chain.push_with_resolution(Rule::VolumesPending, ObjectRefs::claim(id), resolution);
             }
             (None, _) => {}
         }
     }
 
+    /// Appends the reason why a pod's volumes are not mounted, starting from the kubelet's `rule`.
     fn explain_mount(
         &self,
         id: PodId,
@@ -394,14 +362,10 @@ impl World {
         match (rule, volume) {
             (Rule::ClaimUnbound, _) => {
                 chain.push(rule, refs);
-                let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
-                match self.claims_of(pod).flatten().find(unbound) {
+
+                match self.first_unbound_claim(pod) {
                     Some(claim) => self.explain_unbound_claim(claim, chain),
-                    None => chain.push_with_resolution(
-                        Rule::ClaimMissing,
-                        ObjectRefs::pod(id),
-                        Resolution::Never,
-                    ),
+                    None => chain.push_permanent(Rule::ClaimMissing, ObjectRefs::pod(id)),
                 }
             }
             (Rule::NotReportedInUse, _) if node.is_reachable() => {
@@ -409,11 +373,8 @@ impl World {
                     .status_dirty_since
                     .unwrap_or(self.now)
                     .max(node.connected_since);
-                chain.push_with_resolution(
-                    rule,
-                    refs,
-                    Resolution::after(since, self.timings.node_status_update),
-                );
+                let resolution = Resolution::after(since, self.timings.node_status_update);
+                chain.push_with_resolution(rule, refs, resolution);
             }
             (Rule::NotAttached | Rule::NotReportedInUse, Some(volume)) => {
                 chain.push(Rule::NotAttached, refs);
@@ -421,34 +382,32 @@ impl World {
             }
             (Rule::NodeDeleted, _) => {
                 let removed_at = node.removed_at.unwrap_or_default();
-                chain.push_with_resolution(
-                    rule,
-                    refs,
-                    Resolution::after(removed_at, self.timings.orphaned_pod_gc),
-                );
+                let resolution = Resolution::after(removed_at, self.timings.orphaned_pod_gc);
+                chain.push_with_resolution(rule, refs, resolution);
             }
-            (Rule::ReadWriteOncePodInUse, Some(volume)) => chain.push_with_resolution(
-                rule,
-                refs.with_holder(None, self.pods_mounting(volume, node).next()),
-                Resolution::Never,
-            ),
-            _ => chain.push_with_resolution(rule, refs, Resolution::Never),
+            (Rule::ReadWriteOncePodInUse, Some(volume)) => {
+                let user = self.pods_mounting(volume, node).next();
+                chain.push_permanent(rule, refs.with_other_pod(user));
+            }
+            _ => chain.push_permanent(rule, refs),
         }
     }
 
+    /// Appends the reason why a volume is not attached to a node.
     fn explain_attach(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
         let refs = || ObjectRefs::volume(volume).with_node(Some(node));
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let mut entries = self.controller.entries(volume);
         let elsewhere = entries.find(|entry| entry.confirmed && entry.node != node);
-        if let Some(entry) = elsewhere.filter(|_| !multi_attach_allowed) {
+        if !multi_attach_allowed && let Some(entry) = elsewhere {
             chain.push(
                 Rule::AttachedElsewhere,
-                refs().with_holder(Some(entry.node), None),
+                refs().with_other_node(Some(entry.node)),
             );
             self.explain_detach(entry, chain);
             return;
         }
+
         let last_error = self
             .attachment_index(volume, node)
             .ok()
@@ -456,46 +415,40 @@ impl World {
         if last_error.is_none() && self.explain_pending_call(volume, node, chain) {
             return;
         }
+
         let holder = self
             .attachments_of(volume)
             .find(|attachment| attachment.attached_in_backend && attachment.node != node);
         match (last_error, holder) {
             (Some(rule), Some(other)) => {
-                chain.push(rule, refs().with_holder(Some(other.node), None));
+                chain.push(rule, refs().with_other_node(Some(other.node)));
                 match other.last_error {
                     Some(rule) => {
-                        chain.push_with_resolution(
-                            rule,
-                            ObjectRefs::volume(volume).with_node(Some(other.node)),
-                            Resolution::Never,
-                        );
+                        let refs = ObjectRefs::volume(volume).with_node(Some(other.node));
+                        chain.push_permanent(rule, refs);
                     }
                     None => self.explain_stale_attachment(volume, other.node, chain),
                 }
             }
             (Some(Rule::CallFailed), None) => {
                 chain.push(Rule::CallFailed, refs());
-                if !self.explain_pending_call(volume, node, chain) {
-                    chain.push_with_resolution(
-                        Rule::BackOff,
-                        refs(),
-                        self.next_reconcile_resolution(),
-                    );
-                }
+                self.explain_attach_retry(volume, node, chain);
             }
             (Some(rule), None) if rule != Rule::PublishedToAnotherNode => {
-                chain.push_with_resolution(rule, refs(), Resolution::Never)
+                chain.push_permanent(rule, refs())
             }
             // Nothing holds the volume any more, so the attach will be retried.
             (_, None) | (None, _) => {
-                if !self.explain_pending_call(volume, node, chain) {
-                    chain.push_with_resolution(
-                        Rule::BackOff,
-                        refs(),
-                        self.next_reconcile_resolution(),
-                    );
-                }
+                self.explain_attach_retry(volume, node, chain);
             }
+        }
+    }
+
+    /// Appends the attach call in flight, or else the backoff before the next one.
+    fn explain_attach_retry(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
+        if !self.explain_pending_call(volume, node, chain) {
+            let refs = ObjectRefs::volume(volume).with_node(Some(node));
+            chain.push_with_resolution(Rule::BackOff, refs, self.next_reconcile_resolution());
         }
     }
 
@@ -512,12 +465,7 @@ impl World {
     /// Returns the pods on a node that have the volume mounted.
     fn pods_mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
         let has_mounted = move |pod: &Pod| {
-            pod.mounted_at.is_some()
-                && pod
-                    .volumes
-                    .iter()
-                    .flatten()
-                    .any(|mounted| *mounted == volume)
+            pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|&id| id == volume)
         };
         node.pods
             .iter()
@@ -540,45 +488,52 @@ impl World {
         {
             return;
         }
-        let since = self
-            .controller
-            .entry(volume, node_id)
-            .and_then(|entry| entry.detach_requested_at);
         let resolution = if !self.controller.in_use(volume, node_id) {
             self.next_reconcile_resolution()
         } else if node.ready() && node.unreachable_since.is_none() {
-            let since = node.status_dirty_since.unwrap_or(self.now);
-            if let Some(mismatch_since) = node
-                .in_use_mismatch_since
-                .filter(|_| node.status_dirty_since.is_none())
-            {
-                chain.push_with_resolution(
-                    Rule::StillInUse,
-                    refs,
-                    Resolution::after(mismatch_since, self.timings.node_status_report),
-                );
-                return;
-            }
-            let shutdown_time = self.timings.container_stop.latest + self.timings.unmount.latest;
-            Resolution::Between(
-                since + self.timings.node_status_update.earliest,
-                since + shutdown_time + self.timings.node_status_update.latest,
-            )
-        } else if self.controller.is_force_detach_disabled() {
-            Resolution::Never
+            self.unmount_report_resolution(node)
         } else {
-            let time = since.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
-            let missing_since = self.heartbeat_missing_since(node).filter(|_| node.ready());
-            let unreachable_at =
-                missing_since.map(|since| since + self.timings.node_unreachable.latest);
-            Resolution::Between(
-                time,
-                time.max(unreachable_at.unwrap_or_default())
-                    + RECONCILER_LOOP_PERIOD
-                    + RECONCILER_LOOP_PERIOD,
-            )
+            self.force_detach_resolution(volume, node_id)
         };
         chain.push_with_resolution(Rule::StillInUse, refs, resolution);
+    }
+
+    /// Returns when a healthy node reports that it no longer uses a volume.
+    fn unmount_report_resolution(&self, node: &Node) -> Resolution {
+        let timings = &self.timings;
+        if node.status_dirty_since.is_none()
+            && let Some(since) = node.in_use_mismatch_since
+        {
+            return Resolution::after(since, timings.node_status_report);
+        }
+
+        let since = node.status_dirty_since.unwrap_or(self.now);
+        let max_shutdown = timings.container_stop.latest + timings.unmount.latest;
+        Resolution::Between(
+            since + timings.node_status_update.earliest,
+            since + max_shutdown + timings.node_status_update.latest,
+        )
+    }
+
+    /// Returns when a volume is force detached from a node that is unreachable or NotReady.
+    fn force_detach_resolution(&self, volume: VolumeId, node_id: NodeId) -> Resolution {
+        if self.controller.is_force_detach_disabled() {
+            return Resolution::Never;
+        }
+
+        let entry = self.controller.entry(volume, node_id);
+        let requested_at = entry.and_then(|entry| entry.detach_requested_at);
+        let earliest = requested_at.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
+
+        // The timeout applies only once the node has been marked NotReady.
+        let node = &self.nodes[node_id.index()];
+        let mut latest = earliest;
+        if node.ready()
+            && let Some(since) = self.heartbeat_missing_since(node)
+        {
+            latest = latest.max(since + self.timings.node_unreachable.latest);
+        }
+        Resolution::Between(earliest, latest + RECONCILE_SLACK)
     }
 
     /// Appends the reason why a pod keeps a volume that another pod waits for.
@@ -592,16 +547,17 @@ impl World {
             self.explain_pod(user, chain);
             return;
         }
-        let old = pod
+
+        let outdated_owner = pod
             .owner
             .filter(|owner| owner.revision != self.workloads[owner.workload.index()].revision);
-        match old {
+        match outdated_owner {
             Some(owner) => {
                 chain.push(Rule::StillDesired, refs);
-                let refs = ObjectRefs::workload(owner.workload).with_holder(None, Some(user));
-                chain.push_with_resolution(Rule::RolloutWaiting, refs, Resolution::Never);
+                let refs = ObjectRefs::workload(owner.workload).with_other_pod(Some(user));
+                chain.push_permanent(Rule::RolloutWaiting, refs);
             }
-            None => chain.push_with_resolution(Rule::StillDesired, refs, Resolution::Never),
+            None => chain.push_permanent(Rule::StillDesired, refs),
         }
     }
 
@@ -623,6 +579,7 @@ impl World {
         else {
             return false;
         };
+
         let operation = match in_flight.call.kind {
             OperationKind::Attach => Operation::Attach(volume, in_flight.call.node),
             OperationKind::Detach => Operation::Detach(volume),
@@ -630,6 +587,7 @@ impl World {
         if self.explain_stall(operation, Some(in_flight.call.node), chain) {
             return true;
         }
+
         let timing = in_flight.call.kind.duration(&self.timings);
         let refs = ObjectRefs::volume(volume).with_node(Some(in_flight.call.node));
         let rule = if in_flight.started_at > self.now {
@@ -641,10 +599,11 @@ impl World {
         true
     }
 
+    /// Returns when the attach/detach controller next reconciles.
     fn next_reconcile_resolution(&self) -> Resolution {
         self.reconcile_requested_at
             .map_or(Resolution::Never, |time| {
-                Resolution::Between(time, time + RECONCILER_LOOP_PERIOD + RECONCILER_LOOP_PERIOD)
+                Resolution::Between(time, time + RECONCILE_SLACK)
             })
     }
 
@@ -662,6 +621,7 @@ impl World {
         else {
             return false;
         };
+
         let resolution = match stall.repaired_at {
             Some(since) if since + operation.backoff().at(self.pace) <= self.now => return false,
             Some(since) => Resolution::after(since, operation.backoff()),

@@ -34,6 +34,12 @@ impl Resolution {
         matches!(self, Resolution::Never)
     }
 
+    /// Returns a resolution at exactly this time.
+    pub(crate) fn at(time: Millis) -> Resolution {
+        Resolution::Between(time, time)
+    }
+
+    /// Returns the resolution of an operation that started at `since`.
     pub(crate) fn after(since: Millis, timing: Timing) -> Resolution {
         Resolution::Between(since + timing.earliest, since + timing.latest)
     }
@@ -56,6 +62,7 @@ impl BlockerChain {
         self.push_with_resolution(rule, refs, Resolution::WithNext);
     }
 
+    /// Appends a blocker, unless it closes a cycle.
     pub(crate) fn push_with_resolution(
         &mut self,
         rule: Rule,
@@ -77,14 +84,19 @@ impl BlockerChain {
     pub(crate) fn is_full(&self) -> bool {
         self.has_cycle || self.blockers.len() >= MAX_CHAIN_LENGTH
     }
-}
 
-/// Finishes a chain. If the last blocker has no known resolution, it is marked as never resolving.
-pub(crate) fn finish_chain(mut chain: BlockerChain) -> Vec<Blocker> {
-    if let Some(last) = chain.blockers.last_mut()
-        && last.resolution == Resolution::WithNext
-    {
-        last.resolution = Resolution::Never;
+    /// Appends a blocker that will not resolve without action.
+    pub(crate) fn push_permanent(&mut self, rule: Rule, refs: ObjectRefs) {
+        self.push_with_resolution(rule, refs, Resolution::Never);
     }
-    chain.blockers
+
+    /// Returns the blockers. If the last has no known resolution, it is marked as never resolving.
+    pub(crate) fn finish(mut self) -> Vec<Blocker> {
+        if let Some(last) = self.blockers.last_mut()
+            && last.resolution == Resolution::WithNext
+        {
+            last.resolution = Resolution::Never;
+        }
+        self.blockers
+    }
 }

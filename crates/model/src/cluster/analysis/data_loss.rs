@@ -89,10 +89,10 @@ impl World {
         match loss.kind {
             LossKind::Deleted => {
                 volume.should_delete_backing_volume()
-                    || !volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete
+                    || (!volume.exists() && volume.spec.reclaim_policy == ReclaimPolicy::Delete)
             }
             LossKind::PendingDeletion => self.is_pending_deletion(loss.volume),
-            LossKind::Replaced => self.replacement(loss.volume, before).is_some(),
+            LossKind::Replaced => self.replacement_volume(loss.volume, before).is_some(),
             LossKind::ConcurrentWriters => {
                 volume.damage() == Some(Damage::ConcurrentWriters)
                     || self.has_duplicate_writer(volume)
@@ -101,7 +101,7 @@ impl World {
     }
 
     /// Returns the other volume that now backs the PVC name to which `id` was bound.
-    fn replacement(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
+    fn replacement_volume(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
         let old = before
             .claim(before.volume(id)?.claim?)
             .filter(|claim| !claim.removed)?;
@@ -114,21 +114,17 @@ impl World {
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &WriteSession| {
             let owner = self.pods[session.pod.index()].owner?;
-            let stateful =
+            let is_stateful_set =
                 self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
-            stateful.then_some((owner.workload, owner.ordinal))
+            is_stateful_set.then_some((owner.workload, owner.ordinal))
         };
-        volume
-            .writes
+        let is_duplicate = |a: &WriteSession, b: &WriteSession| {
+            a.pod != b.pod && identity(a).is_some() && identity(a) == identity(b) && a.overlaps(b)
+        };
+        let writes = &volume.writes;
+        writes
             .iter()
-            .filter(|session| identity(session).is_some())
-            .any(|session| {
-                let mut others = volume
-                    .writes
-                    .iter()
-                    .filter(|other| other.pod != session.pod);
-                others.any(|other| identity(session) == identity(other) && session.overlaps(other))
-            })
+            .any(|a| writes.iter().any(|b| is_duplicate(a, b)))
     }
 }
 
@@ -141,12 +137,12 @@ mod tests {
     use crate::volume::ReclaimPolicy;
     use alloc::vec::Vec;
 
-    fn running() -> World {
+    fn initial_world() -> World {
         examples::world(examples::Workload::StatefulSet, Default::default())
     }
 
-    fn losses(commands: &[Command]) -> Vec<LossKind> {
-        let mut world = running();
+    fn losses_after(commands: &[&Command]) -> Vec<LossKind> {
+        let mut world = initial_world();
         for command in commands {
             world.apply(command).expect("the command is valid");
             world
@@ -154,7 +150,7 @@ mod tests {
                 .expect("time can always advance");
         }
         world
-            .data_loss_since(&running())
+            .data_loss_since(&initial_world())
             .iter()
             .map(|loss| loss.kind)
             .collect()
@@ -162,31 +158,26 @@ mod tests {
 
     #[test]
     fn a_deleted_pvc_loses_its_volume_when_the_pod_restarts() {
-        let (delete, restart) = (
-            Command::DeleteClaim(ClaimId::from_index(0)),
-            Command::DeletePod(PodId::from_index(0)),
-        );
-        let commands = [
-            Command::SetReclaimPolicy(VolumeId::from_index(0), ReclaimPolicy::Retain),
-            delete,
-            restart,
-        ];
-        assert_eq!(losses(&commands[2..]), []);
-        assert_eq!(losses(&commands[1..2]), [PendingDeletion]);
-        assert_eq!(losses(&commands[1..]), [Deleted, Replaced]);
-        assert_eq!(losses(&commands), [Replaced]);
+        let retain = Command::SetReclaimPolicy(VolumeId::from_index(0), ReclaimPolicy::Retain);
+        let delete = Command::DeleteClaim(ClaimId::from_index(0));
+        let restart = Command::DeletePod(PodId::from_index(0));
+
+        assert_eq!(losses_after(&[&restart]), []);
+        assert_eq!(losses_after(&[&delete]), [PendingDeletion]);
+        assert_eq!(losses_after(&[&delete, &restart]), [Deleted, Replaced]);
+        assert_eq!(losses_after(&[&retain, &delete, &restart]), [Replaced]);
     }
 
     #[test]
     fn out_of_service_causes_two_writers_only_on_a_partitioned_node() {
-        let node = running()
+        let node = initial_world()
             .pods()
             .find_map(|(_, pod)| pod.node_id())
             .expect("the pod runs");
         let taint = Command::TaintOutOfService(node, TaintEffect::NoExecute);
-        assert_eq!(losses(&[Command::PowerOff(node), taint.clone()]), []);
+        assert_eq!(losses_after(&[&Command::PowerOff(node), &taint]), []);
         assert_eq!(
-            losses(&[Command::Disconnect(node), taint]),
+            losses_after(&[&Command::Disconnect(node), &taint]),
             [ConcurrentWriters]
         );
     }

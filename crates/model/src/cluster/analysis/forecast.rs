@@ -3,7 +3,6 @@
 use super::goal::Goal;
 use crate::Model;
 use crate::cluster::api::command::Command;
-use crate::cluster::api::observed;
 use crate::cluster::api::observed::{ClusterSnapshot, InvalidSnapshot};
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::NodeId;
@@ -67,26 +66,22 @@ impl Forecast {
     /// Fails in the same cases as [`World::from_snapshot`].
     pub fn from_snapshot(snapshot: &ClusterSnapshot) -> Result<Forecast, InvalidSnapshot> {
         let mut forecast = Forecast::from(&World::from_snapshot(snapshot.clone())?);
-        let power_unknown =
-            |node: &&observed::Node| node.unreachable_since.is_some() && node.powered.is_none();
-        let power_unknown: Vec<_> = snapshot
+        let power_unknown: Vec<NodeId> = snapshot
             .nodes
             .iter()
-            .filter(power_unknown)
-            .map(|node| &node.spec.name)
+            .filter(|node| node.unreachable_since.is_some() && node.powered.is_none())
+            .filter_map(|node| forecast.world().node_named(&node.spec.name))
             .collect();
+
         if !power_unknown.is_empty() {
-            let mut others = forecast.worlds.clone();
-            for world in &mut others {
-                let nodes: Vec<NodeId> = power_unknown
-                    .iter()
-                    .filter_map(|name| world.node_named(name))
-                    .collect();
-                nodes
-                    .into_iter()
-                    .for_each(|node| _ = world.apply(&Command::PowerOff(node)));
+            let mut powered_off = forecast.worlds.clone();
+            for world in &mut powered_off {
+                for &node in &power_unknown {
+                    // This is rejected only if the node does not exist.
+                    let _ = world.apply(&Command::PowerOff(node));
+                }
             }
-            forecast.worlds.extend(others);
+            forecast.worlds.extend(powered_off);
         }
         Ok(forecast)
     }
@@ -108,10 +103,9 @@ impl Forecast {
     /// Applies a command to every variant. Returns `None` if it is rejected.
     #[must_use]
     pub fn with_command(mut self, command: &Command) -> Option<Forecast> {
-        self.worlds
-            .iter_mut()
-            .try_for_each(|world| world.apply(command).map(drop))
-            .ok()?;
+        for world in &mut self.worlds {
+            world.apply(command).ok()?;
+        }
         Some(self)
     }
 
@@ -121,9 +115,13 @@ impl Forecast {
     pub fn eta(&self, goal: impl Into<Goal>) -> Eta {
         let goal = goal.into();
         let is_reached = |world: &World| world.is_goal_reached(goal, self.world());
-        let time_to_goal =
-            |world: &World| Some(world.clone().simulate_until(world.now, &is_reached)?.0);
-        Eta::from_runs(&self.worlds.iter().map(time_to_goal).collect::<Vec<_>>())
+        let time_to_goal = |world: &World| {
+            let mut end = world.clone();
+            let reached = end.run_until(HORIZON, is_reached);
+            reached.then(|| end.now - world.now)
+        };
+        let times: Vec<_> = self.worlds.iter().map(time_to_goal).collect();
+        Eta::from_runs(&times)
     }
 
     /// Returns the cluster, with typical timing, at the time when the goal is reached after the
@@ -131,10 +129,15 @@ impl Forecast {
     #[must_use]
     pub fn world_after(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
         let (goal, current) = (goal.into(), self.world());
-        let result = current
-            .after_commands(commands)?
-            .simulate_until(current.now, &|world| world.is_goal_reached(goal, current))?;
-        Some(result.1)
+        let mut world = current.clone();
+        for command in commands {
+            world.apply(command).ok()?;
+        }
+
+        // The commands may have advanced time.
+        let limit = current.now + HORIZON - world.now;
+        let reached = world.run_until(limit, |world| world.is_goal_reached(goal, current));
+        reached.then_some(world)
     }
 }
 
@@ -152,27 +155,6 @@ impl World {
             }
         }
         world
-    }
-
-    /// Returns the state after the commands, or `None` if one is rejected.
-    fn after_commands(&self, commands: &[Command]) -> Option<World> {
-        let mut world = self.clone();
-        commands
-            .iter()
-            .try_for_each(|command| world.apply(command).map(|_| ()))
-            .ok()?;
-        Some(world)
-    }
-
-    /// Runs until a condition holds. Returns the time elapsed from `since`, and the state at that
-    /// time.
-    fn simulate_until(
-        mut self,
-        since: Millis,
-        condition: &impl Fn(&World) -> bool,
-    ) -> Option<(Millis, World)> {
-        self.run_until(since + HORIZON - self.now, condition)
-            .then(|| (self.now - since, self))
     }
 
     /// Runs the controllers until a condition holds. Returns `false` if it does not within `limit`.

@@ -1,6 +1,6 @@
 //! The goals that a user waits for, whether they are reached, and what blocks them.
 
-use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
+use super::chain::{Blocker, BlockerChain, Resolution};
 use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object::{Pod, VolumeAttachment, Workload};
@@ -35,28 +35,31 @@ impl World {
     pub fn is_goal_reached(&self, goal: Goal, before: &World) -> bool {
         match goal {
             Goal::Pod(id) => self.is_pod_goal_reached(id, before),
-            Goal::Claim(id) => {
-                before
-                    .claim(id)
-                    .is_some_and(|claim| match claim.deletion_timestamp {
-                        Some(_) => self.claims[id.index()].removed,
-                        None => self
-                            .claim_named(&claim.spec.namespace, &claim.spec.name)
-                            .is_some_and(|id| {
-                                let claim = &self.claims[id.index()];
-                                claim.bound
-                                    && !claim.claim_ref_mismatch
-                                    && claim.deletion_timestamp.is_none()
-                                    && !claim.needs_expansion()
-                            }),
-                    })
-            }
+            Goal::Claim(id) => self.is_claim_goal_reached(id, before),
             Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
                 let is_kept =
                     volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
-                !volume.exists() || is_kept && self.stale_attachment(id).is_none()
+                !volume.exists() || (is_kept && self.stale_attachment(id).is_none())
             }),
         }
+    }
+
+    fn is_claim_goal_reached(&self, id: ClaimId, before: &World) -> bool {
+        let Some(old) = before.claim(id) else {
+            return false;
+        };
+        if old.deletion_timestamp.is_some() {
+            return self.claims[id.index()].removed;
+        }
+
+        let Some(id) = self.claim_named(&old.spec.namespace, &old.spec.name) else {
+            return false;
+        };
+        let claim = &self.claims[id.index()];
+        claim.bound
+            && !claim.claim_ref_mismatch
+            && claim.deletion_timestamp.is_none()
+            && !claim.needs_expansion()
     }
 
     fn is_pod_goal_reached(&self, id: PodId, before: &World) -> bool {
@@ -66,6 +69,7 @@ impl World {
         if pod.is_active() {
             return pod.ready || pod.is_finished();
         }
+
         let was_terminating = before
             .pod(id)
             .is_some_and(|pod| pod.deletion_timestamp.is_some());
@@ -99,6 +103,7 @@ impl World {
         pods.filter(|pod| pod.ready).filter(is_current).count() as u32 >= workload.spec.replicas
     }
 
+    /// Returns an attachment of the volume to a node where no pod needs it.
     fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
         self.attachments_of(id).find(|attachment| {
             self.controller
@@ -112,35 +117,39 @@ impl World {
     #[must_use]
     pub fn goal_blockers(&self, goal: Goal) -> Vec<Blocker> {
         match goal {
-            Goal::Pod(id) => match self
-                .pod(id)
-                .filter(|pod| pod.removed)
-                .and_then(|pod| pod.owner)
-            {
-                Some(owner) => self.workload_blockers(owner.workload),
-                None => self.pod_blockers(id),
-            },
-            Goal::Claim(id) => {
-                let mut blockers = self.claim_blockers(id);
-                let mut pods = self
-                    .pods()
-                    .filter(|(_, pod)| pod.is_active() && !pod.is_finished());
-                if let [
-                    blocker @ Blocker {
-                        rule: Rule::WaitForFirstConsumer,
-                        ..
-                    },
-                ] = &mut blockers[..]
-                    && let Some((consumer, _)) = pods
-                        .find(|(_, pod)| self.claims_of(pod).any(|candidate| candidate == Some(id)))
-                {
-                    (blocker.refs.pod, blocker.resolution) = (Some(consumer), Resolution::WithNext);
-                    blockers.extend(self.pod_blockers(consumer));
-                }
-                blockers
-            }
+            Goal::Pod(id) => self.pod_goal_blockers(id),
+            Goal::Claim(id) => self.claim_goal_blockers(id),
             Goal::Volume(id) => self.volume_blockers(id),
         }
+    }
+
+    fn pod_goal_blockers(&self, id: PodId) -> Vec<Blocker> {
+        if let Some(pod) = self.pod(id)
+            && pod.removed
+            && let Some(owner) = pod.owner
+        {
+            return self.workload_blockers(owner.workload);
+        }
+        self.pod_blockers(id)
+    }
+
+    fn claim_goal_blockers(&self, id: ClaimId) -> Vec<Blocker> {
+        let is_consumer = |pod: &Pod| {
+            pod.is_active()
+                && !pod.is_finished()
+                && self.claims_of(pod).any(|claim| claim == Some(id))
+        };
+
+        let mut blockers = self.claim_blockers(id);
+        if let [blocker] = &mut blockers[..]
+            && blocker.rule == Rule::WaitForFirstConsumer
+            && let Some((consumer, _)) = self.pods().find(|(_, pod)| is_consumer(pod))
+        {
+            blocker.refs.pod = Some(consumer);
+            blocker.resolution = Resolution::WithNext;
+            blockers.extend(self.pod_blockers(consumer));
+        }
+        blockers
     }
 
     fn volume_blockers(&self, id: VolumeId) -> Vec<Blocker> {
@@ -150,20 +159,20 @@ impl World {
         };
         let node = self.stale_attachment(id).map(|attachment| attachment.node);
         if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
-            match self.volume_delete_blocker(id) {
-                Some(rule) => chain.push(
-                    rule,
-                    ObjectRefs {
-                        claim: volume.claim,
-                        ..ObjectRefs::volume(id).with_node(node)
-                    },
-                ),
-                None => _ = self.explain_stall(Operation::FinalizeVolume(id), None, &mut chain),
+            if let Some(rule) = self.volume_delete_blocker(id) {
+                let refs = ObjectRefs {
+                    claim: volume.claim,
+                    ..ObjectRefs::volume(id).with_node(node)
+                };
+                chain.push(rule, refs);
+            } else {
+                self.explain_stall(Operation::FinalizeVolume(id), None, &mut chain);
             }
         }
+
         if let Some(entry) = node.and_then(|node| self.controller.entry(id, node)) {
             self.explain_detach(entry, &mut chain);
         }
-        finish_chain(chain)
+        chain.finish()
     }
 }

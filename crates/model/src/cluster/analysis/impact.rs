@@ -67,7 +67,7 @@ pub struct PodImpact {
 
 /// Identifies a pod across runs, in which new pods get different IDs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Key {
+enum PodKey {
     Existing(PodId),
     Added(WorkloadId, usize),
 }
@@ -78,15 +78,14 @@ impl Forecast {
     /// on scoring. At least two are used.
     #[must_use]
     pub fn with_arbitrary_placement(&self, count: u32) -> Forecast {
-        let worlds = (0..count.max(2)).zip(self.worlds.iter().cycle());
-        Forecast {
-            worlds: worlds
-                .map(|(seed, world)| World {
-                    placement_seed: Some(seed),
-                    ..world.clone()
-                })
-                .collect(),
-        }
+        let worlds = (0..count.max(2))
+            .zip(self.worlds.iter().cycle())
+            .map(|(seed, world)| World {
+                placement_seed: Some(seed),
+                ..world.clone()
+            })
+            .collect();
+        Forecast { worlds }
     }
 
     /// Simulates a disruption until the cluster is stable.
@@ -95,9 +94,9 @@ impl Forecast {
     /// Fails if a command is rejected, or if a pod to evict does not exist.
     pub fn impact(&self, disruption: &Disruption) -> Result<Impact, Rejection> {
         let mut impact = Impact::default();
-        let mut pods: BTreeMap<Key, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
+        let mut pods: BTreeMap<PodKey, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
         for before in &self.worlds {
-            let (end, log) = before.disrupted(disruption)?;
+            let (end, log) = before.simulate_disruption(disruption)?;
             let end = Arc::new(end);
             impact.record_run(before, &end, disruption);
             impact.record_preemption(before, &end, &log);
@@ -120,6 +119,7 @@ impl Forecast {
                     ready: Eta::Never,
                     blockers,
                 };
+
                 let (worst, times) = pods
                     .entry(key)
                     .or_insert_with(|| (result.clone(), Vec::new()));
@@ -129,6 +129,7 @@ impl Forecast {
                 times.push(ready_after);
             }
         }
+
         impact.pods = pods
             .into_values()
             .map(|(worst, times)| PodImpact {
@@ -141,23 +142,22 @@ impl Forecast {
 }
 
 impl Impact {
+    /// Merges the data loss, released PVs and incomplete actions of one run.
     fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
         self.data_loss.extend(end.data_loss_since(before));
         let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
         self.blocked
             .extend(disruption.evictions.iter().filter_map(blocked));
-        let released = before
-            .volumes()
-            .zip(end.volumes())
-            .filter(|((_, old), (_, new))| {
-                (old.phase, new.phase, new.spec.reclaim_policy)
-                    == (
-                        VolumePhase::Bound,
-                        VolumePhase::Released,
-                        ReclaimPolicy::Retain,
-                    )
-            });
-        self.released.extend(released.map(|((id, _), _)| id));
+
+        for ((id, old), (_, new)) in before.volumes().zip(end.volumes()) {
+            if old.phase == VolumePhase::Bound
+                && new.phase == VolumePhase::Released
+                && new.spec.reclaim_policy == ReclaimPolicy::Retain
+            {
+                self.released.insert(id);
+            }
+        }
+
         for command in &disruption.commands {
             if let Command::DeletePod(id) = *command
                 && !end.pods[id.index()].removed
@@ -174,26 +174,30 @@ impl Impact {
                 .filter(|pod| end.pods[pod.index()].is_active())
                 .count() as u32;
             if active < replicas
-                || active > replicas && workload.spec.kind == WorkloadKind::StatefulSet
+                || (active > replicas && workload.spec.kind == WorkloadKind::StatefulSet)
             {
                 self.incomplete_scale = Some((Arc::clone(end), end.workload_blockers(id)));
             }
         }
     }
 
+    /// Merges the preemptions of one run.
     fn record_preemption(&mut self, before: &World, end: &World, log: &EventLog) {
         for event in log {
             let Some(id) = event.refs.pod else { continue };
-            let (spec, is_new) = (&end.pods[id.index()].spec, before.pod(id).is_none());
+            let spec = &end.pods[id.index()].spec;
+            let is_new = before.pod(id).is_none();
             // Preemption does not help a pod that is rejected in PreFilter.
-            let filtered = event.refs.rule >= Some(Rule::NodeUnavailable);
+            let reached_filter = event.refs.rule >= Some(Rule::NodeUnavailable);
             match event.kind {
                 EventKind::Unschedulable
-                    if is_new && filtered && !spec.scheduling.never_preempts =>
+                    if is_new && reached_filter && !spec.scheduling.never_preempts =>
                 {
                     self.preemptor_priority = self.preemptor_priority.max(Some(spec.priority));
                 }
-                EventKind::Preempted if !is_new => _ = self.preempted.insert(id),
+                EventKind::Preempted if !is_new => {
+                    self.preempted.insert(id);
+                }
                 _ => {}
             }
         }
@@ -201,16 +205,18 @@ impl Impact {
 }
 
 impl World {
-    fn disrupted(&self, disruption: &Disruption) -> Result<(World, EventLog), Rejection> {
-        let (mut world, mut log, deadline) = (self.clone(), EventLog::new(), self.now + HORIZON);
-        disruption
-            .evictions
-            .iter()
-            .try_for_each(|id| self.require_pod(*id))?;
-        disruption
-            .commands
-            .iter()
-            .try_for_each(|command| world.apply(command).map(drop))?;
+    /// Returns the stable state after a disruption, and the events that follow its commands.
+    fn simulate_disruption(&self, disruption: &Disruption) -> Result<(World, EventLog), Rejection> {
+        for &id in &disruption.evictions {
+            self.require_pod(id)?;
+        }
+        let mut world = self.clone();
+        for command in &disruption.commands {
+            world.apply(command)?;
+        }
+
+        let mut log = EventLog::new();
+        let deadline = self.now + HORIZON;
         world.evict_all(
             &disruption.evictions,
             &disruption.budgets,
@@ -227,53 +233,53 @@ impl World {
         &self,
         before: &World,
         disruption: &Disruption,
-    ) -> Vec<(Key, PodId, Option<PodId>)> {
-        let mut new: Vec<(PodId, &Pod)> = self
+    ) -> Vec<(PodKey, PodId, Option<PodId>)> {
+        let mut new_pods: Vec<(PodId, &Pod)> = self
             .pods()
             .skip(before.pods.len())
             .filter(|(_, pod)| pod.is_active())
             .collect();
-        let reachable = |world: &World, pod: &Pod| {
+        let is_reachable = |world: &World, pod: &Pod| {
             pod.node_id()
                 .is_none_or(|node| world.nodes[node.index()].is_reachable())
         };
-        let targeted = |id| {
+        let is_targeted = |id| {
             disruption.evictions.contains(&id)
                 || disruption.commands.contains(&Command::DeletePod(id))
         };
         let mut pairs = Vec::new();
         for (id, previous) in before.pods().filter(|(_, pod)| !pod.is_finished()) {
             let current = &self.pods[id.index()];
-            let loses_node = reachable(before, previous) && !reachable(self, current);
-            if current.is_active() && reachable(self, current)
-                || !(previous.is_active() || targeted(id) || loses_node)
-            {
+            let loses_node = is_reachable(before, previous) && !is_reachable(self, current);
+            let is_unaffected = current.is_active() && is_reachable(self, current);
+            let was_already_stopping = !previous.is_active() && !is_targeted(id) && !loses_node;
+            if is_unaffected || was_already_stopping {
                 continue;
             }
-            let successor = new
+            let successor = new_pods
                 .iter()
                 .position(|(_, pod)| self.replaces(pod, previous))
-                .map(|index| new.remove(index).0);
+                .map(|index| new_pods.remove(index).0);
             // A pod on a node that was already down is not a result of this action, unless it is
             // the target.
-            if (reachable(before, previous) || targeted(id))
+            if (is_reachable(before, previous) || is_targeted(id))
                 && (successor.is_some() || !self.is_surplus(current, previous))
             {
-                pairs.push((Key::Existing(id), id, successor));
+                pairs.push((PodKey::Existing(id), id, successor));
             }
         }
+
         let mut counts = BTreeMap::new();
-        for (id, owner) in new
-            .into_iter()
-            .filter_map(|(id, pod)| Some((id, pod.owner?)))
-        {
+        for (id, pod) in new_pods {
+            let Some(owner) = pod.owner else { continue };
             let count = counts.entry(owner.workload).or_default();
-            pairs.push((Key::Added(owner.workload, *count), id, Some(id)));
+            pairs.push((PodKey::Added(owner.workload, *count), id, Some(id)));
             *count += 1;
         }
         pairs
     }
 
+    /// Returns `true` if `new` takes the place of `old` in their workload.
     fn replaces(&self, new: &Pod, old: &Pod) -> bool {
         new.owner.zip(old.owner).is_some_and(|(new, old)| {
             let has_ordinals =
@@ -288,35 +294,35 @@ impl World {
         let Some(owner) = pod.owner.filter(|_| !pod.is_active()) else {
             return !previous.is_active();
         };
-        let counts = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
+        let can_stand_in = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
         let workload = &self.workloads[owner.workload.index()];
         let others = match workload.spec.kind {
             WorkloadKind::StatefulSet => owner.ordinal,
             _ => workload
                 .pods
                 .iter()
-                .filter(|id| counts(&self.pods[id.index()]))
+                .filter(|id| can_stand_in(&self.pods[id.index()]))
                 .count() as u32,
         };
         others >= workload.spec.replicas
     }
 
+    /// Returns why a pod that has stopped has no Ready replacement.
     fn replacement_blockers(&self, pod: PodId, successor: Option<PodId>) -> Vec<Blocker> {
         match (successor, self.pods[pod.index()].owner) {
             (Some(successor), _) => self.pod_blockers(successor),
             (None, Some(owner)) if self.pods[pod.index()].removed => {
                 self.workload_blockers(owner.workload)
             }
-            (None, Some(owner)) => match self.workload_blockers(owner.workload) {
-                blockers
-                    if blockers
-                        .iter()
-                        .any(|blocker| blocker.rule == Rule::QuotaExceeded) =>
-                {
+            (None, Some(owner)) => {
+                let blockers = self.workload_blockers(owner.workload);
+                let is_quota = |blocker: &Blocker| blocker.rule == Rule::QuotaExceeded;
+                if blockers.iter().any(is_quota) {
                     blockers
+                } else {
+                    self.pod_blockers(pod)
                 }
-                _ => self.pod_blockers(pod),
-            },
+            }
             (None, None) => Vec::new(),
         }
     }

@@ -1,6 +1,6 @@
 //! Finds what blocks a volume expansion, a snapshot, or a PVC with a data source.
 
-use super::chain::{Blocker, BlockerChain, Resolution, finish_chain};
+use super::chain::{Blocker, BlockerChain, Resolution};
 use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, SnapshotId};
 use crate::cluster::api::object::{Claim, DriverCall};
@@ -21,34 +21,31 @@ impl World {
         if self.explain_stall(Operation::Expand(id), None, chain) {
             return;
         }
+
         if driver.expansion == ExpansionSupport::Never {
-            chain.push_with_resolution(Rule::NoResizer, refs, Resolution::Never);
+            chain.push_permanent(Rule::NoResizer, refs);
         } else if volume.spec.size < claim.spec.size {
             match (claim.last_error, claim.driver_call) {
-                (Some(rule), _) => chain.push_with_resolution(rule, refs, Resolution::Never),
+                (Some(rule), _) => chain.push_permanent(rule, refs),
                 (None, Some(DriverCall::InFlight(end))) => {
-                    chain.push_with_resolution(Rule::Resizing, refs, Resolution::Between(end, end))
+                    chain.push_with_resolution(Rule::Resizing, refs, Resolution::at(end))
                 }
                 (None, _) => {}
             }
-        } else if let Some(pending) = claim.fs_resize_pending_since {
-            let mounted = self
+        } else if let Some(pending_since) = claim.fs_resize_pending_since {
+            let expandable_since = self
                 .expandable_mounts(claim)
-                .map(|(_, since)| since.max(pending))
+                .map(|(_, since)| since.max(pending_since))
                 .min();
-            match mounted {
+            match expandable_since {
                 Some(_) if driver.expansion == ExpansionSupport::Offline => {
-                    chain.push_with_resolution(Rule::OfflineExpansionOnly, refs, Resolution::Never);
+                    chain.push_permanent(Rule::OfflineExpansionOnly, refs);
                 }
                 Some(since) => {
                     let resolution = Resolution::after(since, self.timings.node_expand);
                     chain.push_with_resolution(Rule::FileSystemResizePending, refs, resolution);
                 }
-                None => chain.push_with_resolution(
-                    Rule::FileSystemResizePending,
-                    refs,
-                    Resolution::Never,
-                ),
+                None => chain.push_permanent(Rule::FileSystemResizePending, refs),
             }
         }
     }
@@ -76,21 +73,21 @@ impl World {
     pub fn snapshot_blockers(&self, id: SnapshotId) -> Vec<Blocker> {
         let mut chain = BlockerChain::default();
         self.explain_snapshot(id, &mut chain);
-        finish_chain(chain)
+        chain.finish()
     }
 
+    /// Appends the reason why a snapshot is not ready or not removed.
     fn explain_snapshot(&self, id: SnapshotId, chain: &mut BlockerChain) {
-        let existing = self
-            .snapshot(id)
-            .filter(|snapshot| !snapshot.removed && !chain.is_full());
-        let Some(snapshot) = existing else { return };
+        let Some(snapshot) = self.snapshot(id) else {
+            return;
+        };
+        if snapshot.removed || chain.is_full() {
+            return;
+        }
+
         let refs = ObjectRefs::snapshot(id);
         if let Some(DriverCall::InFlight(time)) = snapshot.driver_call {
-            chain.push_with_resolution(
-                Rule::SnapshotInProgress,
-                refs,
-                Resolution::Between(time, time),
-            );
+            chain.push_with_resolution(Rule::SnapshotInProgress, refs, Resolution::at(time));
         } else if snapshot.deletion_timestamp.is_some() {
             if let Some(claim) = self.claim_restoring_from(id) {
                 let refs = ObjectRefs {
@@ -101,7 +98,7 @@ impl World {
                 self.explain_unbound_claim(claim, chain);
             }
         } else if let Some(rule) = snapshot.last_error {
-            chain.push_with_resolution(rule, refs, Resolution::Never);
+            chain.push_permanent(rule, refs);
         }
     }
 }

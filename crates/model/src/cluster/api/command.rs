@@ -13,6 +13,8 @@ use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use crate::variants::variants;
 use crate::volume::ReclaimPolicy;
+use alloc::boxed::Box;
+use alloc::sync::Arc;
 use strum::VariantArray;
 
 /// An input to the cluster model: an action by a user or the environment, the passing of time, or a
@@ -72,7 +74,7 @@ pub enum Command {
     /// Replaces the spec of a workload and keeps its pods. The number is the revision of the given
     /// pod template. For immutable fields, this stands for deleting the workload with
     /// `--cascade=orphan` and recreating it.
-    ReplaceWorkload(WorkloadId, alloc::boxed::Box<WorkloadSpec>, u32),
+    ReplaceWorkload(WorkloadId, Box<WorkloadSpec>, u32),
     /// Changes the update strategy of a Deployment.
     SetStrategy(WorkloadId, WorkloadKind),
     /// Changes the number of replicas.
@@ -92,7 +94,7 @@ pub enum Command {
     /// Removes the out-of-service taint.
     RemoveOutOfServiceTaint(NodeId),
     /// Removes the taints with this key from [`NodeSpec::taints`].
-    RemoveTaint(NodeId, alloc::sync::Arc<str>),
+    RemoveTaint(NodeId, Arc<str>),
     /// Deletes the ResourceQuota with the given namespace and name, if it exists.
     DeleteQuota(Name, Name),
     /// Marks a node unschedulable. Its pods keep running.

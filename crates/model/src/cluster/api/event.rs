@@ -100,12 +100,18 @@ impl ObjectRefs {
         self
     }
 
-    pub(crate) fn with_holder(
-        mut self,
-        other_node: Option<NodeId>,
-        other_pod: Option<PodId>,
-    ) -> ObjectRefs {
-        (self.other_node, self.other_pod) = (other_node, other_pod);
+    pub(crate) fn with_other_node(mut self, node: Option<NodeId>) -> ObjectRefs {
+        self.other_node = node;
+        self
+    }
+
+    pub(crate) fn with_other_pod(mut self, pod: Option<PodId>) -> ObjectRefs {
+        self.other_pod = pod;
+        self
+    }
+
+    pub(crate) fn with_name(mut self, name: &Name) -> ObjectRefs {
+        self.name = Some(name.clone());
         self
     }
 

@@ -7,6 +7,7 @@ use super::rule::Rule;
 use super::spec::{ClaimSpec, HOSTNAME, Label, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec, ZONE};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
+use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
@@ -153,14 +154,6 @@ pub enum PodPhase {
     Failed,
 }
 
-impl Volume {
-    /// Returns `true` if the PV has not been deleted.
-    #[must_use]
-    pub fn exists(&self) -> bool {
-        self.phase != VolumePhase::Deleted
-    }
-}
-
 impl Pod {
     /// Returns `true` if the attach/detach controller keeps the pod's volumes attached: the pod is
     /// scheduled and not terminated. A pod is terminated if it has finished, or if it is deleted
@@ -170,7 +163,7 @@ impl Pod {
     #[must_use]
     pub fn needs_volumes(&self) -> bool {
         let terminated = self.is_finished_or_removed()
-            || self.deletion_timestamp.is_some() && self.phase != PodPhase::Running;
+            || (self.deletion_timestamp.is_some() && self.phase != PodPhase::Running);
         !terminated && self.node.is_some()
     }
 
@@ -196,6 +189,11 @@ impl Pod {
     #[must_use]
     pub fn node_id(&self) -> Option<NodeId> {
         self.node.map(|(node, _)| node)
+    }
+
+    /// Returns `true` if neither the Pod object nor its process or mounts remain.
+    pub(crate) fn is_fully_removed(&self) -> bool {
+        self.removed && !self.process_running && self.mounted_at.is_none()
     }
 }
 
@@ -357,11 +355,10 @@ impl Workload {
 
     /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
-        let old = self
-            .old_templates
-            .first()
-            .filter(|_| ordinal < self.spec.stateful_set_policy.partition);
-        old.map_or(self.revision, |(revision, _)| *revision)
+        match self.old_templates.first() {
+            Some((revision, _)) if ordinal < self.spec.stateful_set_policy.partition => *revision,
+            _ => self.revision,
+        }
     }
 
     /// Makes `revision` the current one, and keeps the previous template for its remaining pods.
@@ -373,17 +370,20 @@ impl Workload {
         self.revision = revision;
     }
 
+    /// Returns the prefix of the names of the workload's pods, such as `web-`.
+    pub(crate) fn pod_name_prefix(&self) -> String {
+        [self.name().as_str(), "-"].concat()
+    }
+
+    /// Returns the name of the StatefulSet pod with this ordinal, such as `web-0`.
+    pub(crate) fn replica_name(&self, ordinal: u32) -> Name {
+        Name::numbered(&self.pod_name_prefix(), ordinal as usize)
+    }
+
     /// Returns the workload's name.
     #[must_use]
     pub fn name(&self) -> &Name {
         &self.spec.template.name
-    }
-}
-
-impl Pod {
-    /// Returns `true` if neither the Pod object nor its process or mounts remain.
-    pub(crate) fn is_fully_removed(&self) -> bool {
-        self.removed && !self.process_running && self.mounted_at.is_none()
     }
 }
 
@@ -400,8 +400,15 @@ pub(crate) struct MissedDeletion {
 pub(crate) struct SyncTriggers {
     pub(crate) controller_start: Millis,
     pub(crate) revision: u32,
-    /// Each pod, whether it is Ready, and whether it is active.
-    pub(crate) pods: Vec<(PodId, bool, bool)>,
+    pub(crate) pods: Vec<ReplicaStatus>,
+}
+
+/// The part of a pod's status that its StatefulSet reacts to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct ReplicaStatus {
+    pub(crate) pod: PodId,
+    pub(crate) ready: bool,
+    pub(crate) active: bool,
 }
 
 impl Claim {
@@ -494,16 +501,21 @@ impl Volume {
     /// Creates a PV in the Available phase. It may be reserved for a PVC.
     #[must_use]
     pub fn new(spec: VolumeSpec) -> Volume {
-        let phase = VolumePhase::Available;
         Volume {
             spec,
             claim: None,
             deletion_timestamp: None,
-            phase,
+            phase: VolumePhase::Available,
             delete_blocker: None,
             writes: Vec::new(),
             delete_failing_since: None,
             delete_retry: None,
         }
+    }
+
+    /// Returns `true` if the PV has not been deleted.
+    #[must_use]
+    pub fn exists(&self) -> bool {
+        self.phase != VolumePhase::Deleted
     }
 }

@@ -153,9 +153,8 @@ impl Node {
     /// Creates a Ready node without a zone.
     #[must_use]
     pub fn ready(name: Name) -> Node {
-        let spec = NodeSpec::new(name);
         Node {
-            spec,
+            spec: NodeSpec::new(name),
             cordoned: false,
             ready: true,
             last_transition_time: Millis::ZERO,
@@ -186,10 +185,10 @@ impl Node {
 
     /// Creates a node whose Node object was deleted at the given time.
     #[must_use]
-    pub fn removed(name: Name, last_transition_time: Millis) -> Node {
+    pub fn removed(name: Name, removed_at: Millis) -> Node {
         Node {
-            removed: Some(last_transition_time),
-            unreachable_since: Some(last_transition_time),
+            removed: Some(removed_at),
+            unreachable_since: Some(removed_at),
             ..Node::ready(name)
         }
     }
@@ -229,6 +228,7 @@ impl Volume {
             reclaim_policy: ReclaimPolicy::Delete,
             read_only: false,
         };
+
         Volume {
             spec,
             phase: VolumePhase::Bound,
@@ -297,10 +297,9 @@ impl Claim {
             selector: Vec::new(),
             volume_name: None,
         };
-        let phase = ClaimPhase::Pending;
         Claim {
             spec,
-            phase,
+            phase: ClaimPhase::Pending,
             capacity: None,
             deletion_timestamp: None,
             selected_node: None,
@@ -315,7 +314,8 @@ impl Claim {
     #[must_use]
     pub fn bound(namespace: Name, name: Name, volume: Name) -> Claim {
         let mut claim = Claim::pending(namespace, name);
-        (claim.spec.volume_name, claim.phase) = (Some(volume), ClaimPhase::Bound);
+        claim.spec.volume_name = Some(volume);
+        claim.phase = ClaimPhase::Bound;
         claim
     }
 }

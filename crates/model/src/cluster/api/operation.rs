@@ -55,8 +55,9 @@ impl Operation {
         }
     }
 
+    /// Returns references to this operation and the objects that it acts on.
     pub(crate) fn object_refs(self) -> ObjectRefs {
-        let object_refs = match self {
+        let refs = match self {
             Operation::Schedule(pod)
             | Operation::Mount(pod)
             | Operation::Start(pod)
@@ -72,7 +73,7 @@ impl Operation {
         };
         ObjectRefs {
             operation: Some(self),
-            ..object_refs
+            ..refs
         }
     }
 }

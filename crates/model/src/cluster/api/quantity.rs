@@ -69,12 +69,12 @@ impl Quantity {
             None => ("", rest),
         };
         let (_, rest) = split_prefix(suffix, |byte| b"eEinumkKMGTP".contains(&byte));
-        let (_, rest) = split_prefix(rest.strip_prefix(['-', '+']).unwrap_or(rest), |byte| {
-            byte.is_ascii_digit()
-        });
+        let rest = rest.strip_prefix(['-', '+']).unwrap_or(rest);
+        let (_, rest) = split_prefix(rest, |byte| byte.is_ascii_digit());
         if !rest.is_empty() {
             return Err(ParseQuantityError::Format);
         }
+
         let (format, power) = parse_suffix(suffix).ok_or(ParseQuantityError::Suffix)?;
         let mut digits: Vec<u8> = integer
             .bytes()
@@ -83,10 +83,13 @@ impl Quantity {
             .collect();
         let mut exponent = -(fraction.len() as i64);
         if format == Format::BinarySI {
-            (0..power).for_each(|_| double(&mut digits));
+            for _ in 0..power {
+                double(&mut digits);
+            }
         } else {
             exponent += power;
         }
+
         let amount = Quantity::rounded(negative, digits, exponent, NANO, format);
         // Only amounts with a binary suffix are capped.
         let max = Quantity {
@@ -105,7 +108,8 @@ impl Quantity {
     /// Creates a quantity from a number of bytes.
     #[must_use]
     pub fn from_bytes(bytes: u64) -> Quantity {
-        let (mut digits, mut rest) = (Vec::new(), bytes);
+        let mut digits = Vec::new();
+        let mut rest = bytes;
         while rest > 0 {
             digits.insert(0, (rest % 10) as u8);
             rest /= 10;
@@ -119,6 +123,7 @@ impl Quantity {
         Quantity::from_bytes(u64::from(gibibytes) << 30)
     }
 
+    /// Creates a normalized quantity, rounding away from zero to a multiple of `10^min_exponent`.
     fn rounded(
         negative: bool,
         mut digits: Vec<u8>,
@@ -134,6 +139,7 @@ impl Quantity {
                 increment(&mut digits);
             }
         }
+
         while digits.last() == Some(&0) {
             digits.pop();
             exponent += 1;
@@ -217,6 +223,7 @@ impl Quantity {
         )
     }
 
+    /// Compares the absolute values.
     fn cmp_magnitude(&self, other: &Quantity) -> Ordering {
         let magnitude = |quantity: &Quantity| match quantity.digits.len() as i64 {
             0 => i64::MIN,
@@ -279,6 +286,7 @@ impl fmt::Display for Quantity {
             }
             return write!(f, "{value}{}", BINARY_SUFFIXES[suffix]);
         }
+
         if digits.is_empty() {
             return f.write_str("0");
         }
@@ -293,6 +301,7 @@ impl fmt::Display for Quantity {
         if self.negative {
             f.write_str("-")?;
         }
+
         let text: String = digits
             .iter()
             .map(|digit| char::from(b'0' + digit))
@@ -326,17 +335,20 @@ fn split_prefix(text: &str, predicate: impl Fn(u8) -> bool) -> (&str, &str) {
     text.split_at(count)
 }
 
+/// Doubles a number given as decimal digits, most significant first.
 fn double(digits: &mut Vec<u8>) {
     let mut carry = 0;
     for digit in digits.iter_mut().rev() {
         let twice = *digit * 2 + carry;
-        (*digit, carry) = (twice % 10, twice / 10);
+        *digit = twice % 10;
+        carry = twice / 10;
     }
     if carry > 0 {
         digits.insert(0, carry);
     }
 }
 
+/// Adds one to a number given as decimal digits, most significant first.
 fn increment(digits: &mut Vec<u8>) {
     for digit in digits.iter_mut().rev() {
         *digit = (*digit + 1) % 10;

@@ -35,6 +35,7 @@ pub struct QuotaUsage {
 }
 
 impl ResourceQuota {
+    /// Returns `true` if the pod is in the quota's namespace and matches all of its scopes.
     pub(crate) fn covers(&self, pod: &PodSpec) -> bool {
         pod.namespace == self.namespace
             && self
@@ -51,17 +52,21 @@ impl ResourceQuota {
         claims: impl IntoIterator<Item = &'a ClaimSpec>,
     ) -> ResourceList {
         let mut total = ResourceList::default();
-        pods.into_iter()
-            .filter(|pod| self.covers(pod))
-            .for_each(|pod| total.add(&pod.quota_usage.amounts));
-        let claims = claims
-            .into_iter()
-            .filter(|claim| claim.namespace == self.namespace && self.scopes.is_empty());
-        claims.for_each(|claim| total.add(&claim_usage(claim)));
+        for pod in pods {
+            if self.covers(pod) {
+                total.add(&pod.quota_usage.amounts);
+            }
+        }
+        for claim in claims {
+            if claim.namespace == self.namespace && self.scopes.is_empty() {
+                total.add(&claim_usage(claim));
+            }
+        }
         total
     }
 }
 
+/// Returns what quotas charge for a PVC, both in total and for its StorageClass.
 fn claim_usage(claim: &ClaimSpec) -> ResourceList {
     let mut usage = ResourceList::default();
     usage.set("count/persistentvolumeclaims", ResourceList::UNIT);
@@ -71,10 +76,8 @@ fn claim_usage(claim: &ClaimSpec) -> ResourceList {
     ] {
         usage.set(name, amount);
         if let Some(class) = &claim.class {
-            usage.set(
-                &[class.as_str(), ".storageclass.storage.k8s.io/", name].concat(),
-                amount,
-            );
+            let per_class = [class.as_str(), ".storageclass.storage.k8s.io/", name].concat();
+            usage.set(&per_class, amount);
         }
     }
     usage

@@ -57,24 +57,26 @@ impl ResourceList {
 
     /// Copies the resources that are not listed yet from `defaults`.
     pub fn default_to(&mut self, defaults: &ResourceList) {
-        defaults
-            .iter()
-            .for_each(|(name, amount)| self.set(name, self.get(name).unwrap_or(amount)));
+        for (name, amount) in defaults.iter() {
+            if self.get(name).is_none() {
+                self.set(name, amount);
+            }
+        }
     }
 
     fn merge(&mut self, other: &ResourceList, combine: fn(u64, u64) -> u64) {
-        other
-            .iter()
-            .for_each(|(name, amount)| self.set(name, combine(self.amount(name), amount)));
+        for (name, amount) in other.iter() {
+            self.set(name, combine(self.amount(name), amount));
+        }
     }
 }
 
 impl<S: AsRef<str>> FromIterator<(S, u64)> for ResourceList {
     fn from_iter<I: IntoIterator<Item = (S, u64)>>(amounts: I) -> ResourceList {
         let mut list = ResourceList::default();
-        amounts
-            .into_iter()
-            .for_each(|(name, amount)| list.set(name.as_ref(), amount));
+        for (name, amount) in amounts {
+            list.set(name.as_ref(), amount);
+        }
         list
     }
 }

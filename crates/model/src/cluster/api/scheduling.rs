@@ -60,10 +60,8 @@ impl Scheduling {
             .flatten()
             .flat_map(|term| &term.expressions);
         if requirements.any(|requirement| *requirement.key == *NODE_NAME_FIELD) {
-            return matches_any_term(
-                terms,
-                &[labels, &[Label::new(NODE_NAME_FIELD, name)]].concat(),
-            );
+            let labels_and_name = [labels, &[Label::new(NODE_NAME_FIELD, name)]].concat();
+            return matches_any_term(terms, &labels_and_name);
         }
         matches_any_term(terms, labels)
     }
@@ -71,17 +69,9 @@ impl Scheduling {
     /// Returns the first toleration that matches a taint.
     #[must_use]
     pub fn toleration(&self, key: &str, value: &str, effect: TaintEffect) -> Option<&Toleration> {
-        self.tolerations.iter().find(|toleration| {
-            toleration
-                .key
-                .as_deref()
-                .is_none_or(|expected| expected == key)
-                && toleration
-                    .value
-                    .as_deref()
-                    .is_none_or(|expected| expected == value)
-                && toleration.effect.is_none_or(|expected| expected == effect)
-        })
+        self.tolerations
+            .iter()
+            .find(|toleration| toleration.matches(key, value, effect))
     }
 
     /// Returns `true` if the pod tolerates a taint.
@@ -159,6 +149,14 @@ pub struct Toleration {
     pub seconds: Option<u32>,
 }
 
+impl Toleration {
+    fn matches(&self, key: &str, value: &str, effect: TaintEffect) -> bool {
+        self.key.as_deref().is_none_or(|own| own == key)
+            && self.value.as_deref().is_none_or(|own| own == value)
+            && self.effect.is_none_or(|own| own == effect)
+    }
+}
+
 /// Selects pods by namespace and labels. The default selects none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PodSelector {
@@ -181,13 +179,13 @@ impl PodSelector {
         };
         let by_label =
             |requirements| all_match(requirements, &[Label::new(NAMESPACE_NAME_LABEL, namespace)]);
-        self.labels
-            .as_deref()
-            .is_some_and(|requirements| all_match(requirements, labels))
-            && (self
-                .namespaces
-                .iter()
-                .any(|name| name.as_str() == namespace)
+
+        let Some(requirements) = &self.labels else {
+            return false;
+        };
+        let by_name = |name: &Name| name.as_str() == namespace;
+        all_match(requirements, labels)
+            && (self.namespaces.iter().any(by_name)
                 || self.namespace_selector.as_deref().is_some_and(by_label))
     }
 }

@@ -63,19 +63,19 @@ impl Requirement {
     #[must_use]
     pub fn matches(&self, labels: &[Label]) -> bool {
         let actual = Label::find(labels, &self.key);
-        let listed =
+        let is_listed =
             || actual.is_some_and(|actual| self.values.iter().any(|value| **value == *actual));
-        let numbers = || {
+        let operands = || {
             let value = self.values.first()?.parse::<i64>().ok()?;
             Some((actual?.parse::<i64>().ok()?, value))
         };
         match self.operator {
-            Operator::In => listed(),
-            Operator::NotIn => !listed(),
+            Operator::In => is_listed(),
+            Operator::NotIn => !is_listed(),
             Operator::Exists => actual.is_some(),
             Operator::DoesNotExist => actual.is_none(),
-            Operator::Gt => numbers().is_some_and(|(actual, value)| actual > value),
-            Operator::Lt => numbers().is_some_and(|(actual, value)| actual < value),
+            Operator::Gt => operands().is_some_and(|(actual, value)| actual > value),
+            Operator::Lt => operands().is_some_and(|(actual, value)| actual < value),
         }
     }
 }
@@ -94,13 +94,13 @@ pub struct NodeSelectorTerm {
 impl NodeSelectorTerm {
     /// Returns `true` if a node with these labels matches the term. An empty term matches no node.
     #[must_use]
-    pub fn matches(&self, node: &[Label]) -> bool {
+    pub fn matches(&self, labels: &[Label]) -> bool {
         let empty = self.expressions.is_empty() && !self.has_match_fields;
         !empty
             && self
                 .expressions
                 .iter()
-                .all(|requirement| requirement.matches(node))
+                .all(|requirement| requirement.matches(labels))
     }
 }
 

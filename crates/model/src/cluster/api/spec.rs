@@ -111,7 +111,7 @@ pub enum ExpansionSupport {
 /// Which multi-node volumes a driver can provision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum MultiNodeSupport {
-    /// None.
+    /// No multi-node volumes.
     #[default]
     Never,
     /// Only raw block volumes.
@@ -154,10 +154,8 @@ impl CsiDriver {
             MultiNodeSupport::Block => claim.block,
             MultiNodeSupport::Never => false,
         };
-        if self
-            .max_size
-            .as_ref()
-            .is_some_and(|max_size| *max_size < claim.size)
+        if let Some(max_size) = &self.max_size
+            && *max_size < claim.size
         {
             Some(Rule::SizeOutOfRange)
         } else if claim.access_modes.contains(AccessMode::ReadWriteMany) && !multi_node {
@@ -350,10 +348,9 @@ impl ClaimSpec {
             return Err(Rule::InvalidAccessModes);
         }
         if self.size.sign() <= 0 {
-            Err(Rule::InvalidSize)
-        } else {
-            Ok(())
+            return Err(Rule::InvalidSize);
         }
+        Ok(())
     }
 }
 

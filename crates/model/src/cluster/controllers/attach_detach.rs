@@ -17,7 +17,9 @@ use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::VolumeAttachment;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::state::attach::reconciler::{MultiAttachCause, next_loop_tick};
+use crate::cluster::state::attach::reconciler::{
+    MultiAttachCause, MultiAttachError, next_loop_tick,
+};
 use crate::cluster::state::attach::{RECONCILER_LOOP_PERIOD, ScheduledPod};
 use crate::cluster::state::world::{CallFault, EventLog, InFlightCall, World};
 use crate::place::NodeId;
@@ -30,24 +32,21 @@ const NODE_READ_LATENCY: Millis = Millis(10);
 impl World {
     pub(crate) fn enqueue_attach_detach(&self, queue: &mut WorkQueue) {
         for in_flight in &self.in_flight_calls {
-            queue.add(
-                Some(in_flight.ends_at),
-                ControllerAction::CompleteCall(in_flight.call),
-            );
+            let action = ControllerAction::CompleteCall(in_flight.call);
+            queue.add(Some(in_flight.ends_at), action);
         }
-        queue.add(
-            self.next_reconcile_at(),
-            ControllerAction::ReconcileAttachments,
-        );
+        let action = ControllerAction::ReconcileAttachments;
+        queue.add(self.next_reconcile_at(), action);
     }
 
     /// Returns the time of the next reconciliation: aligned to the loop period, and at least one
     /// period after the last.
     pub(crate) fn next_reconcile_at(&self) -> Option<Millis> {
         let requested = next_loop_tick(self.reconcile_requested_at?);
-        Some(self.last_reconcile_at.map_or(requested, |last| {
-            requested.max(last + RECONCILER_LOOP_PERIOD)
-        }))
+        match self.last_reconcile_at {
+            Some(last) => Some(requested.max(last + RECONCILER_LOOP_PERIOD)),
+            None => Some(requested),
+        }
     }
 
     pub(crate) fn call_end_at(&self, call: &AttachOperation) -> Option<Millis> {
@@ -59,10 +58,8 @@ impl World {
 
     /// Requests a reconciliation as soon as possible.
     pub(crate) fn request_reconcile(&mut self) {
-        self.reconcile_requested_at = Some(
-            self.reconcile_requested_at
-                .map_or(self.now, |requested| requested.min(self.now)),
-        );
+        let requested_at = self.reconcile_requested_at.unwrap_or(self.now);
+        self.reconcile_requested_at = Some(requested_at.min(self.now));
     }
 
     /// Updates the controller's desired state if the pod has started or stopped needing its
@@ -70,9 +67,11 @@ impl World {
     pub(crate) fn sync_desired_state(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         let needs_volumes = pod.needs_volumes() && pod.volumes.is_some();
-        let (Some(node), true) = (pod.node_id(), needs_volumes != pod.in_desired_state) else {
+        let Some(node) = pod.node_id() else { return };
+        if needs_volumes == pod.in_desired_state {
             return;
-        };
+        }
+
         let namespace = pod.spec.namespace.clone();
         for volume in pod.volumes.clone().unwrap_or_default() {
             if !self.is_attachable(volume) {
@@ -116,14 +115,17 @@ impl World {
         }
     }
 
+    /// Runs the reconciler once, and applies its status updates, events and calls.
     pub(crate) fn reconcile_attachments(&mut self, log: &mut EventLog) {
         let now = self.now;
         let mut order: Vec<NodeId> = (0..self.nodes.len() as u32).map(NodeId).collect();
         if self.reverse_tie_break {
             order.reverse();
         }
+
         let result = self.controller.reconcile(now, order);
-        (self.last_reconcile_at, self.reconcile_requested_at) = (Some(now), result.requeue_at);
+        self.last_reconcile_at = Some(now);
+        self.reconcile_requested_at = result.requeue_at;
         for (node, volumes) in result.status_updates {
             let node_object = &mut self.nodes[node.index()];
             if node_object.removed_at.is_none() {
@@ -135,39 +137,42 @@ impl World {
                     .set_volumes_in_use(node, &node_object.volumes_in_use);
             }
         }
-        for multi_attach_error in result.multi_attach_errors {
-            let (kind, other) = match multi_attach_error.cause {
-                MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, None),
-                MultiAttachCause::UsedByPods { same_namespace, .. } => {
-                    (EventKind::MultiAttachByPod, same_namespace.first().copied())
-                }
-            };
-            let mut confirmed = self
-                .controller
-                .entries(multi_attach_error.volume)
-                .filter(|entry| entry.confirmed);
-            let holder = confirmed
-                .find(|entry| entry.node != multi_attach_error.node)
-                .map(|entry| entry.node);
-            let refs = ObjectRefs::pod(multi_attach_error.pod)
-                .with_volume(Some(multi_attach_error.volume))
-                .with_node(Some(multi_attach_error.node))
-                .with_holder(holder, other);
-            let pod = &mut self.pods[multi_attach_error.pod.index()];
-            (pod.multi_attach_events, pod.last_multi_attach_at) =
-                (pod.multi_attach_events + 1, Some(now));
-            self.record_event(
-                log,
-                Actor::AttachDetachController,
-                kind,
-                refs.with_rule(Rule::AttachedElsewhere),
-            );
+
+        for error in result.multi_attach_errors {
+            self.record_multi_attach_error(error, log);
         }
         for call in result.calls {
             self.start_call(call, log);
         }
     }
 
+    fn record_multi_attach_error(&mut self, error: MultiAttachError, log: &mut EventLog) {
+        let (kind, other_pod) = match error.cause {
+            MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, None),
+            MultiAttachCause::UsedByPods { same_namespace, .. } => {
+                (EventKind::MultiAttachByPod, same_namespace.first().copied())
+            }
+        };
+        let other_node = self
+            .controller
+            .entries(error.volume)
+            .find(|entry| entry.confirmed && entry.node != error.node)
+            .map(|entry| entry.node);
+
+        let pod = &mut self.pods[error.pod.index()];
+        pod.multi_attach_events += 1;
+        pod.last_multi_attach_at = Some(self.now);
+
+        let refs = ObjectRefs::pod(error.pod)
+            .with_volume(Some(error.volume))
+            .with_node(Some(error.node))
+            .with_other_node(other_node)
+            .with_other_pod(other_pod)
+            .with_rule(Rule::AttachedElsewhere);
+        self.record_event(log, Actor::AttachDetachController, kind, refs);
+    }
+
+    /// Creates or marks the VolumeAttachment for a call, and puts the call in flight.
     fn start_call(&mut self, call: AttachOperation, log: &mut EventLog) {
         let AttachOperation {
             kind, volume, node, ..
@@ -178,15 +183,13 @@ impl World {
             (OperationKind::Detach, None) => EventKind::Detaching,
             (OperationKind::Detach, Some(_)) => EventKind::ForceDetaching,
         };
-        let refs = ObjectRefs::volume(volume).with_node(Some(node));
         let duration = match kind {
             OperationKind::Attach => {
-                let machine = self.nodes[node.index()].machine_generation;
                 if let Err(index) = existing {
                     let attachment = VolumeAttachment {
                         volume,
                         node,
-                        machine_generation: machine,
+                        machine_generation: self.nodes[node.index()].machine_generation,
                         attached: false,
                         deleting: false,
                         attached_in_backend: false,
@@ -204,16 +207,16 @@ impl World {
                 self.duration_of(|timings| timings.detach)
             }
         };
+
         let rule = call.forced.map(|forced| match forced {
             ForceDetachReason::Timeout => Rule::NodeUnreachable,
             ForceDetachReason::OutOfService => Rule::NodeUnavailable,
         });
-        self.record_event(
-            log,
-            Actor::AttachDetachController,
-            event_kind,
-            ObjectRefs { rule, ..refs },
-        );
+        let refs = ObjectRefs {
+            rule,
+            ..ObjectRefs::volume(volume).with_node(Some(node))
+        };
+        self.record_event(log, Actor::AttachDetachController, event_kind, refs);
         self.in_flight_calls.push(InFlightCall {
             call,
             started_at: self.now,
@@ -231,6 +234,7 @@ impl World {
             && node.volumes_in_use.contains(&call.volume)
     }
 
+    /// Completes a call in flight, and reports its result to the controller.
     pub(crate) fn complete_call(&mut self, call: &AttachOperation, log: &mut EventLog) {
         let Some(index) = self
             .in_flight_calls
@@ -239,17 +243,18 @@ impl World {
         else {
             return;
         };
+
         let fault = self.in_flight_calls.remove(index).fault;
         let rejection = match call.kind {
             _ if fault == Some(CallFault::Failed) => Some(Rule::CallFailed),
             OperationKind::Attach => self.attach_error(call),
             OperationKind::Detach => self.detach_error(call),
         };
-        if rejection.is_none() && fault.is_none() && self.await_attacher_retry(call) {
+        if rejection.is_none() && fault.is_none() && self.defer_to_attacher_retry(call) {
             return;
         }
-        let timeout = fault.map(|_| Rule::CallFailed);
-        let error = rejection.or(timeout);
+
+        let error = rejection.or(fault.map(|_| Rule::CallFailed));
         let kind = match (call.kind, error) {
             (OperationKind::Attach, None) => EventKind::Attached,
             (OperationKind::Attach, Some(_)) => EventKind::AttachFailed,
@@ -259,18 +264,13 @@ impl World {
         let holder = self
             .attachments_of(call.volume)
             .find(|attachment| attachment.attached_in_backend && attachment.node != call.node);
-        let refs = ObjectRefs::volume(call.volume)
-            .with_node(Some(call.node))
-            .with_holder(holder.map(|attachment| attachment.node), None);
-        self.record_event(
-            log,
-            Actor::Attacher,
-            kind,
-            ObjectRefs {
-                rule: error,
-                ..refs
-            },
-        );
+        let refs = ObjectRefs {
+            node: Some(call.node),
+            other_node: holder.map(|attachment| attachment.node),
+            rule: error,
+            ..ObjectRefs::volume(call.volume)
+        };
+        self.record_event(log, Actor::Attacher, kind, refs);
         if let Ok(index) = self.attachment_index(call.volume, call.node) {
             self.attachments[index].last_error = error;
         }
@@ -279,6 +279,7 @@ impl World {
         }
         self.controller
             .complete_operation(self.now, call, error.is_none());
+
         let node = &mut self.nodes[call.node.index()];
         if self.controller.in_use(call.volume, call.node)
             && !node.volumes_in_use.contains(&call.volume)
@@ -291,21 +292,22 @@ impl World {
 
     /// Postpones a call that would now succeed until the external-attacher retries it. Returns
     /// `false` if the attacher is not backing off.
-    fn await_attacher_retry(&mut self, call: &AttachOperation) -> bool {
+    fn defer_to_attacher_retry(&mut self, call: &AttachOperation) -> bool {
         use Rule::{AttachLimitReached, InstanceNotFound, NodeDeleted, PublishedToAnotherNode};
         let Ok(index) = self.attachment_index(call.volume, call.node) else {
             return false;
         };
-        let backs_off = matches!(
+        let is_backing_off = matches!(
             (call.kind, self.attachments[index].last_error),
             (
                 OperationKind::Attach,
                 Some(PublishedToAnotherNode | AttachLimitReached | NodeDeleted)
             ) | (OperationKind::Detach, Some(InstanceNotFound))
         );
-        if !backs_off {
+        if !is_backing_off {
             return false;
         }
+
         // A VolumeAttachment does not record how often it has failed, so assume the longest
         // interval.
         let started_at = self.next_retry(MAX_INTERVAL);
@@ -332,10 +334,10 @@ impl World {
         };
         match call.kind {
             OperationKind::Attach => {
-                let machine = self.nodes[call.node.index()].machine_generation;
                 let attachment = &mut self.attachments[index];
-                (attachment.attached_in_backend, attachment.attached) = (true, response_received);
-                attachment.machine_generation = machine;
+                attachment.attached_in_backend = true;
+                attachment.attached = response_received;
+                attachment.machine_generation = self.nodes[call.node.index()].machine_generation;
             }
             OperationKind::Detach => {
                 self.interrupt_writers(call.volume, call.node, log);
@@ -348,52 +350,54 @@ impl World {
         }
     }
 
+    /// Returns why the external-attacher or the driver rejects an attach, if it does.
     fn attach_error(&self, call: &AttachOperation) -> Option<Rule> {
         let Ok(index) = self.attachment_index(call.volume, call.node) else {
             return Some(Rule::CallFailed);
         };
         let node = &self.nodes[call.node.index()];
         let modes = self.access_modes_of(call.volume);
-        let multi_attach_allowed = modes.is_multi_attach_allowed();
-        let is_attached_in_backend =
-            |attachment: &&VolumeAttachment| attachment.attached_in_backend;
+        let volume = &self.volumes[call.volume.index()];
+        let is_attached_elsewhere = self
+            .attachments_of(call.volume)
+            .any(|attachment| attachment.attached_in_backend && attachment.node != call.node);
+
         if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)
-        } else if self.volumes[call.volume.index()]
-            .deletion_timestamp
-            .is_some()
-        {
+        } else if volume.deletion_timestamp.is_some() {
             Some(Rule::VolumeMarkedForDeletion)
         } else if node.removed_at.is_some() {
             Some(Rule::NodeDeleted)
         } else if let Err(rule) = modes.to_csi(false) {
             Some(rule)
-        } else if !multi_attach_allowed
-            && self
-                .attachments_of(call.volume)
-                .filter(is_attached_in_backend)
-                .any(|attachment| attachment.node != call.node)
-        {
+        } else if is_attached_elsewhere && !modes.is_multi_attach_allowed() {
             Some(Rule::PublishedToAnotherNode)
+        } else if self.is_at_attach_limit(call) {
+            Some(Rule::AttachLimitReached)
         } else {
-            let driver = &self.volumes[call.volume.index()].spec.driver;
-            let limit = node
-                .spec
-                .limits
-                .iter()
-                .find(|limit| limit.driver == *driver)?
-                .actual?;
-            let on_node = self.attachments.iter().filter(is_attached_in_backend);
-            let on_node = on_node.filter(|attachment| {
-                attachment.node == call.node && attachment.volume != call.volume
-            });
-            let count = on_node
-                .filter(|attachment| self.volumes[attachment.volume.index()].spec.driver == *driver)
-                .count();
-            (count >= limit as usize).then_some(Rule::AttachLimitReached)
+            None
         }
     }
 
+    /// Returns `true` if the machine already has as many of the driver's volumes as it can attach.
+    fn is_at_attach_limit(&self, call: &AttachOperation) -> bool {
+        let driver = &self.volumes[call.volume.index()].spec.driver;
+        let limits = &self.nodes[call.node.index()].spec.limits;
+        let limit = limits.iter().find(|limit| limit.driver == *driver);
+        let Some(limit) = limit.and_then(|limit| limit.actual) else {
+            return false;
+        };
+
+        let others = self.attachments.iter().filter(|attachment| {
+            attachment.attached_in_backend
+                && attachment.node == call.node
+                && attachment.volume != call.volume
+                && self.volumes[attachment.volume.index()].spec.driver == *driver
+        });
+        others.count() >= limit as usize
+    }
+
+    /// Returns why a detach fails, if it does.
     fn detach_error(&self, call: &AttachOperation) -> Option<Rule> {
         if self.is_still_in_use(call) {
             return Some(Rule::StillInUse);

@@ -210,16 +210,13 @@ impl World {
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
         let attachable = self.is_attachable(volume);
-        let attached = self
-            .attachment_index(volume, node)
-            .is_ok_and(|index| self.attachments[index].attached_in_backend);
-        match (
-            self.is_published(volume, node, None),
-            attached || !attachable,
-        ) {
-            (true, reachable) => reachable.then_some(VolumeState::Published),
-            (false, true) if attachable => Some(VolumeState::NodeReady),
-            (false, _) => Some(VolumeState::Created),
+        let reachable = self.is_disk_reachable(volume, node);
+        if self.is_published(volume, node, None) {
+            reachable.then_some(VolumeState::Published)
+        } else if attachable && reachable {
+            Some(VolumeState::NodeReady)
+        } else {
+            Some(VolumeState::Created)
         }
     }
 
@@ -267,6 +264,7 @@ impl World {
             | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
             _ => Some(Code::Ok),
         };
+
         let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else {
             return Vec::new();
         };
@@ -285,6 +283,7 @@ impl World {
                 })
                 .collect();
         }
+
         Vec::from([RpcCall {
             rpc,
             volume,

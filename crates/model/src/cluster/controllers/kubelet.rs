@@ -19,21 +19,17 @@ use crate::cluster::api::rule::Rule;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::NodeId;
-use crate::time::{Millis, Timing};
+use crate::time::Millis;
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
 impl World {
     pub(crate) fn enqueue_kubelets(&self, queue: &mut WorkQueue) {
         for (id, node) in self.nodes() {
-            queue.add(
-                self.heartbeat_resumes_at(id),
-                ControllerAction::ResumeHeartbeat(id),
-            );
-            queue.add(
-                self.volume_report_at(id),
-                ControllerAction::ReportVolumesInUse(id),
-            );
+            let action = ControllerAction::ResumeHeartbeat(id);
+            queue.add(self.heartbeat_resumes_at(id), action);
+            let action = ControllerAction::ReportVolumesInUse(id);
+            queue.add(self.volume_report_at(id), action);
             if !node.powered {
                 continue;
             }
@@ -59,22 +55,22 @@ impl World {
             .filter(|_| node.powered && node.connected && node.api_writable)
     }
 
+    /// Returns when the kubelet next reports `status.volumesInUse`.
     pub(crate) fn volume_report_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        let after = |since: Option<Millis>, delay| Some(since?.max(node.connected_since) + delay);
-        let on_change = after(
-            node.status_dirty_since,
-            self.duration_of(|timings| timings.node_status_update),
-        );
-        let periodic = after(
-            node.in_use_mismatch_since,
-            self.duration_of(|timings| timings.node_status_report),
-        );
-        on_change
-            .into_iter()
-            .chain(periodic)
-            .min()
-            .filter(|_| node.is_reachable() && node.removed_at.is_none())
+        if !node.is_reachable() || node.removed_at.is_some() {
+            return None;
+        }
+
+        let update_delay = self.duration_of(|timings| timings.node_status_update);
+        let report_delay = self.duration_of(|timings| timings.node_status_report);
+        let on_change = node
+            .status_dirty_since
+            .map(|since| since.max(node.connected_since) + update_delay);
+        let periodic = node
+            .in_use_mismatch_since
+            .map(|since| since.max(node.connected_since) + report_delay);
+        on_change.into_iter().chain(periodic).min()
     }
 
     /// Returns the pod's node if its kubelet is running and connected to the API server.
@@ -90,17 +86,22 @@ impl World {
             && !pod.is_finished()
             && !pod.process_running
             && pod.mounted_at.is_none();
-        self.connected_kubelet(pod)?;
-        (waiting && self.mount_blocker(pod).is_none()).then_some(self.now)
+        let can_mount =
+            waiting && self.connected_kubelet(pod).is_some() && self.mount_blocker(pod).is_none();
+        can_mount.then_some(self.now)
     }
 
     /// Returns when the kubelet learned that the pod is terminating. A kubelet that loses its API
     /// connection continues a termination that it already knows about, and reports it later.
     fn termination_observed_at(&self, pod: &Pod) -> Option<Millis> {
-        let (node, deleted) = (&self.nodes[pod.node_id()?.index()], pod.deletion_timestamp?);
-        let connected = node.is_reachable()
-            || node.powered && node.unreachable_since.is_some_and(|since| deleted <= since);
-        connected.then(|| deleted.max(node.connected_since))
+        let node = &self.nodes[pod.node_id()?.index()];
+        let deleted_at = pod.deletion_timestamp?;
+        let observed = node.is_reachable()
+            || (node.powered
+                && node
+                    .unreachable_since
+                    .is_some_and(|since| deleted_at <= since));
+        observed.then(|| deleted_at.max(node.connected_since))
     }
 
     pub(crate) fn start_at(&self, id: PodId) -> Option<Millis> {
@@ -114,43 +115,32 @@ impl World {
 
     pub(crate) fn stop_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let requested_at = self
-            .termination_observed_at(pod)
-            .filter(|_| pod.process_running)?;
-        let latest = self
-            .timings
-            .container_stop
-            .latest
-            .max(pod.spec.termination_grace);
-        Some(
-            requested_at
-                + self.duration_of(|timings| Timing {
-                    latest,
-                    ..timings.container_stop
-                }),
-        )
+        if !pod.process_running {
+            return None;
+        }
+        let requested_at = self.termination_observed_at(pod)?;
+        let mut timing = self.timings.container_stop;
+        timing.latest = timing.latest.max(pod.spec.termination_grace);
+        Some(requested_at + timing.at(self.pace))
     }
 
     /// Returns when the pod's volumes are unmounted. A pod that never ran, or whose node was
     /// powered off, has nothing to unmount.
     pub(crate) fn unmount_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
+        let duration = self.duration_of(|timings| timings.unmount);
         if pod.is_finished() && pod.deletion_timestamp.is_none() {
-            return pod
-                .mounted_at
-                .map(|since| since + self.duration_of(|timings| timings.unmount));
+            return pod.mounted_at.map(|since| since + duration);
         }
-        let requested_at = self
-            .termination_observed_at(pod)
-            .filter(|_| !pod.process_running)?;
+        if pod.process_running {
+            return None;
+        }
+
+        let requested_at = self.termination_observed_at(pod)?;
         match pod.mounted_at {
-            Some(since) => {
-                Some(since.max(requested_at) + self.duration_of(|timings| timings.unmount))
-            }
-            None => self
-                .connected_kubelet(pod)
-                .filter(|_| !pod.removed)
-                .map(|_| requested_at),
+            Some(since) => Some(since.max(requested_at) + duration),
+            None if !pod.removed && self.connected_kubelet(pod).is_some() => Some(requested_at),
+            None => None,
         }
     }
 
@@ -168,6 +158,7 @@ impl World {
             .find_map(|&volume| Some((self.volume_mount_blocker(pod, node, volume)?, Some(volume))))
     }
 
+    /// Returns why one volume of a pod cannot be mounted now.
     fn volume_mount_blocker(&self, pod: &Pod, node: &Node, volume: VolumeId) -> Option<Rule> {
         let spec = &self.volumes[volume.index()].spec;
         if !spec.is_accessible_from(&node.labels) {
@@ -177,33 +168,29 @@ impl World {
             if node.volumes_in_use.binary_search(&volume).is_err() {
                 return Some(Rule::NotReportedInUse);
             }
-            let attachment = self
-                .attachment_index(volume, pod.node_id()?)
-                .ok()
-                .map(|attachment| self.attachments[attachment]);
-            let Some(attachment) =
-                attachment.filter(|candidate| candidate.attached && !candidate.deleting)
-            else {
+            let Ok(index) = self.attachment_index(volume, pod.node_id()?) else {
                 return Some(Rule::NotAttached);
             };
-            if node.volumes_attached.binary_search(&volume).is_err() {
+            let attachment = &self.attachments[index];
+            if !attachment.attached
+                || attachment.deleting
+                || node.volumes_attached.binary_search(&volume).is_err()
+            {
                 return Some(Rule::NotAttached);
             }
             if attachment.machine_generation != node.machine_generation {
                 return Some(Rule::AttachedToOldInstance);
             }
         }
-        let uses_volume = |other: &Pod| {
-            other
-                .volumes
-                .as_ref()
-                .is_some_and(|volumes| volumes.contains(&volume))
-        };
-        let other = |id: &PodId| {
+
+        // The remaining checks apply only if another pod on the node has the volume mounted.
+        let is_other_user = |id: &PodId| {
             let other = &self.pods[id.index()];
-            other.mounted_at.is_some() && !core::ptr::eq(other, pod) && uses_volume(other)
+            other.mounted_at.is_some()
+                && !core::ptr::eq(other, pod)
+                && other.volumes.iter().flatten().any(|&id| id == volume)
         };
-        if !node.pods.iter().any(other) {
+        if !node.pods.iter().any(is_other_user) {
             return None;
         }
         if spec.access_modes == AccessMode::ReadWriteOncePod.into() {
@@ -229,26 +216,21 @@ impl World {
         let Some(node) = pod.node_id() else { return };
         for &volume in pod.volumes.iter().flatten() {
             if self.needs_staging(volume) && !self.is_published(volume, node, Some(id)) {
-                self.record_event(
-                    log,
-                    Actor::Kubelet,
-                    kind,
-                    ObjectRefs::volume(volume).with_node(Some(node)),
-                );
+                let refs = ObjectRefs::volume(volume).with_node(Some(node));
+                self.record_event(log, Actor::Kubelet, kind, refs);
             }
         }
     }
 
     pub(crate) fn start_container(&mut self, id: PodId, log: &mut EventLog) {
-        let (now, connected) = (
-            self.now,
-            self.connected_kubelet(&self.pods[id.index()]).is_some(),
-        );
+        let now = self.now;
+        let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
         pod.process_running = true;
         if connected {
-            (pod.ready, pod.phase, pod.running_since) =
-                (pod.is_active(), PodPhase::Running, Some(now));
+            pod.ready = pod.is_active();
+            pod.phase = PodPhase::Running;
+            pod.running_since = Some(now);
         }
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
         self.record_event(log, Actor::Kubelet, EventKind::Running, refs);
@@ -257,14 +239,15 @@ impl World {
     }
 
     pub(crate) fn stop_container(&mut self, id: PodId, log: &mut EventLog) {
-        let (now, connected) = (
-            self.now,
-            self.connected_kubelet(&self.pods[id.index()]).is_some(),
-        );
+        let now = self.now;
+        let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
-        (pod.process_running, pod.mounted_at) = (false, Some(now));
+        pod.process_running = false;
+        pod.mounted_at = Some(now);
         if connected {
-            (pod.ready, pod.phase, pod.running_since) = (false, PodPhase::Stopped, None);
+            pod.ready = false;
+            pod.phase = PodPhase::Stopped;
+            pod.running_since = None;
         }
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
         self.record_event(log, Actor::Kubelet, EventKind::Stopped, refs);
@@ -280,14 +263,13 @@ impl World {
             self.record_event(log, Actor::Environment, EventKind::NothingToDo, refs);
             return;
         }
+
         let now = self.now;
         let pod = &mut self.pods[id.index()];
-        (
-            pod.process_running,
-            pod.mounted_at,
-            pod.ready,
-            pod.running_since,
-        ) = (false, Some(now), false, None);
+        pod.process_running = false;
+        pod.mounted_at = Some(now);
+        pod.ready = false;
+        pod.running_since = None;
         pod.phase = if succeeded {
             PodPhase::Succeeded
         } else {
@@ -303,23 +285,22 @@ impl World {
         let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
         let mounted = pod.mounted_at.take().is_some();
-        let (node, removed, terminating) =
-            (pod.node_id(), pod.removed, pod.deletion_timestamp.is_some());
+        let node = pod.node_id();
+        let removed = pod.removed;
+        let terminating = pod.deletion_timestamp.is_some();
         if mounted {
-            self.record_event(
-                log,
-                Actor::Kubelet,
-                EventKind::Unmounted,
-                ObjectRefs::pod(id).with_node(node),
-            );
+            let refs = ObjectRefs::pod(id).with_node(node);
+            self.record_event(log, Actor::Kubelet, EventKind::Unmounted, refs);
             self.flush_on_last_unmount(id, log);
             self.record_staging(id, EventKind::Unstaged, log);
         }
-        if removed || connected && terminating {
+
+        if removed || (connected && terminating) {
             self.remove_pod(id, Actor::Kubelet, log);
         }
-        node.into_iter()
-            .for_each(|node| self.mark_node_status_dirty(node));
+        if let Some(node) = node {
+            self.mark_node_status_dirty(node);
+        }
     }
 
     /// Flushes cached writes for the volumes that no other pod on the node has mounted.
@@ -340,13 +321,10 @@ impl World {
             let pod = &self.pods[id.index()];
             let needs_volumes = pod.node.is_some() && pod.is_active() && !pod.is_finished();
             if needs_volumes || pod.process_running || pod.mounted_at.is_some() {
-                for &volume in pod
-                    .volumes
-                    .iter()
-                    .flatten()
-                    .filter(|&&volume| self.is_attachable(volume))
-                {
-                    insert_sorted(&mut volumes, volume);
+                for &volume in pod.volumes.iter().flatten() {
+                    if self.is_attachable(volume) {
+                        insert_sorted(&mut volumes, volume);
+                    }
                 }
             }
         }
@@ -356,13 +334,12 @@ impl World {
     /// Checks whether the node has to report a new `status.volumesInUse` after its pods changed.
     pub(crate) fn mark_node_status_dirty(&mut self, id: NodeId) {
         let differs = self.volumes_in_use(id) != self.nodes[id.index()].volumes_in_use;
-        let now = self.now;
-        let unreported = &mut self.nodes[id.index()].status_dirty_since;
-        *unreported = if differs {
-            unreported.or(Some(now))
+        let node = &mut self.nodes[id.index()];
+        if differs {
+            node.status_dirty_since.get_or_insert(self.now);
         } else {
-            None
-        };
+            node.status_dirty_since = None;
+        }
     }
 
     pub(crate) fn report_volumes_in_use(&mut self, id: NodeId, log: &mut EventLog) {
@@ -370,11 +347,9 @@ impl World {
         let refs = ObjectRefs::node(id).with_count(volumes.len());
         self.controller.set_volumes_in_use(id, &volumes);
         let node = &mut self.nodes[id.index()];
-        (
-            node.volumes_in_use,
-            node.status_dirty_since,
-            node.in_use_mismatch_since,
-        ) = (volumes, None, None);
+        node.volumes_in_use = volumes;
+        node.status_dirty_since = None;
+        node.in_use_mismatch_since = None;
         self.record_event(log, Actor::Kubelet, EventKind::ReportedInUse, refs);
         self.request_reconcile();
     }

@@ -1,4 +1,6 @@
-//! An API server that accepts no writes, as when etcd has no quorum. Heartbeats are not recorded
+//! API server outages, and the leader election that follows them.
+//!
+//! While the API server accepts no writes, as when etcd has no quorum, heartbeats are not recorded
 //! and controllers do nothing, but running pods keep running.
 //!
 //! Kubelets continue with their last known state. A machine that boots during the outage runs no
@@ -36,10 +38,8 @@ impl World {
     }
 
     pub(crate) fn enqueue_leader_election(&self, queue: &mut WorkQueue) {
-        queue.add(
-            self.leader_elected_at(),
-            ControllerAction::AcquireLeadership,
-        );
+        let action = ControllerAction::AcquireLeadership;
+        queue.add(self.leader_elected_at(), action);
     }
 
     pub(crate) fn leader_elected_at(&self) -> Option<Millis> {
@@ -55,35 +55,25 @@ impl World {
     pub(crate) fn start_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
         if self.api_outage_since.is_some() {
-            return self.record_event(
-                log,
-                Actor::Environment,
-                EventKind::NothingToDo,
-                ObjectRefs::default(),
-            );
+            let refs = ObjectRefs::default();
+            self.record_event(log, Actor::Environment, EventKind::NothingToDo, refs);
+            return;
         }
         self.api_outage_since = Some(now);
         for node in &mut self.nodes {
             node.api_writable = false;
             node.unreachable_since.get_or_insert(now);
         }
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::ApiOutageStarted,
-            ObjectRefs::default(),
-        );
+        let refs = ObjectRefs::default();
+        self.record_event(log, Actor::Environment, EventKind::ApiOutageStarted, refs);
     }
 
     pub(crate) fn end_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
         let Some(since) = self.api_outage_since.take() else {
-            return self.record_event(
-                log,
-                Actor::Environment,
-                EventKind::NothingToDo,
-                ObjectRefs::default(),
-            );
+            let refs = ObjectRefs::default();
+            self.record_event(log, Actor::Environment, EventKind::NothingToDo, refs);
+            return;
         };
         for node in &mut self.nodes {
             node.api_writable = true;
@@ -94,12 +84,8 @@ impl World {
         if now - since > LEASE_RENEW_DEADLINE {
             self.next_leader_at = Some(now + self.duration_of(|timings| timings.leader_election));
         }
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::ApiOutageEnded,
-            ObjectRefs::default(),
-        );
+        let refs = ObjectRefs::default();
+        self.record_event(log, Actor::Environment, EventKind::ApiOutageEnded, refs);
     }
 
     /// Resets all in-memory state of the controllers.
@@ -111,11 +97,12 @@ impl World {
             node.no_execute_since = node.no_execute_since.map(|_| now);
             node.removed_at = node.removed_at.map(|_| now);
         }
+        let refs = ObjectRefs::default();
         self.record_event(
             log,
             Actor::Environment,
             EventKind::ControllersRestarted,
-            ObjectRefs::default(),
+            refs,
         );
         self.request_reconcile();
         self.bump_generation();

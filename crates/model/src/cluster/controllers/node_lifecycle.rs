@@ -19,14 +19,13 @@ const NODE_EVICTION_PERIOD: Millis = Millis(100);
 impl World {
     pub(crate) fn enqueue_node_lifecycle(&self, queue: &mut WorkQueue) {
         for (id, _) in self.nodes() {
-            queue.add(
-                self.unreachable_at(id),
-                ControllerAction::MarkNodeUnreachable(id),
-            );
+            let action = ControllerAction::MarkNodeUnreachable(id);
+            queue.add(self.unreachable_at(id), action);
             queue.add(self.taint_at(id), ControllerAction::TaintNode(id));
         }
     }
 
+    /// Returns when the node's Ready condition becomes Unknown.
     pub(crate) fn unreachable_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let since = self
@@ -42,40 +41,42 @@ impl World {
             .map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
     }
 
+    /// Returns when the node gets the NoExecute taint, if it is next in its zone's queue.
     pub(crate) fn taint_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        let queued = node.taint_queued_at?;
+        let queued_at = node.taint_queued_at?;
         let zone_status = self
             .zones
             .all()
             .iter()
             .find(|zone_status| zone_status.zone == node.spec.zone)?;
+
+        // A zone without an eviction rate taints no nodes.
         zone_status.eviction_interval?;
         // Nodes are tainted in FIFO order.
         let is_ahead = |(other, other_node): (NodeId, &Node)| {
-            let queued = other_node
-                .taint_queued_at
-                .is_some_and(|time| (time, other) < (queued, id));
-            queued && other_node.spec.zone == node.spec.zone
+            other_node.spec.zone == node.spec.zone
+                && other_node
+                    .taint_queued_at
+                    .is_some_and(|time| (time, other) < (queued_at, id))
         };
-        (!self.nodes().any(is_ahead))
-            .then_some((queued + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
+        if self.nodes().any(is_ahead) {
+            return None;
+        }
+        Some((queued_at + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
     }
 
     pub(crate) fn mark_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.not_ready_since, node.taint_queued_at) = (Some(now), Some(now));
+        node.not_ready_since = Some(now);
+        node.taint_queued_at = Some(now);
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
         self.controller.set_node_ready(id, false);
-        self.record_event(
-            log,
-            Actor::NodeLifecycle,
-            EventKind::NodeUnreachable,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUnreachable, refs);
         self.update_zone_states(log);
         self.request_reconcile();
         self.bump_generation();
@@ -84,17 +85,14 @@ impl World {
     pub(crate) fn taint_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.taint_queued_at, node.no_execute_since) = (None, Some(now));
+        node.taint_queued_at = None;
+        node.no_execute_since = Some(now);
         let zone = node.spec.zone.clone();
         if let Some(zone_status) = self.zones.get_mut(&zone) {
             zone_status.next_taint_at = now + zone_status.eviction_interval.unwrap_or_default();
         }
-        self.record_event(
-            log,
-            Actor::NodeLifecycle,
-            EventKind::NodeTainted,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeTainted, refs);
     }
 
     /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
@@ -102,11 +100,10 @@ impl World {
     pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (
-            node.heartbeat_resumes_at,
-            node.unreachable_since,
-            node.connected_since,
-        ) = (None, None, now);
+        node.heartbeat_resumes_at = None;
+        node.unreachable_since = None;
+        node.connected_since = now;
+
         let was_unreachable = node.not_ready_since.take().is_some();
         node.taint_queued_at = None;
         let tainted = node.no_execute_since.take().is_some();
@@ -115,20 +112,13 @@ impl World {
         if removed {
             return;
         }
+
         self.controller.set_node_ready(id, true);
-        self.record_event(
-            log,
-            Actor::Kubelet,
-            EventKind::NodeReady,
-            ObjectRefs::node(id).with_count(usize::from(was_unreachable)),
-        );
+        let refs = ObjectRefs::node(id).with_count(usize::from(was_unreachable));
+        self.record_event(log, Actor::Kubelet, EventKind::NodeReady, refs);
         if tainted {
-            self.record_event(
-                log,
-                Actor::NodeLifecycle,
-                EventKind::NodeUntainted,
-                ObjectRefs::node(id),
-            );
+            let refs = ObjectRefs::node(id);
+            self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUntainted, refs);
         }
         self.update_zone_states(log);
         self.mark_node_status_dirty(id);
@@ -163,28 +153,25 @@ impl World {
     pub(crate) fn update_zone_states(&mut self, log: &mut EventLog) {
         let mut counts: Vec<(Option<Zone>, u32, u32)> = Vec::new();
         for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
-            let index = counts.iter().position(|zone| zone.0 == node.spec.zone);
+            let index = counts.iter().position(|(zone, ..)| *zone == node.spec.zone);
             let index = index.unwrap_or_else(|| {
                 counts.push((node.spec.zone.clone(), 0, 0));
                 counts.len() - 1
             });
-            let count = if node.not_ready_since.is_none() {
-                &mut counts[index].1
+            let (_, ready, not_ready) = &mut counts[index];
+            if node.not_ready_since.is_none() {
+                *ready += 1;
             } else {
-                &mut counts[index].2
-            };
-            *count += 1;
+                *not_ready += 1;
+            }
         }
+
         let now = self.now;
         match self.zones.observe(&counts) {
             DisruptionChange::None => {}
             DisruptionChange::Entered => {
-                self.record_event(
-                    log,
-                    Actor::NodeLifecycle,
-                    EventKind::EvictionStopped,
-                    ObjectRefs::default(),
-                );
+                let refs = ObjectRefs::default();
+                self.record_event(log, Actor::NodeLifecycle, EventKind::EvictionStopped, refs);
                 for index in 0..self.nodes.len() {
                     let node = &mut self.nodes[index];
                     if node.no_execute_since.take().is_some() {
@@ -202,11 +189,11 @@ impl World {
             DisruptionChange::Exited => {
                 self.zones
                     .hold_until(now + self.duration_of(|timings| timings.retaint));
-                let waiting = self
-                    .nodes
-                    .iter_mut()
-                    .filter(|node| node.not_ready_since.is_some());
-                waiting.for_each(|node| node.taint_queued_at = Some(now));
+                for node in &mut self.nodes {
+                    if node.not_ready_since.is_some() {
+                        node.taint_queued_at = Some(now);
+                    }
+                }
             }
         }
     }

@@ -14,24 +14,22 @@ impl World {
     pub(crate) fn enqueue_pod_gc(&self, queue: &mut WorkQueue) {
         for (_, node) in self.nodes() {
             if node.removed_at.is_some() || node.out_of_service.is_some() {
-                node.pods.iter().for_each(|&pod| {
-                    queue.add(
-                        self.pod_gc_at(pod),
-                        ControllerAction::GarbageCollectPod(pod),
-                    )
-                });
+                for &pod in &node.pods {
+                    let action = ControllerAction::GarbageCollectPod(pod);
+                    queue.add(self.pod_gc_at(pod), action);
+                }
             }
         }
     }
 
+    /// Returns when the garbage collector deletes the pod, or `None` if it leaves it alone.
     pub(crate) fn pod_gc_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let (node, bound_at) = pod.node.filter(|_| !pod.removed)?;
         let node = &self.nodes[node.index()];
         if let Some(removed_at) = node.removed_at {
-            return Some(
-                removed_at.max(bound_at) + self.duration_of(|timings| timings.orphaned_pod_gc),
-            );
+            let quarantine = self.duration_of(|timings| timings.orphaned_pod_gc);
+            return Some(removed_at.max(bound_at) + quarantine);
         }
         let (_, tainted_at) = node.out_of_service?;
         let since = tainted_at
@@ -41,8 +39,8 @@ impl World {
     }
 
     pub(crate) fn garbage_collect_pod(&mut self, id: PodId, log: &mut EventLog) {
-        let now = self.now;
-        self.pods[id.index()].deletion_timestamp.get_or_insert(now);
+        let pod = &mut self.pods[id.index()];
+        pod.deletion_timestamp.get_or_insert(self.now);
         self.remove_pod(id, Actor::PodGc, log);
     }
 }

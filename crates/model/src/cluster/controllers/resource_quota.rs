@@ -33,24 +33,24 @@ impl World {
         self.quotas
             .iter()
             .filter(|quota| quota.namespace == pod.namespace)
-            .find(|quota| {
-                let pods = self
-                    .pods
-                    .iter()
-                    .filter(|pod| !pod.is_finished_or_removed())
-                    .map(|pod| &*pod.spec);
-                let claims = self
-                    .claims
-                    .iter()
-                    .filter(|claim| !claim.removed)
-                    .map(|claim| &claim.spec);
-                let mut used = quota.usage(pods, claims);
-                used.add(&quota.background);
-                let requested = quota.usage([pod], &new_claims);
-                quota.hard.iter().any(|(name, hard)| {
-                    requested.amount(name) > hard.saturating_sub(used.amount(name))
-                        || quota.covers(pod) && pod.quota_usage.unspecified.contains(&name)
-                })
-            })
+            .find(|quota| self.is_rejected_by(quota, pod, &new_claims))
+    }
+
+    /// Returns `true` if the new objects would exceed the quota, or if the pod omits a request or
+    /// limit that the quota constrains.
+    fn is_rejected_by(&self, quota: &ResourceQuota, pod: &PodSpec, claims: &[ClaimSpec]) -> bool {
+        let existing_pods = self.pods.iter().filter(|pod| !pod.is_finished_or_removed());
+        let existing_claims = self.claims.iter().filter(|claim| !claim.removed);
+        let mut used = quota.usage(
+            existing_pods.map(|pod| &*pod.spec),
+            existing_claims.map(|claim| &claim.spec),
+        );
+        used.add(&quota.background);
+
+        let requested = quota.usage([pod], claims);
+        quota.hard.iter().any(|(name, hard)| {
+            requested.amount(name) > hard.saturating_sub(used.amount(name))
+                || (quota.covers(pod) && pod.quota_usage.unspecified.contains(&name))
+        })
     }
 }

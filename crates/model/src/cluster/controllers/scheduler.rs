@@ -56,23 +56,19 @@ struct PreFilterState<'w> {
 type VolumeBindings = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
-    pub(crate) fn enqueue_scheduler(&self, work_queue: &mut WorkQueue) {
-        let order = |id: PodId| {
-            (
-                Reverse(self.pods[id.index()].spec.priority),
-                self.placement_hash(id, u32::MAX),
-                id,
-            )
-        };
+    /// Adds the pending pods in order of descending priority.
+    pub(crate) fn enqueue_scheduler(&self, queue: &mut WorkQueue) {
         let mut pending = Vec::new();
         for &id in &self.live_pods {
             if let Some(due_at) = self.schedule_at(id) {
-                insert_sorted(&mut pending, (order(id), due_at));
+                let priority = self.pods[id.index()].spec.priority;
+                let order = (Reverse(priority), self.placement_hash(id, u32::MAX));
+                insert_sorted(&mut pending, (order, id, due_at));
             }
         }
-        pending.into_iter().for_each(|((.., id), due_at)| {
-            work_queue.add(Some(due_at), ControllerAction::Schedule(id))
-        });
+        for (_, id, due_at) in pending {
+            queue.add(Some(due_at), ControllerAction::Schedule(id));
+        }
     }
 
     /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
@@ -85,18 +81,20 @@ impl World {
 
     pub(crate) fn schedule_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let pending = pod.node.is_none() && pod.is_active() && pod.spec.node_name.is_none();
-        if let Some(since) = pod.missed_event_at.filter(|_| pending) {
+        if pod.node.is_some() || !pod.is_active() || pod.spec.node_name.is_some() {
+            return None;
+        }
+        if let Some(since) = pod.missed_event_at {
             return Some(since + self.duration_of(|timings| timings.scheduler_flush));
         }
-        let due = pending
-            && match pod.selected_node {
-                None => pod.last_attempt_generation != self.generation,
-                Some(_) => self.pre_bind_result(pod).is_some(),
-            };
+        let due = match pod.selected_node {
+            None => pod.last_attempt_generation != self.generation,
+            Some(_) => self.pre_bind_result(pod).is_some(),
+        };
         due.then_some(self.now)
     }
 
+    /// Makes one scheduling attempt, or finishes binding a pod whose node is already selected.
     pub(crate) fn schedule(&mut self, id: PodId, log: &mut EventLog) {
         if let Some(node) = self.pods[id.index()].selected_node {
             match self.pre_bind_result(&self.pods[id.index()]) {
@@ -104,21 +102,19 @@ impl World {
                 Some(false) => {
                     self.pods[id.index()].selected_node = None;
                     self.nodes[node.index()].pods.retain(|&pod| pod != id);
-                    self.record_event(
-                        log,
-                        Actor::Scheduler,
-                        EventKind::SelectedNodeCleared,
-                        ObjectRefs::pod(id).with_node(Some(node)),
-                    );
+                    let refs = ObjectRefs::pod(id).with_node(Some(node));
+                    self.record_event(log, Actor::Scheduler, EventKind::SelectedNodeCleared, refs);
                     self.bump_generation();
                 }
                 None => {}
             }
             return;
         }
+
         let result = self.find_node(id);
         let pod = &mut self.pods[id.index()];
-        (pod.last_attempt_generation, pod.missed_event_at) = (self.generation, None);
+        pod.last_attempt_generation = self.generation;
+        pod.missed_event_at = None;
         match result {
             Ok((node, bindings)) => self.reserve_node(id, node, bindings, log),
             Err(reasons) => {
@@ -156,10 +152,7 @@ impl World {
         let node_exists = pod
             .selected_node
             .is_some_and(|node| self.nodes[node.index()].removed_at.is_none());
-        match (all_bound, node_exists) {
-            (true, _) => Some(node_exists),
-            (false, _) => None,
-        }
+        all_bound.then_some(node_exists)
     }
 
     /// Returns the best feasible node, or the number of nodes that each reason excludes.
@@ -177,13 +170,14 @@ impl World {
             match self.filter_node(&state, node, &[]) {
                 Ok(bindings) => {
                     let rank = self.rank(id, node);
-                    if best.as_ref().is_none_or(|best| {
-                        rank < best.0 || self.reverse_tie_break && rank == best.0
-                    }) {
+                    let is_better = best.as_ref().is_none_or(|(best_rank, ..)| {
+                        rank < *best_rank || (self.reverse_tie_break && rank == *best_rank)
+                    });
+                    if is_better {
                         best = Some((rank, node, bindings));
                     }
                 }
-                Err(rule) => match reasons.binary_search_by_key(&rule, |reason| reason.0) {
+                Err(rule) => match reasons.binary_search_by_key(&rule, |&(rule, _)| rule) {
                     Ok(index) => reasons[index].1 += 1,
                     Err(index) => reasons.insert(index, (rule, 1)),
                 },
@@ -197,7 +191,8 @@ impl World {
     fn pre_filter(&self, id: PodId) -> Result<PreFilterState<'_>, Rule> {
         let pod = &self.pods[id.index()];
         let rwop = self.volume_restrictions(pod)?;
-        let (mut bound, mut unbound) = (Vec::new(), Vec::new());
+        let mut bound = Vec::new();
+        let mut unbound = Vec::new();
         for claim in self.claims_of(pod) {
             let id = claim.ok_or(Rule::ClaimMissing)?;
             let claim = &self.claims[id.index()];
@@ -219,6 +214,7 @@ impl World {
                 _ => return Err(Rule::UnboundImmediateClaim),
             }
         }
+
         Ok(PreFilterState {
             pod,
             bound,
@@ -236,15 +232,18 @@ impl World {
         id: NodeId,
         excluded: &[PodId],
     ) -> Result<VolumeBindings, Rule> {
-        let (pod, node) = (state.pod, &self.nodes[id.index()]);
+        let pod = state.pod;
+        let node = &self.nodes[id.index()];
         self.filter_node_local(&pod.spec, node, excluded)?;
-        let removed_pods = excluded.iter().map(|id| &self.pods[id.index()]);
-        removed_pods
-            .fold(state.rwop.clone(), |rwop, victim| rwop.without_pod(victim))
-            .check()?;
+        let mut rwop = state.rwop.clone();
+        for victim in excluded {
+            rwop = rwop.without_pod(&self.pods[victim.index()]);
+        }
+        rwop.check()?;
         if !node.spec.limits.is_empty() {
             self.check_volume_limits(pod, id, excluded)?;
         }
+
         let bindings = self.find_pod_volumes(state, id)?;
         state.zones.check(&node.labels)?;
         match excluded {
@@ -254,6 +253,7 @@ impl World {
                 .filter(node)?,
             _ => self.topology(&pod.spec, excluded).filter(node)?,
         }
+
         let mut others = self.pods_on(node, excluded);
         let owner = pod.owner.map(|owner| owner.workload);
         if pod.spec.one_per_node
@@ -267,7 +267,8 @@ impl World {
     /// Returns the PVs that an unbound PVC could bind to on some node. They must have its
     /// StorageClass, and there are none once a node has been selected for it.
     fn candidate_volumes(&self, id: ClaimId) -> Vec<VolumeId> {
-        let (matcher, claim) = (self.claim_matcher(id), &self.claims[id.index()]);
+        let matcher = self.claim_matcher(id);
+        let claim = &self.claims[id.index()];
         let is_candidate = |volume: &Volume| {
             matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class
         };
@@ -285,28 +286,29 @@ impl World {
         node: NodeId,
     ) -> Result<VolumeBindings, Rule> {
         let labels = &self.nodes[node.index()].labels;
-        if !state
-            .bound
-            .iter()
-            .all(|volume| self.volumes[volume.index()].spec.is_accessible_from(labels))
-        {
+        let is_accessible =
+            |id: &VolumeId| self.volumes[id.index()].spec.is_accessible_from(labels);
+        if !state.bound.iter().all(is_accessible) {
             return Err(Rule::VolumeNodeAffinityConflict);
         }
+
         let mut bindings: VolumeBindings = Vec::new();
         for (_, id, candidates) in &state.unbound {
             let claim = &self.claims[id.index()];
             if claim.selected_node.is_some_and(|selected| selected != node) {
                 return Err(Rule::NoVolumeToBind);
             }
-            let taken =
-                |volume: &VolumeId| bindings.iter().any(|binding| binding.1 == Some(*volume));
-            let volumes = candidates.iter().filter(|volume| !taken(volume));
-            let volumes = volumes.map(|&volume| (volume, &self.volumes[volume.index()]));
+            let is_taken =
+                |volume: VolumeId| bindings.iter().any(|&(_, other)| other == Some(volume));
+            let volumes = candidates
+                .iter()
+                .filter(|&&volume| !is_taken(volume))
+                .map(|&volume| (volume, &self.volumes[volume.index()]));
             let matched = self.claim_matcher(*id).find_match_on_node(volumes, labels);
-            let allowed = self.class_of(claim).is_some_and(|class| {
+            let can_provision = self.class_of(claim).is_some_and(|class| {
                 self.can_provision(class) && topology_allows(&class.allowed_topologies, labels)
             });
-            if matched.is_none() && !allowed {
+            if matched.is_none() && !can_provision {
                 return Err(Rule::NoVolumeToBind);
             }
             bindings.push((*id, matched));
@@ -333,20 +335,18 @@ impl World {
                 }
             }
         }
+
         if to_provision == 0 {
             self.bind_pod(id, node, log);
             return;
         }
         self.pods[id.index()].selected_node = Some(node);
         self.nodes[node.index()].pods.push(id);
-        self.record_event(
-            log,
-            Actor::Scheduler,
-            EventKind::NodeSelected,
-            ObjectRefs::pod(id)
-                .with_node(Some(node))
-                .with_count(to_provision),
-        );
+
+        let refs = ObjectRefs::pod(id)
+            .with_node(Some(node))
+            .with_count(to_provision);
+        self.record_event(log, Actor::Scheduler, EventKind::NodeSelected, refs);
         self.bump_generation();
     }
 
@@ -359,12 +359,8 @@ impl World {
         if !pods.contains(&id) {
             pods.push(id);
         }
-        self.record_event(
-            log,
-            Actor::Scheduler,
-            EventKind::Scheduled,
-            ObjectRefs::pod(id).with_node(Some(node)),
-        );
+        let refs = ObjectRefs::pod(id).with_node(Some(node));
+        self.record_event(log, Actor::Scheduler, EventKind::Scheduled, refs);
         self.resolve_pod_volumes(id);
         self.mark_node_status_dirty(node);
         self.bump_generation();
@@ -380,18 +376,19 @@ impl World {
             if self.pods[victim.index()].is_active() {
                 let refs = ObjectRefs::pod(victim)
                     .with_node(Some(node))
-                    .with_holder(None, Some(id));
+                    .with_other_pod(Some(id));
                 self.record_event(log, Actor::Scheduler, EventKind::Preempted, refs);
                 self.terminate_pod(victim, Actor::Scheduler, log);
             }
         }
     }
 
+    /// Returns the node that needs the fewest preemptions to fit the pod, and the pods to preempt.
     fn select_victims(&self, id: PodId) -> Option<(NodeId, Vec<PodId>)> {
-        let state = self
-            .pre_filter(id)
-            .ok()
-            .filter(|state| !state.pod.spec.scheduling.never_preempts)?;
+        let state = self.pre_filter(id).ok()?;
+        if state.pod.spec.scheduling.never_preempts {
+            return None;
+        }
         let mut best: Option<(NodeId, Vec<PodId>)> = None;
         for (node, node_object) in self.nodes().filter(|(_, node)| node.removed_at.is_none()) {
             let has_lower_priority = |pod: &&PodId| {
@@ -408,6 +405,8 @@ impl World {
             if victims.is_empty() || self.filter_node(&state, node, &victims).is_err() {
                 continue;
             }
+
+            // Spare each pod that does not have to go.
             for pod in victims.clone() {
                 let reduced: Vec<PodId> = victims
                     .iter()
@@ -418,9 +417,10 @@ impl World {
                     victims = reduced;
                 }
             }
+
             if best
                 .as_ref()
-                .is_none_or(|best| victims.len() < best.1.len())
+                .is_none_or(|(_, fewest)| victims.len() < fewest.len())
             {
                 best = Some((node, victims));
             }

@@ -11,6 +11,7 @@ use crate::cluster::api::object::DriverCall;
 use crate::cluster::state::world::World;
 use crate::time::{Millis, Timing};
 
+/// The default `--retry-interval-max`.
 pub(crate) const MAX_INTERVAL: Millis = Millis::minutes(5);
 
 /// Enough to take any initial interval to [`MAX_INTERVAL`].
@@ -20,12 +21,8 @@ impl World {
     /// Returns the retry interval after this many consecutive failures.
     pub(crate) fn retry_interval(&self, failures: u32) -> Millis {
         let factor = 1 << failures.saturating_sub(1).min(MAX_DOUBLINGS);
-        Millis(
-            self.duration_of(|timings| timings.initial_retry)
-                .0
-                .saturating_mul(factor),
-        )
-        .min(MAX_INTERVAL)
+        let initial = self.duration_of(|timings| timings.initial_retry);
+        Millis(initial.0.saturating_mul(factor)).min(MAX_INTERVAL)
     }
 
     /// Schedules the retry of a call that has just failed, after `failures` earlier failures.
@@ -37,12 +34,11 @@ impl World {
     /// is removed now.
     pub(crate) fn next_retry(&self, interval: Millis) -> Millis {
         let latest = interval.min(MAX_INTERVAL);
-        self.now
-            + Timing {
-                earliest: Millis::ZERO,
-                typical: Millis(latest.0 / 2),
-                latest,
-            }
-            .at(self.pace)
+        let remaining = Timing {
+            earliest: Millis::ZERO,
+            typical: Millis(latest.0 / 2),
+            latest,
+        };
+        self.now + remaining.at(self.pace)
     }
 }

@@ -18,13 +18,15 @@ impl World {
         for (_, node) in self.nodes() {
             let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
             if has_no_execute || node.no_execute_since.is_some() {
-                node.pods.iter().for_each(|&pod| {
-                    queue.add(self.eviction_at(pod), ControllerAction::Evict(pod))
-                });
+                for &pod in &node.pods {
+                    queue.add(self.eviction_at(pod), ControllerAction::Evict(pod));
+                }
             }
         }
     }
 
+    /// Returns when the pod is evicted: as its toleration expires, or at once if its node is out of
+    /// service.
     pub(crate) fn eviction_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let (node, bound_at) = pod.node.filter(|_| pod.is_active())?;
@@ -35,10 +37,10 @@ impl World {
         let unreachable = node
             .no_execute_since
             .map(|since| since.max(bound_at) + toleration);
-        let out_of_service = node
-            .out_of_service
-            .filter(|taint| taint.0 == TaintEffect::NoExecute);
-        let out_of_service = out_of_service.map(|(_, since)| since.max(bound_at));
+        let out_of_service = match node.out_of_service {
+            Some((TaintEffect::NoExecute, since)) => Some(since.max(bound_at)),
+            _ => None,
+        };
         unreachable.into_iter().chain(out_of_service).min()
     }
 }

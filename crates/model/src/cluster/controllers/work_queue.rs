@@ -12,20 +12,25 @@ pub(crate) struct WorkQueue<'w> {
     pub(crate) due: Vec<ControllerAction>,
     /// The earliest time at which another action becomes due.
     pub(crate) next_wakeup: Option<Millis>,
-
     /// Whether the controllers have no leader, so that only kubelets act.
     pub(crate) idle: bool,
 }
 
 impl WorkQueue<'_> {
+    /// Adds an action that is due at the given time. It is skipped if `due_at` is `None`, if its
+    /// operation is stalled, or if it needs a leader and there is none.
     pub(crate) fn add(&mut self, due_at: Option<Millis>, action: ControllerAction) {
         if self.idle && action.is_control_plane() {
             return;
         }
-        let due_at = due_at.and_then(|time| self.world.delayed_by_stalls(action, time));
-        match due_at {
-            Some(time) if time <= self.world.now => self.due.push(action),
-            _ => self.next_wakeup = self.next_wakeup.into_iter().chain(due_at).min(),
+        let Some(due_at) = due_at.and_then(|time| self.world.delayed_by_stalls(action, time))
+        else {
+            return;
+        };
+        if due_at <= self.world.now {
+            self.due.push(action);
+        } else if self.next_wakeup.is_none_or(|wakeup| due_at < wakeup) {
+            self.next_wakeup = Some(due_at);
         }
     }
 }

@@ -20,7 +20,6 @@ use crate::cluster::api::spec::{ClaimSpec, Label, PodSpec, WorkloadKind};
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::time::Millis;
-use alloc::string::String;
 use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -31,7 +30,7 @@ use pvc_retention::template_claim_name;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum SyncStep {
     /// Creates a pod with this ordinal and revision.
-    CreatePod(u32, u32),
+    CreatePod { ordinal: u32, revision: u32 },
     /// Changes the desired count of a ReplicaSet.
     ScaleReplicaSet(ReplicaSet),
     /// Adopts the orphaned pod with this ordinal.
@@ -45,10 +44,8 @@ enum SyncStep {
 impl World {
     pub(crate) fn enqueue_workloads(&self, queue: &mut WorkQueue) {
         for (id, _) in self.workloads() {
-            queue.add(
-                self.workload_sync_at(id),
-                ControllerAction::SyncWorkload(id),
-            );
+            let action = ControllerAction::SyncWorkload(id);
+            queue.add(self.workload_sync_at(id), action);
         }
     }
 
@@ -60,11 +57,12 @@ impl World {
             .map(|_| self.now)
     }
 
+    /// Runs the workload's controller until it has nothing left to do.
     pub(crate) fn sync_workload(&mut self, id: WorkloadId, log: &mut EventLog) {
         self.workloads[id.index()].missed_deletion = None;
         while let Some(step) = self.next_step(&self.workloads[id.index()]) {
             match step {
-                SyncStep::CreatePod(ordinal, revision) => {
+                SyncStep::CreatePod { ordinal, revision } => {
                     self.create_workload_pod(id, ordinal, revision, log)
                 }
                 SyncStep::ScaleReplicaSet(set) => self.scale_replica_set(id, set),
@@ -88,16 +86,14 @@ impl World {
             WorkloadKind::RollingUpdate {
                 max_surge,
                 max_unavailable,
-            } => {
-                let scale = self
-                    .rolling_update_step(workload, max_surge, max_unavailable)
-                    .map(SyncStep::ScaleReplicaSet);
-                scale.or_else(|| self.sync_replica_sets(workload))
-            }
+            } => self
+                .rolling_update_step(workload, max_surge, max_unavailable)
+                .map(SyncStep::ScaleReplicaSet)
+                .or_else(|| self.replica_set_step(workload)),
             WorkloadKind::Recreate => self
                 .recreate_step(workload)
                 .map(SyncStep::ScaleReplicaSet)
-                .or_else(|| self.sync_replica_sets(workload)),
+                .or_else(|| self.replica_set_step(workload)),
             WorkloadKind::StatefulSet => self.stateful_set_step(workload),
         }
     }
@@ -128,20 +124,23 @@ impl World {
 
     /// Returns the next pod that a ReplicaSet creates or deletes to reach its desired count. The
     /// least useful pods are deleted first.
-    fn sync_replica_sets(&self, workload: &Workload) -> Option<SyncStep> {
+    fn replica_set_step(&self, workload: &Workload) -> Option<SyncStep> {
         workload.replica_sets.iter().find_map(|set| {
             let count = self.replica_set_pods(workload, set.revision).count() as u32;
             if count < set.replicas {
                 let admitted = self
                     .rejecting_quota(workload.template_of(set.revision), &[])
                     .is_none();
-                return admitted
-                    .then_some(SyncStep::CreatePod(workload.pods_created, set.revision));
+                return admitted.then_some(SyncStep::CreatePod {
+                    ordinal: workload.pods_created,
+                    revision: set.revision,
+                });
+            }
+            if count == set.replicas {
+                return None;
             }
             let usefulness = |pod: &Pod| (pod.node.is_some(), pod.phase, pod.ready);
-            let pods = self
-                .replica_set_pods(workload, set.revision)
-                .filter(|_| count > set.replicas);
+            let pods = self.replica_set_pods(workload, set.revision);
             let least_useful = pods.min_by_key(|(id, pod)| (usefulness(pod), Reverse(*id)));
             least_useful.map(|(id, _)| SyncStep::DeletePod(id))
         })
@@ -155,7 +154,8 @@ impl World {
         max_surge: u32,
         max_unavailable: u32,
     ) -> Option<ReplicaSet> {
-        let (replicas, revision) = (workload.spec.replicas, workload.revision);
+        let replicas = workload.spec.replicas;
+        let revision = workload.revision;
         let available = |set: &ReplicaSet| {
             self.replica_set_pods(workload, set.revision)
                 .filter(|(_, pod)| pod.ready)
@@ -173,6 +173,7 @@ impl World {
         if new.replicas > replicas {
             return Some(ReplicaSet { replicas, ..new });
         }
+
         if new.replicas < replicas && total < replicas + max_surge {
             let increase = (replicas + max_surge - total).min(replicas - new.replicas);
             return Some(ReplicaSet {
@@ -180,9 +181,10 @@ impl World {
                 ..new
             });
         }
+
         let min_available = replicas.saturating_sub(max_unavailable);
         let new_unavailable = new.replicas.saturating_sub(available(&new));
-        let old = || {
+        let old_sets = || {
             workload
                 .replica_sets
                 .iter()
@@ -195,32 +197,38 @@ impl World {
         let max_scale_down = total
             .saturating_sub(min_available)
             .saturating_sub(new_unavailable);
-        old().next().filter(|_| max_scale_down > 0)?;
-        let unhealthy = old().map(|set| {
-            (
-                set,
-                (set.replicas.saturating_sub(available(set))).min(max_scale_down),
-            )
-        });
-        if let Some((set, amount)) = unhealthy.into_iter().find(|(_, amount)| *amount > 0) {
-            return Some(scaled_down(set, amount));
+        if max_scale_down == 0 {
+            return None;
         }
+
+        for set in old_sets() {
+            let unavailable = set.replicas.saturating_sub(available(set));
+            if unavailable > 0 {
+                return Some(scaled_down(set, unavailable.min(max_scale_down)));
+            }
+        }
+
+        let set = old_sets().next()?;
         let ready: u32 = workload.replica_sets.iter().map(available).sum();
-        let set = old().next().filter(|_| ready > min_available)?;
+        if ready <= min_available {
+            return None;
+        }
         Some(scaled_down(set, set.replicas.min(ready - min_available)))
     }
 
     /// Returns the next step of the Recreate strategy. The new ReplicaSet scales up only after all
     /// old pods are gone, including Terminating ones.
     fn recreate_step(&self, workload: &Workload) -> Option<ReplicaSet> {
-        let (replicas, revision) = (workload.spec.replicas, workload.revision);
-        let old = |set: &&ReplicaSet| set.revision != revision && set.replicas > 0;
-        if let Some(set) = workload.replica_sets.iter().find(old) {
+        let replicas = workload.spec.replicas;
+        let revision = workload.revision;
+        let is_old = |set: &&ReplicaSet| set.revision != revision && set.replicas > 0;
+        if let Some(set) = workload.replica_sets.iter().find(is_old) {
             return Some(ReplicaSet {
                 replicas: 0,
                 ..*set
             });
         }
+
         let has_old_pods = self
             .owned_pods(workload)
             .any(|(_, pod)| !World::is_current_revision(workload, pod));
@@ -280,10 +288,11 @@ impl World {
     /// Returns the StatefulSet pod with this ordinal.
     pub(crate) fn replica(&self, workload: &Workload, ordinal: u32) -> Option<(PodId, &Pod)> {
         let ordinal_of = |id: &PodId| self.pods[id.index()].owner.map(|owner| owner.ordinal);
-        let id = workload.pods[workload
+        let index = workload
             .pods
             .binary_search_by_key(&Some(ordinal), ordinal_of)
-            .ok()?];
+            .ok()?;
+        let id = workload.pods[index];
         Some((id, &self.pods[id.index()]))
     }
 
@@ -291,27 +300,21 @@ impl World {
     /// `OrderedReady`, each step waits until all lower ordinals are Ready. A Terminating pod holds
     /// its name until it is gone.
     fn stateful_set_step(&self, workload: &Workload) -> Option<SyncStep> {
-        let (policy, replicas) = (workload.spec.stateful_set_policy, workload.spec.replicas);
-        let healthy = |pod: &Pod| pod.ready && pod.is_active();
+        let policy = workload.spec.stateful_set_policy;
+        let replicas = workload.spec.replicas;
+        let is_healthy = |pod: &Pod| pod.ready && pod.is_active();
         for ordinal in 0..replicas {
             let step = match self.replica(workload, ordinal) {
-                Some((_, pod)) if healthy(pod) => continue,
-                Some((id, pod)) => (pod.node.is_none() && self.lacks_claim(pod))
+                Some((_, pod)) if is_healthy(pod) => continue,
+                Some((id, pod)) => (pod.node.is_none() && self.has_missing_claims(pod))
                     .then_some(SyncStep::CreateClaims(id)),
-                None => self
-                    .find_orphan(workload, ordinal)
-                    .map(|pod| SyncStep::Adopt(pod, ordinal))
-                    .or_else(|| {
-                        let create = SyncStep::CreatePod(ordinal, workload.revision_for(ordinal));
-                        self.replica_creation_blocker(workload, ordinal)
-                            .is_none()
-                            .then_some(create)
-                    }),
+                None => self.missing_replica_step(workload, ordinal),
             };
             if step.is_some() || !policy.parallel {
                 return step;
             }
         }
+
         let condemned = self
             .owned_pods(workload)
             .filter(|(id, pod)| self.is_condemned(*id) && (pod.is_active() || !policy.parallel));
@@ -319,24 +322,37 @@ impl World {
             // An unready pod is removed only if it is the first unhealthy one (`processCondemned`).
             let first_unhealthy = self
                 .owned_pods(workload)
-                .find(|(_, pod)| !healthy(pod))
+                .find(|(_, pod)| !is_healthy(pod))
                 .map(|(id, _)| id);
             let in_order = policy.parallel || pod.ready || first_unhealthy == Some(id);
             return (pod.is_active() && in_order).then_some(SyncStep::DeletePod(id));
         }
-        for ordinal in (policy.partition..replicas)
-            .rev()
-            .filter(|_| !policy.on_delete)
-        {
+        if policy.on_delete {
+            return None;
+        }
+
+        for ordinal in (policy.partition..replicas).rev() {
             let (id, pod) = self.replica(workload, ordinal)?;
             if pod.is_active() && !World::is_current_revision(workload, pod) {
                 return Some(SyncStep::DeletePod(id));
             }
-            if !healthy(pod) {
+            if !is_healthy(pod) {
                 break;
             }
         }
         None
+    }
+
+    /// Returns the step that adopts or creates a StatefulSet's pod, unless something blocks it.
+    fn missing_replica_step(&self, workload: &Workload, ordinal: u32) -> Option<SyncStep> {
+        if let Some(orphan) = self.find_orphan(workload, ordinal) {
+            return Some(SyncStep::Adopt(orphan, ordinal));
+        }
+        if self.replica_creation_blocker(workload, ordinal).is_some() {
+            return None;
+        }
+        let revision = workload.revision_for(ordinal);
+        Some(SyncStep::CreatePod { ordinal, revision })
     }
 
     /// Returns `true` if the pod's ordinal is beyond its StatefulSet's replica count.
@@ -355,13 +371,10 @@ impl World {
         workload: &Workload,
         ordinal: u32,
     ) -> Option<(Rule, ObjectRefs)> {
-        let name = Name::numbered(
-            &(String::from(workload.name().as_str()) + "-"),
-            ordinal as usize,
-        );
+        let name = workload.replica_name(ordinal);
         let refs = ObjectRefs::default();
         if let Some(pod) = self.pod_named(&workload.spec.template.namespace, &name) {
-            return Some((Rule::OldPodRemains, refs.with_holder(None, Some(pod))));
+            return Some((Rule::OldPodRemains, refs.with_other_pod(Some(pod))));
         }
         if let Some(claim) = self.stale_claim(workload, &name) {
             return Some((
@@ -374,13 +387,7 @@ impl World {
         }
         let template = workload.template_of(workload.revision_for(ordinal));
         let quota = self.rejecting_quota(template, &self.missing_claims(workload, &name))?;
-        Some((
-            Rule::QuotaExceeded,
-            ObjectRefs {
-                name: Some(quota.name.clone()),
-                ..refs
-            },
-        ))
+        Some((Rule::QuotaExceeded, refs.with_name(&quota.name)))
     }
 
     fn create_workload_pod(
@@ -393,16 +400,15 @@ impl World {
         let workload = &mut self.workloads[id.index()];
         workload.pods_created += 1;
         let is_stateful_set = workload.spec.kind == WorkloadKind::StatefulSet;
-        let pod_number = workload.pods_created as usize;
-        let prefix = String::from(workload.name().as_str()) + "-";
+
         let workload = &self.workloads[id.index()];
         let name = if is_stateful_set {
-            Name::numbered(&prefix, ordinal as usize)
+            workload.replica_name(ordinal)
         } else {
             let namespace = &workload.spec.template.namespace;
-            Name::first_unused(&prefix, pod_number, |name| {
-                self.pod_named(namespace, name).is_some()
-            })
+            let is_taken = |name: &Name| self.pod_named(namespace, name).is_some();
+            let number = workload.pods_created as usize;
+            Name::first_unused(&workload.pod_name_prefix(), number, is_taken)
         };
         let owner = Owner {
             workload: id,
@@ -415,9 +421,9 @@ impl World {
             let claim_names = templates
                 .iter()
                 .map(|template| template_claim_name(template, &name));
-            let claim_names: Vec<Name> = claim_names.collect();
             Arc::make_mut(&mut spec).claims.extend(claim_names);
         }
+
         // Pods without labels, as in lessons and stories, keep sharing the template.
         if is_stateful_set && !spec.scheduling.labels.is_empty() {
             let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
@@ -442,12 +448,10 @@ impl World {
         self.workloads[id.index()].pods.insert(index, pod);
     }
 
-    fn lacks_claim(&self, pod: &Pod) -> bool {
-        pod.owner.is_some_and(|owner| {
-            !self
-                .missing_claims(&self.workloads[owner.workload.index()], &pod.name)
-                .is_empty()
-        })
+    fn has_missing_claims(&self, pod: &Pod) -> bool {
+        let Some(owner) = pod.owner else { return false };
+        let workload = &self.workloads[owner.workload.index()];
+        !self.missing_claims(workload, &pod.name).is_empty()
     }
 
     /// Returns the PVCs from the `volumeClaimTemplates` that do not exist yet for the pod with this
@@ -475,6 +479,7 @@ impl World {
         }
     }
 
+    /// Creates a Pod object. A pod with a `nodeName` is bound to that node immediately.
     pub(crate) fn add_pod(
         &mut self,
         name: Name,
@@ -511,16 +516,13 @@ impl World {
             last_attempt_generation: 0,
         });
         self.live_pods.push(id);
+
         let workload = owner.map(|owner| owner.workload);
-        self.record_event(
-            log,
-            actor,
-            EventKind::PodCreated,
-            ObjectRefs {
-                workload,
-                ..ObjectRefs::pod(id)
-            },
-        );
+        let refs = ObjectRefs {
+            workload,
+            ..ObjectRefs::pod(id)
+        };
+        self.record_event(log, actor, EventKind::PodCreated, refs);
         if let Some(node) = assigned_node {
             self.bind_pod(id, node, log);
         }
@@ -534,12 +536,8 @@ impl World {
         pod.deletion_timestamp.get_or_insert(now);
         pod.ready = false;
         let node = pod.node_id();
-        self.record_event(
-            log,
-            actor,
-            EventKind::PodTerminating,
-            ObjectRefs::pod(id).with_node(node),
-        );
+        let refs = ObjectRefs::pod(id).with_node(node);
+        self.record_event(log, actor, EventKind::PodTerminating, refs);
         if node.is_none() {
             self.remove_pod(id, actor, log);
             return;
@@ -553,21 +551,15 @@ impl World {
         let pod = &mut self.pods[id.index()];
         let node = pod.node_id().or(pod.selected_node.take());
         if !pod.removed {
-            (pod.removed, pod.ready) = (true, false);
-            let (owner, process_running) = (pod.owner, pod.process_running);
-            self.record_event(
-                log,
-                actor,
-                EventKind::PodDeleted,
-                ObjectRefs::pod(id).with_node(node),
-            );
+            pod.removed = true;
+            pod.ready = false;
+            let owner = pod.owner;
+            let process_running = pod.process_running;
+            let refs = ObjectRefs::pod(id).with_node(node);
+            self.record_event(log, actor, EventKind::PodDeleted, refs);
             if process_running {
-                self.record_event(
-                    log,
-                    actor,
-                    EventKind::ProcessOrphaned,
-                    ObjectRefs::pod(id).with_node(node),
-                );
+                let refs = ObjectRefs::pod(id).with_node(node);
+                self.record_event(log, actor, EventKind::ProcessOrphaned, refs);
             }
             if let Some(owner) = owner {
                 self.workloads[owner.workload.index()]
@@ -577,6 +569,7 @@ impl World {
             self.sync_desired_state(id);
             self.delete_claims_owned_by(id, log);
         }
+
         let pod = &self.pods[id.index()];
         if !pod.process_running && pod.mounted_at.is_none() {
             self.live_pods.retain(|&pod| pod != id);
@@ -584,8 +577,10 @@ impl World {
                 self.nodes[node.index()].pods.retain(|&pod| pod != id);
             }
         }
-        node.into_iter()
-            .for_each(|node| self.mark_node_status_dirty(node));
+
+        if let Some(node) = node {
+            self.mark_node_status_dirty(node);
+        }
         self.bump_generation();
     }
 }

@@ -10,13 +10,14 @@ use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use crate::cluster::state::world::{CallFault, EventLog, World, reject};
-use crate::place::NodeId;
+use crate::place::{Name, NodeId};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 type ApiResult = Result<(), Rejection>;
 
 impl World {
+    /// Validates and applies a command that neither advances time nor runs a controller.
     pub(crate) fn handle_command(&mut self, command: &Command, log: &mut EventLog) -> ApiResult {
         if self.api_outage_since.is_some() && command.actor() == Actor::User {
             return reject(Rule::ApiNotWritable, ObjectRefs::default());
@@ -47,7 +48,7 @@ impl World {
                 claim,
                 record,
                 sync,
-            } => self.write((*pod, claim, record), *sync, log),
+            } => self.write(*pod, claim, record, *sync, log),
             Command::DeletePod(id) => self.delete_pod(*id, log),
             Command::ForceDeletePod(id) => self.force_delete_pod(*id, log),
             Command::CreateWorkload(spec) => self.create_workload(spec, log),
@@ -69,17 +70,11 @@ impl World {
             Command::RemoveOutOfServiceTaint(id) => self.set_out_of_service_taint(*id, None, log),
             Command::RemoveTaint(id, key) => self.remove_taint(*id, key, log),
             Command::DeleteQuota(namespace, name) => {
-                self.quotas
-                    .retain(|quota| quota.namespace != *namespace || quota.name != *name);
-                let refs = ObjectRefs {
-                    name: Some(name.clone()),
-                    ..ObjectRefs::default()
-                };
-                self.record_event(log, Actor::User, EventKind::QuotaDeleted, refs);
+                self.delete_quota(namespace, name, log);
                 Ok(())
             }
-            Command::Cordon(id) => self.cordon(*id, true, log),
-            Command::Uncordon(id) => self.cordon(*id, false, log),
+            Command::Cordon(id) => self.set_cordoned(*id, true, log),
+            Command::Uncordon(id) => self.set_cordoned(*id, false, log),
             Command::DeleteNode(id) => self.delete_node(*id, log),
             Command::RegisterNode(spec) => self.register_node(spec, log),
             Command::RestartControllers => {
@@ -107,7 +102,7 @@ impl World {
                 self.repair(*operation, log);
                 Ok(())
             }
-            // Time and controller steps are handled elsewhere.
+            // `World::execute` handles these.
             Command::Advance(_)
             | Command::Settle(_)
             | Command::Tick
@@ -116,7 +111,7 @@ impl World {
     }
 
     /// Checks that the Node object exists.
-    fn require_node(&self, id: NodeId) -> Result<(), Rejection> {
+    fn require_node(&self, id: NodeId) -> ApiResult {
         match self.node(id) {
             Some(node) if node.removed_at.is_none() => Ok(()),
             _ => reject(Rule::NodeNotFound, ObjectRefs::node(id)),
@@ -124,11 +119,11 @@ impl World {
     }
 
     /// Checks that the machine is known, even if its Node object has been deleted.
-    fn require_machine(&self, id: NodeId) -> Result<(), Rejection> {
-        self.node(id).map_or_else(
-            || reject(Rule::NodeNotFound, ObjectRefs::node(id)),
-            |_| Ok(()),
-        )
+    fn require_machine(&self, id: NodeId) -> ApiResult {
+        match self.node(id) {
+            Some(_) => Ok(()),
+            None => reject(Rule::NodeNotFound, ObjectRefs::node(id)),
+        }
     }
 
     pub(crate) fn require_pod(&self, id: PodId) -> ApiResult {
@@ -151,22 +146,14 @@ impl World {
     }
 
     fn validate_claim(spec: &ClaimSpec) -> ApiResult {
-        let refs = || ObjectRefs {
-            name: Some(spec.name.clone()),
-            ..ObjectRefs::default()
-        };
-        spec.validate().or_else(|rule| reject(rule, refs()))
+        spec.validate()
+            .or_else(|rule| reject(rule, ObjectRefs::default().with_name(&spec.name)))
     }
 
     fn create_claim(&mut self, spec: &ClaimSpec, log: &mut EventLog) -> ApiResult {
         if let Some(claim) = self.claim_named(&spec.namespace, &spec.name) {
-            return reject(
-                Rule::AlreadyExists,
-                ObjectRefs {
-                    name: Some(spec.name.clone()),
-                    ..ObjectRefs::claim(claim)
-                },
-            );
+            let refs = ObjectRefs::claim(claim).with_name(&spec.name);
+            return reject(Rule::AlreadyExists, refs);
         }
         World::validate_claim(spec)?;
         self.add_claim(spec.clone(), Actor::User, log);
@@ -184,43 +171,24 @@ impl World {
         self.claims[id.index()]
             .deletion_timestamp
             .get_or_insert(now);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::ClaimTerminating,
-            ObjectRefs::claim(id).with_count(user_count),
-        );
+        let refs = ObjectRefs::claim(id).with_count(user_count);
+        self.record_event(log, Actor::User, EventKind::ClaimTerminating, refs);
         self.bump_generation();
         Ok(())
     }
 
     fn create_pod(&mut self, spec: &PodSpec, log: &mut EventLog) -> ApiResult {
-        let node = spec.node_name.as_ref();
-        if let Some(name) = node.filter(|name| self.node_named(name).is_none()) {
-            return reject(
-                Rule::NodeNotFound,
-                ObjectRefs {
-                    name: Some(name.clone()),
-                    ..ObjectRefs::default()
-                },
-            );
+        if let Some(name) = &spec.node_name
+            && self.node_named(name).is_none()
+        {
+            return reject(Rule::NodeNotFound, ObjectRefs::default().with_name(name));
         }
         if let Some(pod) = self.pod_named(&spec.namespace, &spec.name) {
-            return reject(
-                Rule::AlreadyExists,
-                ObjectRefs {
-                    name: Some(spec.name.clone()),
-                    ..ObjectRefs::pod(pod)
-                },
-            );
+            let refs = ObjectRefs::pod(pod).with_name(&spec.name);
+            return reject(Rule::AlreadyExists, refs);
         }
-        self.add_pod(
-            spec.name.clone(),
-            Arc::new(spec.clone()),
-            None,
-            Actor::User,
-            log,
-        );
+        let spec = Arc::new(spec.clone());
+        self.add_pod(spec.name.clone(), spec, None, Actor::User, log);
         Ok(())
     }
 
@@ -244,50 +212,35 @@ impl World {
     fn create_workload(&mut self, spec: &WorkloadSpec, log: &mut EventLog) -> ApiResult {
         let template = &spec.template;
         if let Some(old) = self.workload_named(&template.namespace, &template.name) {
-            let name = Some(template.name.clone());
-            return reject(
-                Rule::AlreadyExists,
-                ObjectRefs {
-                    name,
-                    ..ObjectRefs::workload(old)
-                },
-            );
+            let refs = ObjectRefs::workload(old).with_name(&template.name);
+            return reject(Rule::AlreadyExists, refs);
         }
-        spec.claim_templates
-            .iter()
-            .try_for_each(World::validate_claim)?;
+
+        for claim in &spec.claim_templates {
+            World::validate_claim(claim)?;
+        }
         let id = WorkloadId(self.workloads.len() as u32);
-        let template = Arc::new(template.clone());
-        let created = Workload {
+        self.workloads.push(Workload {
             spec: spec.clone(),
-            template,
+            template: Arc::new(template.clone()),
             revision: 0,
             replica_sets: Vec::new(),
             old_templates: Vec::new(),
             pods_created: 0,
             missed_deletion: None,
-            pods: Default::default(),
+            pods: Vec::new(),
             removed: false,
-        };
-        self.workloads.push(created);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::WorkloadCreated,
-            ObjectRefs::workload(id),
-        );
+        });
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::WorkloadCreated, refs);
         Ok(())
     }
 
     fn rollout(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
         self.require_workload(id)?;
         self.workloads[id.index()].revision = self.latest_revision(id) + 1;
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::TemplateChanged,
-            ObjectRefs::workload(id),
-        );
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::TemplateChanged, refs);
         Ok(())
     }
 
@@ -299,9 +252,9 @@ impl World {
         log: &mut EventLog,
     ) -> ApiResult {
         self.require_workload(id)?;
-        spec.claim_templates
-            .iter()
-            .try_for_each(World::validate_claim)?;
+        for claim in &spec.claim_templates {
+            World::validate_claim(claim)?;
+        }
         let workload = &mut self.workloads[id.index()];
         let template = Arc::new(spec.template.clone());
         if revision == workload.revision {
@@ -310,12 +263,8 @@ impl World {
             workload.switch_to(revision, template);
         }
         workload.spec = spec.clone();
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::TemplateChanged,
-            ObjectRefs::workload(id),
-        );
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::TemplateChanged, refs);
         Ok(())
     }
 
@@ -324,18 +273,14 @@ impl World {
         let workload = &self.workloads[id.index()];
         let others = self
             .revisions(workload)
-            .filter(|&other| other != workload.revision);
-        let Some(other) = others.max() else {
+            .filter(|&revision| revision != workload.revision);
+        let Some(revision) = others.max() else {
             return self.record_no_op(log, ObjectRefs::workload(id));
         };
-        let template = workload.template_of(other).clone();
-        self.workloads[id.index()].switch_to(other, template);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::TemplateRestored,
-            ObjectRefs::workload(id),
-        );
+        let template = workload.template_of(revision).clone();
+        self.workloads[id.index()].switch_to(revision, template);
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::TemplateRestored, refs);
         Ok(())
     }
 
@@ -353,23 +298,15 @@ impl World {
             return self.record_no_op(log, ObjectRefs::workload(id));
         }
         spec.kind = kind;
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::StrategyChanged,
-            ObjectRefs::workload(id),
-        );
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::StrategyChanged, refs);
         Ok(())
     }
 
     fn delete_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut EventLog) -> ApiResult {
         self.require_workload(id)?;
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::WorkloadDeleted,
-            ObjectRefs::workload(id),
-        );
+        let refs = ObjectRefs::workload(id);
+        self.record_event(log, Actor::User, EventKind::WorkloadDeleted, refs);
         self.cascade_workload_deletion(id, orphan, log);
         Ok(())
     }
@@ -383,12 +320,8 @@ impl World {
         log: &mut EventLog,
     ) -> ApiResult {
         self.require_workload(id)?;
-        if self.workloads[id.index()]
-            .spec
-            .claim_templates
-            .iter()
-            .any(|template| template.size != *size)
-        {
+        let templates = &self.workloads[id.index()].spec.claim_templates;
+        if templates.iter().any(|template| template.size != *size) {
             return reject(Rule::ClaimTemplateImmutable, ObjectRefs::workload(id));
         }
         self.record_no_op(log, ObjectRefs::workload(id))
@@ -402,12 +335,8 @@ impl World {
         }
         spec.replicas = replicas;
         self.workloads[id.index()].missed_deletion = None;
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::Scaled,
-            ObjectRefs::workload(id).with_count(replicas as usize),
-        );
+        let refs = ObjectRefs::workload(id).with_count(replicas as usize);
+        self.record_event(log, Actor::User, EventKind::Scaled, refs);
         Ok(())
     }
 
@@ -416,12 +345,8 @@ impl World {
         if !self.nodes[id.index()].powered {
             return self.record_no_op(log, ObjectRefs::node(id));
         }
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::PoweredOff,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::Environment, EventKind::PoweredOff, refs);
         self.discard_page_cache(id, log);
         self.stop_processes(id);
         Ok(())
@@ -431,13 +356,17 @@ impl World {
     fn stop_processes(&mut self, id: NodeId) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.powered, node.heartbeat_resumes_at) = (false, None);
+        node.powered = false;
+        node.heartbeat_resumes_at = None;
         node.unreachable_since.get_or_insert(now);
         for pod in node.pods.clone() {
             self.end_writing(pod);
             let pod = &mut self.pods[pod.index()];
-            (pod.process_running, pod.mounted_at, pod.running_since) = (false, None, None);
+            pod.process_running = false;
+            pod.mounted_at = None;
+            pod.running_since = None;
         }
+
         let pods = &self.pods;
         self.nodes[id.index()]
             .pods
@@ -453,13 +382,10 @@ impl World {
         }
         let boot_finished_at = self.now + self.duration_of(|timings| timings.boot);
         let node = &mut self.nodes[id.index()];
-        (node.powered, node.heartbeat_resumes_at) = (true, Some(boot_finished_at));
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::PoweredOn,
-            ObjectRefs::node(id),
-        );
+        node.powered = true;
+        node.heartbeat_resumes_at = Some(boot_finished_at);
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::Environment, EventKind::PoweredOn, refs);
         Ok(())
     }
 
@@ -472,12 +398,8 @@ impl World {
         }
         node.connected = false;
         node.unreachable_since.get_or_insert(now);
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::Disconnected,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::Environment, EventKind::Disconnected, refs);
         Ok(())
     }
 
@@ -492,12 +414,8 @@ impl World {
         if node.powered && node.heartbeat_resumes_at.is_none() {
             node.heartbeat_resumes_at = Some(now);
         }
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::Connected,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::Environment, EventKind::Connected, refs);
         Ok(())
     }
 
@@ -510,9 +428,10 @@ impl World {
         self.require_node(id)?;
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        if node.out_of_service.map(|taint| taint.0) == effect {
+        if node.out_of_service.map(|(effect, _)| effect) == effect {
             return self.record_no_op(log, ObjectRefs::node(id));
         }
+
         node.out_of_service = effect.map(|effect| (effect, now));
         self.controller
             .set_node_out_of_service(id, effect.is_some());
@@ -533,17 +452,20 @@ impl World {
             .spec
             .taints
             .retain(|taint| *taint.key != *key);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::TaintRemoved,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::User, EventKind::TaintRemoved, refs);
         self.bump_generation();
         Ok(())
     }
 
-    fn cordon(&mut self, id: NodeId, cordoned: bool, log: &mut EventLog) -> ApiResult {
+    fn delete_quota(&mut self, namespace: &Name, name: &Name, log: &mut EventLog) {
+        self.quotas
+            .retain(|quota| quota.namespace != *namespace || quota.name != *name);
+        let refs = ObjectRefs::default().with_name(name);
+        self.record_event(log, Actor::User, EventKind::QuotaDeleted, refs);
+    }
+
+    fn set_cordoned(&mut self, id: NodeId, cordoned: bool, log: &mut EventLog) -> ApiResult {
         self.require_node(id)?;
         let node = &mut self.nodes[id.index()];
         if node.cordoned == cordoned {
@@ -564,27 +486,20 @@ impl World {
         self.require_node(id)?;
         let node = &mut self.nodes[id.index()];
         node.removed_at = Some(self.now);
-        (
-            node.not_ready_since,
-            node.taint_queued_at,
-            node.no_execute_since,
-        ) = (None, None, None);
-        (
-            node.out_of_service,
-            node.status_dirty_since,
-            node.in_use_mismatch_since,
-        ) = (None, None, None);
+        node.not_ready_since = None;
+        node.taint_queued_at = None;
+        node.no_execute_since = None;
+        node.out_of_service = None;
+        node.status_dirty_since = None;
+        node.in_use_mismatch_since = None;
         node.volumes_attached.clear();
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
         self.controller.delete_node(id);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::NodeDeleted,
-            ObjectRefs::node(id),
-        );
+
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::User, EventKind::NodeDeleted, refs);
         self.update_zone_states(log);
         self.request_reconcile();
         self.bump_generation();
@@ -597,26 +512,19 @@ impl World {
         let id = old.unwrap_or(NodeId(self.nodes.len() as u32));
         match old {
             Some(_) if self.nodes[id.index()].removed_at.is_none() => {
-                return reject(
-                    Rule::AlreadyExists,
-                    ObjectRefs {
-                        name: Some(spec.name.clone()),
-                        ..ObjectRefs::node(id)
-                    },
-                );
+                let refs = ObjectRefs::node(id).with_name(&spec.name);
+                return reject(Rule::AlreadyExists, refs);
             }
             Some(_) => {
                 self.discard_page_cache(id, log);
                 self.stop_processes(id);
                 let old = &self.nodes[id.index()];
-                let (machine_generation, pods) = (old.machine_generation + 1, old.pods.clone());
-                let created = Node {
-                    machine_generation,
-                    pods,
+                self.nodes[id.index()] = Node {
+                    machine_generation: old.machine_generation + 1,
+                    pods: old.pods.clone(),
                     connected_since: self.now,
                     ..Node::new(spec.clone())
                 };
-                self.nodes[id.index()] = created;
                 self.resync_pod_statuses(id);
             }
             None => self.nodes.push(Node {
@@ -624,13 +532,10 @@ impl World {
                 ..Node::new(spec.clone())
             }),
         }
+
         self.controller.add_node(id);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::NodeRegistered,
-            ObjectRefs::node(id),
-        );
+        let refs = ObjectRefs::node(id);
+        self.record_event(log, Actor::User, EventKind::NodeRegistered, refs);
         self.update_zone_states(log);
         self.mark_node_status_dirty(id);
         self.request_reconcile();
@@ -666,11 +571,12 @@ impl World {
             return self.record_no_op(log, ObjectRefs::pod(id));
         }
         pod.missed_event_at = Some(now);
+        let refs = ObjectRefs::pod(id);
         self.record_event(
             log,
             Actor::Environment,
             EventKind::SchedulerEventDropped,
-            ObjectRefs::pod(id),
+            refs,
         );
         Ok(())
     }
@@ -684,11 +590,8 @@ impl World {
     ) -> ApiResult {
         let refs = ObjectRefs::volume(volume).with_node(Some(node));
         let is_target = |call: &AttachOperation| call.volume == volume && call.node == node;
-        let Some(in_flight) = self
-            .in_flight_calls
-            .iter_mut()
-            .find(|in_flight| is_target(&in_flight.call))
-        else {
+        let mut calls = self.in_flight_calls.iter_mut();
+        let Some(in_flight) = calls.find(|in_flight| is_target(&in_flight.call)) else {
             return reject(Rule::AttachmentNotFound, refs);
         };
         in_flight.fault = Some(fault);

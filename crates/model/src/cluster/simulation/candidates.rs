@@ -34,14 +34,17 @@ impl Explorable for World {
                 commands.push(Command::RegisterNode(node.spec.clone()));
             }
         }
+
         for &id in &self.live_pods {
             if !self.pods[id.index()].removed {
                 commands.extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
             }
         }
-        let released = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
-        let released = self.volumes().filter(|(_, volume)| released(volume.phase));
-        commands.extend(released.map(|(id, _)| Command::ClearClaimRef(id, false)));
+        for (id, volume) in self.volumes() {
+            if matches!(volume.phase, VolumePhase::Released | VolumePhase::Failed) {
+                commands.push(Command::ClearClaimRef(id, false));
+            }
+        }
         commands.extend([
             Command::Settle(Millis::hours(1)),
             Command::Advance(Millis::minutes(1)),

@@ -86,7 +86,9 @@ impl World {
                     wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
                     for action in queue.due {
                         // An earlier action in this round may have made this one obsolete.
-                        is_stable &= !self.run_action(action, log);
+                        if self.run_action(action, log) {
+                            is_stable = false;
+                        }
                     }
                 }
                 if is_stable {
@@ -130,12 +132,16 @@ impl World {
 
     /// Runs an action if it is still due. Returns whether it ran.
     fn run_action(&mut self, action: ControllerAction, log: &mut EventLog) -> bool {
-        let due_at = || self.delayed_by_stalls(action, self.action_due_at(action)?);
-        if (self.is_control_plane_idle() && action.is_control_plane())
-            || due_at().is_none_or(|time| time > self.now)
-        {
+        if self.is_control_plane_idle() && action.is_control_plane() {
             return false;
         }
+        let due_at = self
+            .action_due_at(action)
+            .and_then(|time| self.delayed_by_stalls(action, time));
+        if due_at.is_none_or(|time| time > self.now) {
+            return false;
+        }
+
         match action {
             ControllerAction::SyncWorkload(id) => self.sync_workload(id, log),
             ControllerAction::SyncClaim(id) => self.sync_claim(id, log),
@@ -164,56 +170,33 @@ impl World {
     }
 
     fn execute(&mut self, command: &Command, log: &mut EventLog) -> Result<(), Rejection> {
-        match *command {
+        let fallback = match *command {
             Command::Advance(duration) => {
                 let end = self.now + duration;
                 self.run(end, log);
                 self.now = end;
-                if log.is_empty() {
-                    self.record_event(
-                        log,
-                        Actor::Clock,
-                        EventKind::TimePassed,
-                        ObjectRefs::default(),
-                    );
-                }
-                Ok(())
+                EventKind::TimePassed
             }
             Command::Settle(duration) => {
                 self.run(self.now + duration, log);
-                if log.is_empty() {
-                    self.record_event(
-                        log,
-                        Actor::Clock,
-                        EventKind::NothingToDo,
-                        ObjectRefs::default(),
-                    );
-                }
-                Ok(())
+                EventKind::NothingToDo
             }
             Command::Tick => {
                 self.now = self.next_wakeup().unwrap_or(self.now);
-                self.record_event(
-                    log,
-                    Actor::Clock,
-                    EventKind::TimePassed,
-                    ObjectRefs::default(),
-                );
-                Ok(())
+                EventKind::TimePassed
             }
             Command::RunController(action) => {
-                if !self.run_action(action, log) || log.is_empty() {
-                    self.record_event(
-                        log,
-                        action.actor(),
-                        EventKind::NothingToDo,
-                        ObjectRefs::default(),
-                    );
-                }
-                Ok(())
+                self.run_action(action, log);
+                EventKind::NothingToDo
             }
-            _ => self.handle_command(command, log),
+            _ => return self.handle_command(command, log),
+        };
+
+        // Every accepted command emits at least one event.
+        if log.is_empty() {
+            self.record_event(log, command.actor(), fallback, ObjectRefs::default());
         }
+        Ok(())
     }
 }
 

@@ -9,7 +9,6 @@ use crate::cluster::api::scheduling::PodSelector;
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::time::Millis;
-use alloc::vec::Vec;
 
 /// How long kubectl waits before it retries a rejected eviction.
 const RETRY_INTERVAL: Millis = Millis::secs(5);
@@ -49,8 +48,8 @@ impl DisruptionBudget {
 }
 
 impl World {
-    /// Evicts `pods` as the budgets allow, until all are evicted, nothing changes any more, or
-    /// `deadline`.
+    /// Evicts `pods` as the budgets allow. Stops when all are evicted, when the cluster is stable,
+    /// or at `deadline`.
     pub(crate) fn evict_all(
         &mut self,
         pods: &[PodId],
@@ -68,15 +67,16 @@ impl World {
             }
             remaining.retain(|id| self.pods[id.index()].is_active());
             self.run(self.now, log);
-            let Some(wakeup) = self
-                .next_wakeup()
-                .filter(|wakeup| !remaining.is_empty() && *wakeup <= deadline)
-            else {
+            if remaining.is_empty() {
+                return;
+            }
+
+            let Some(wakeup) = self.next_wakeup().filter(|&time| time <= deadline) else {
                 return;
             };
-            let retry = wakeup.max(self.now + RETRY_INTERVAL);
-            self.run(retry, log);
-            self.now = retry;
+            let retry_at = wakeup.max(self.now + RETRY_INTERVAL);
+            self.run(retry_at, log);
+            self.now = retry_at;
         }
     }
 
@@ -86,28 +86,29 @@ impl World {
         id: PodId,
         budgets: &[DisruptionBudget],
     ) -> Option<DrainBlocker> {
-        let rejection = || {
-            self.check_eviction(id, budgets)
-                .err()
-                .unwrap_or(DrainBlocker::StuckTerminating)
-        };
-        (!self.pods[id.index()].removed).then(rejection)
+        if self.pods[id.index()].removed {
+            return None;
+        }
+        match self.check_eviction(id, budgets) {
+            Ok(()) => Some(DrainBlocker::StuckTerminating),
+            Err(blocker) => Some(blocker),
+        }
     }
 
+    /// Checks whether the eviction API admits evicting the pod now.
     fn check_eviction(&self, id: PodId, budgets: &[DisruptionBudget]) -> Result<(), DrainBlocker> {
         let pod = &self.pods[id.index()];
         if pod.phase != PodPhase::Running || !pod.is_active() {
             return Ok(());
         }
-        let budget = match budgets
-            .iter()
-            .filter(|budget| budget.covers(pod))
-            .collect::<Vec<_>>()[..]
-        {
-            [] => return Ok(()),
-            [budget] => budget,
-            _ => return Err(DrainBlocker::MultipleBudgets),
+        let mut matching = budgets.iter().filter(|budget| budget.covers(pod));
+        let Some(budget) = matching.next() else {
+            return Ok(());
         };
+        if matching.next().is_some() {
+            return Err(DrainBlocker::MultipleBudgets);
+        }
+
         let simulated = self
             .pods
             .iter()
@@ -125,6 +126,7 @@ impl World {
                     .desired_healthy
                     .is_some_and(|desired| healthy >= desired.max(1))
         };
+
         if allowed {
             Ok(())
         } else {

@@ -27,24 +27,10 @@ impl World {
             volume_ids.push(id);
             volumes.push(self.observe_volume(volume));
         }
-        let is_referenced = |id: NodeId| {
-            let pods = self
-                .live_pods
-                .iter()
-                .any(|&pod| self.pods[pod.index()].node_id() == Some(id));
-            let claims = self
-                .claims
-                .iter()
-                .any(|claim| !claim.removed && claim.selected_node == Some(id));
-            pods || claims
-                || self
-                    .attachments
-                    .iter()
-                    .any(|attachment| attachment.node == id)
-        };
+
         let nodes = self
             .nodes()
-            .filter(|&(id, node)| node.removed_at.is_none() || is_referenced(id));
+            .filter(|&(id, node)| node.removed_at.is_none() || self.is_node_referenced(id));
         let claims = self.claims().filter(|(_, claim)| !claim.removed);
         let workloads = self.workloads().filter(|(_, workload)| !workload.removed);
         let snapshots = self
@@ -83,6 +69,16 @@ impl World {
         }
     }
 
+    /// Returns `true` if a pod, PVC or VolumeAttachment refers to the node.
+    fn is_node_referenced(&self, id: NodeId) -> bool {
+        let mut pods = self.live_pods.iter().map(|pod| &self.pods[pod.index()]);
+        let mut claims = self.claims.iter().filter(|claim| !claim.removed);
+        let mut attachments = self.attachments.iter();
+        pods.any(|pod| pod.node_id() == Some(id))
+            || claims.any(|claim| claim.selected_node == Some(id))
+            || attachments.any(|attachment| attachment.node == id)
+    }
+
     fn node_name(&self, id: NodeId) -> Name {
         self.nodes[id.index()].spec.name.clone()
     }
@@ -112,7 +108,7 @@ impl World {
     }
 
     fn observe_volume(&self, volume: &object::Volume) -> Volume {
-        let claim = |id: ClaimId| {
+        let claim_ref_to = |id: ClaimId| {
             let spec = &self.claims[id.index()].spec;
             ClaimRef {
                 namespace: spec.namespace.clone(),
@@ -121,7 +117,7 @@ impl World {
         };
         let claim_ref = volume
             .claim
-            .map(claim)
+            .map(claim_ref_to)
             .or_else(|| volume.spec.claim_ref.clone());
         Volume {
             spec: VolumeSpec {
@@ -169,8 +165,9 @@ impl World {
     }
 
     fn observe_pod(&self, pod: &object::Pod) -> Pod {
-        let exists = |owner: &object::Owner| !self.workloads[owner.workload.index()].removed;
-        let owner = pod.owner.filter(exists).map(|owner| Owner {
+        let workload_exists =
+            |owner: &object::Owner| !self.workloads[owner.workload.index()].removed;
+        let owner = pod.owner.filter(workload_exists).map(|owner| Owner {
             workload: self.workloads[owner.workload.index()].name().clone(),
             revision: owner.revision,
             ordinal: owner.ordinal,
@@ -238,17 +235,12 @@ fn observe_workload(workload: &object::Workload) -> Workload {
         template: (*workload.template).clone(),
         ..workload.spec.clone()
     };
-    let object::Workload {
-        revision,
-        pods_created,
-        ..
-    } = *workload;
     Workload {
         spec,
-        revision,
+        revision: workload.revision,
         replica_sets: Some(workload.replica_sets.clone()),
         old_templates: workload.old_templates.clone(),
-        pods_created,
+        pods_created: workload.pods_created,
     }
 }
 

@@ -21,7 +21,11 @@ use alloc::vec::Vec;
 
 type RestoreResult<T = ()> = Result<T, InvalidSnapshot>;
 
-fn invalid<T>(kind: &'static str, name: &Name, problem: SnapshotProblem) -> RestoreResult<T> {
+/// The kind and name of an object, as they appear in errors.
+type KindAndName<'n> = (&'static str, &'n Name);
+
+/// Returns an error that reports a problem with an object.
+fn invalid<T>((kind, name): KindAndName, problem: SnapshotProblem) -> RestoreResult<T> {
     Err(InvalidSnapshot {
         kind,
         name: name.clone(),
@@ -32,31 +36,29 @@ fn invalid<T>(kind: &'static str, name: &Name, problem: SnapshotProblem) -> Rest
 /// Returns the referenced object, or an error that names both it and the referrer.
 fn require_reference<T>(
     found: Option<T>,
-    referrer: (&'static str, &Name),
+    referrer: KindAndName,
     kind: &'static str,
     name: &Name,
 ) -> RestoreResult<T> {
-    found.map_or_else(
-        || {
-            invalid(
-                referrer.0,
-                referrer.1,
-                SnapshotProblem::MissingReference(kind, name.clone()),
-            )
-        },
-        Ok,
-    )
+    match found {
+        Some(object) => Ok(object),
+        None => invalid(
+            referrer,
+            SnapshotProblem::MissingReference(kind, name.clone()),
+        ),
+    }
 }
 
-/// Checks that no two objects of a kind have the same name.
-fn require_unique<'n, K: Ord>(
+/// Checks that no two objects of a kind have the same namespace and name, as returned by `key`.
+fn require_unique<'a, T: 'a>(
     kind: &'static str,
-    names: impl Iterator<Item = (K, &'n Name)>,
+    objects: impl IntoIterator<Item = &'a T>,
+    key: impl Fn(&'a T) -> (Option<&'a Name>, &'a Name),
 ) -> RestoreResult {
     let mut keys = Vec::new();
-    for (namespace, name) in names {
+    for (namespace, name) in objects.into_iter().map(key) {
         if !insert_sorted(&mut keys, (namespace, name)) {
-            return invalid(kind, name, SnapshotProblem::Duplicate);
+            return invalid((kind, name), SnapshotProblem::Duplicate);
         }
     }
     Ok(())
@@ -77,7 +79,7 @@ impl World {
             snapshots: observed.snapshots,
             quotas: observed.quotas,
             leader_since: observed.leader_since,
-            next_leader_at: Some(observed.leader_since).filter(|&since| since > observed.now),
+            next_leader_at: (observed.leader_since > observed.now).then_some(observed.leader_since),
             api_outage_since: observed.api_outage_since,
             ..World::empty(
                 observed.pace,
@@ -85,53 +87,47 @@ impl World {
                 observed.disable_force_detach,
             )
         };
+
         for class in &world.classes {
             let driver = world.driver_named(&class.driver);
-            require_reference(
-                driver,
-                ("storageclass", &class.name),
-                "csidriver",
-                &class.driver,
-            )?;
+            let referrer = ("storageclass", &class.name);
+            require_reference(driver, referrer, "csidriver", &class.driver)?;
         }
-        observed
-            .nodes
-            .iter()
-            .for_each(|node| world.restore_node(node));
+        for node in &observed.nodes {
+            world.restore_node(node);
+        }
+
+        // PVs and PVCs refer to each other, so the PVs are bound only after the PVCs exist.
         for volume in &observed.volumes {
             let driver = world.driver_named(&volume.spec.driver);
-            require_reference(
-                driver,
-                ("pv", &volume.spec.name),
-                "csidriver",
-                &volume.spec.driver,
-            )?;
+            let referrer = ("pv", &volume.spec.name);
+            require_reference(driver, referrer, "csidriver", &volume.spec.driver)?;
             world.volumes.push(object::Volume::new(volume.spec.clone()));
         }
-        observed
-            .claims
-            .iter()
-            .try_for_each(|claim| world.restore_claim(claim))?;
-        observed
-            .volumes
-            .iter()
-            .enumerate()
-            .try_for_each(|(index, volume)| world.restore_volume(index, volume))?;
-        observed
-            .workloads
-            .iter()
-            .for_each(|workload| world.restore_workload(workload));
-        observed
-            .pods
-            .iter()
-            .try_for_each(|pod| world.restore_pod(pod))?;
+
+        for claim in &observed.claims {
+            world.restore_claim(claim)?;
+        }
+        for (index, volume) in observed.volumes.iter().enumerate() {
+            world.restore_volume_binding(index, volume)?;
+        }
+
+        for workload in &observed.workloads {
+            world.restore_workload(workload);
+        }
+        for pod in &observed.pods {
+            world.restore_pod(pod)?;
+        }
         world.restore_claim_owners(&observed.claims);
         world.restore_replica_sets(&observed.workloads);
-        observed
-            .attachments
-            .iter()
-            .try_for_each(|attachment| world.restore_attachment(attachment))?;
-        world.restore_volume_usage(&observed.nodes);
+
+        for attachment in &observed.attachments {
+            world.restore_attachment(attachment)?;
+        }
+        for (index, node) in observed.nodes.iter().enumerate() {
+            world.restore_volume_usage(NodeId(index as u32), node);
+        }
+        world.restore_write_sessions();
         world.restore_controller_state();
         Ok(world)
     }
@@ -141,7 +137,8 @@ impl World {
         let exists = observed.removed.is_none();
         // If the power state is unknown, assume that the machine's processes are still running.
         let powered = observed.powered.unwrap_or(true);
-        let not_ready = Some(observed.last_transition_time).filter(|_| exists && !observed.ready);
+        let not_ready_since = (exists && !observed.ready).then_some(observed.last_transition_time);
+
         // While the API is not writable, no node's heartbeat is recorded, whether or not it can
         // reach the API server.
         let partitioned = observed.unreachable_since.is_some_and(|since| {
@@ -160,8 +157,8 @@ impl World {
             } else {
                 Millis::ZERO
             },
-            not_ready_since: not_ready,
-            taint_queued_at: not_ready.filter(|_| observed.no_execute_since.is_none()),
+            not_ready_since,
+            taint_queued_at: not_ready_since.filter(|_| observed.no_execute_since.is_none()),
             no_execute_since: observed.no_execute_since.filter(|_| exists),
             cordoned: observed.cordoned,
             out_of_service: observed.out_of_service.filter(|_| exists),
@@ -177,35 +174,36 @@ impl World {
     }
 
     fn restore_claim(&mut self, observed: &Claim) -> RestoreResult {
-        let (spec, referrer) = (&observed.spec, ("pvc", &observed.spec.name));
+        let spec = &observed.spec;
+        let referrer = ("pvc", &observed.spec.name);
         let volume = spec
             .volume_name
             .as_ref()
             .and_then(|name| self.volume_named(name));
         let (volume, bound) = match (observed.phase, &spec.volume_name) {
             (ClaimPhase::Pending, _) => (None, false),
-            (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
+            (_, None) => return invalid(referrer, SnapshotProblem::MissingBinding),
             (ClaimPhase::Bound, Some(name)) => {
                 (Some(require_reference(volume, referrer, "pv", name)?), true)
             }
-            (ClaimPhase::Lost, Some(name)) => (
-                Some(volume.unwrap_or_else(|| self.add_deleted_volume(name))),
-                true,
-            ),
+            (ClaimPhase::Lost, Some(name)) => {
+                let volume = volume.unwrap_or_else(|| self.add_deleted_volume(name));
+                (Some(volume), true)
+            }
         };
-        let selected = observed.selected_node.as_ref();
-        let selected = selected.and_then(|name| self.node_named(name));
-        let capacity = observed
-            .capacity
-            .clone()
-            .or_else(|| Some(spec.size.clone()))
-            .filter(|_| bound);
+
+        let selected_node = observed
+            .selected_node
+            .as_ref()
+            .and_then(|name| self.node_named(name));
+        let capacity = bound.then(|| observed.capacity.as_ref().unwrap_or(&spec.size).clone());
         let claim = object::Claim {
             volume,
             bound,
+            // `restore_volume_binding` clears this if the PV refers back to the PVC.
             claim_ref_mismatch: bound,
             capacity,
-            selected_node: selected,
+            selected_node,
             fs_resize_pending_since: observed.fs_resize_pending_since,
             driver_call: observed.driver_call,
             last_error: observed.last_error,
@@ -245,9 +243,9 @@ impl World {
     }
 
     /// Adds a placeholder for a deleted PVC that a PV still refers to.
-    fn add_deleted_claim(&mut self, name: &ClaimRef) -> ClaimId {
+    fn add_deleted_claim(&mut self, claim_ref: &ClaimRef) -> ClaimId {
         let id = ClaimId(self.claims.len() as u32);
-        let spec = Claim::pending(name.namespace.clone(), name.name.clone()).spec;
+        let spec = Claim::pending(claim_ref.namespace.clone(), claim_ref.name.clone()).spec;
         let claim = object::Claim {
             removed: true,
             ..self.new_claim(spec)
@@ -256,22 +254,21 @@ impl World {
         id
     }
 
-    fn restore_volume(&mut self, index: usize, observed: &Volume) -> RestoreResult {
+    fn restore_volume_binding(&mut self, index: usize, observed: &Volume) -> RestoreResult {
         let referrer = ("pv", &observed.spec.name);
         let claim = match (observed.phase, &observed.spec.claim_ref) {
             (VolumePhase::Available, _) => None,
-            (_, None) => return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding),
-            (VolumePhase::Bound, Some(name)) => Some(require_reference(
-                self.claim_named(&name.namespace, &name.name),
-                referrer,
-                "pvc",
-                &name.name,
-            )?),
-            (_, Some(name)) => Some(self.add_deleted_claim(name)),
+            (_, None) => return invalid(referrer, SnapshotProblem::MissingBinding),
+            (VolumePhase::Bound, Some(claim_ref)) => {
+                let found = self.claim_named(&claim_ref.namespace, &claim_ref.name);
+                Some(require_reference(found, referrer, "pvc", &claim_ref.name)?)
+            }
+            (_, Some(claim_ref)) => Some(self.add_deleted_claim(claim_ref)),
         };
         let volume = &mut self.volumes[index];
-        (volume.phase, volume.deletion_timestamp, volume.claim) =
-            (observed.phase, observed.deletion_timestamp, claim);
+        volume.phase = observed.phase;
+        volume.deletion_timestamp = observed.deletion_timestamp;
+        volume.claim = claim;
         if let Some(claim) = claim {
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
@@ -295,7 +292,8 @@ impl World {
     }
 
     fn restore_pod(&mut self, observed: &Pod) -> RestoreResult {
-        let (spec, referrer) = (&observed.spec, ("pod", &observed.spec.name));
+        let spec = &observed.spec;
+        let referrer = ("pod", &observed.spec.name);
         let id = PodId(self.pods.len() as u32);
         let node = match &observed.node {
             Some((name, since)) => Some((
@@ -303,7 +301,7 @@ impl World {
                 *since,
             )),
             None if observed.phase != PodPhase::Pending => {
-                return invalid(referrer.0, referrer.1, SnapshotProblem::MissingBinding);
+                return invalid(referrer, SnapshotProblem::MissingBinding);
             }
             None => None,
         };
@@ -319,12 +317,13 @@ impl World {
             }
             None => None,
         };
+
         let powered = node.is_some_and(|(node, _)| self.nodes[node.index()].powered);
         let process_running = powered
             && observed
                 .process_running
                 .unwrap_or(observed.phase == PodPhase::Running);
-        let since = observed
+        let running_since = observed
             .started_at
             .or(node.map(|(_, since)| since))
             .filter(|_| process_running);
@@ -348,9 +347,9 @@ impl World {
             mounted_at: observed
                 .mounted_at
                 .filter(|_| powered)
-                .or(since)
+                .or(running_since)
                 .or(stopped_at),
-            running_since: since,
+            running_since,
             unschedulable: Vec::new(),
             multi_attach_events: observed.multi_attach_events,
             last_multi_attach_at: observed.last_multi_attach_at,
@@ -383,24 +382,25 @@ impl World {
             &observed.node,
         )?;
         let Err(index) = self.attachment_index(volume, node) else {
-            return invalid(referrer.0, referrer.1, SnapshotProblem::Duplicate);
+            return invalid(referrer, SnapshotProblem::Duplicate);
         };
+
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let attached_in_backend = observed.attached_in_backend.unwrap_or(observed.attached);
-        if let Some(other) = self.attachments_of(volume).find(|attachment| {
-            attachment.attached_in_backend && attached_in_backend && !multi_attach_allowed
-        }) {
+        if attached_in_backend
+            && !multi_attach_allowed
+            && let Some(other) = self
+                .attachments_of(volume)
+                .find(|other| other.attached_in_backend)
+        {
             let other = self.nodes[other.node.index()].spec.name.clone();
-            return invalid(
-                referrer.0,
-                referrer.1,
-                SnapshotProblem::MultiAttached(other),
-            );
+            return invalid(referrer, SnapshotProblem::MultiAttached(other));
         }
-        let node_object = &mut self.nodes[node.index()];
-        node_object.machine_generation = node_object
-            .machine_generation
-            .max(u32::from(observed.on_old_machine));
+
+        if observed.on_old_machine {
+            // Restored attachments belong to generation 0, so the current machine is the next one.
+            self.nodes[node.index()].machine_generation = 1;
+        }
         self.attachments.insert(
             index,
             object::VolumeAttachment {
@@ -413,7 +413,18 @@ impl World {
                 last_error: observed.error.map(|error| error.rule),
             },
         );
-        let entry = (volume, node, multi_attach_allowed);
+        self.restore_attachment_operation(observed, volume, node);
+        Ok(())
+    }
+
+    /// Restores what the attach/detach controller knows about an attachment, and its pending call.
+    fn restore_attachment_operation(
+        &mut self,
+        observed: &Attachment,
+        volume: VolumeId,
+        node: NodeId,
+    ) {
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let kind = if observed.attached || observed.deleting {
             OperationKind::Detach
         } else {
@@ -422,17 +433,22 @@ impl World {
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
             self.controller.restore_attachment(
-                entry,
+                volume,
+                node,
+                multi_attach_allowed,
                 observed.attached && observed.error.is_none(),
                 observed.deleting,
             );
             self.controller
                 .set_detach_requested_at(volume, node, observed.detach_requested_at);
         }
+
         let last_failure = observed.error.map(|error| (error.at, error.count.max(1)));
         if observed.call_started_at.is_some() || last_failure.is_some() {
             let call = self.controller.restore_operation(
-                entry,
+                volume,
+                node,
+                multi_attach_allowed,
                 kind,
                 observed.call_started_at.is_some(),
                 last_failure,
@@ -447,62 +463,63 @@ impl World {
                 });
             }
         }
-        Ok(())
     }
 
-    /// Restores each node's volumes in use and attached, and the open write sessions.
-    fn restore_volume_usage(&mut self, observed: &[Node]) {
-        for (index, node) in observed.iter().enumerate() {
-            let id = NodeId(index as u32);
-            let mut in_use = Vec::new();
-            match &node.volumes_in_use {
-                // A node may still list a deleted volume.
-                Some(names) => {
-                    let existing = names.iter().filter_map(|name| self.volume_named(name));
-                    existing.for_each(|volume| _ = insert_sorted(&mut in_use, volume));
-                }
-                None => {
-                    in_use = self.volumes_in_use(id);
-                    let attachments = self.attachments.iter().filter(|attachment| {
-                        attachment.node == id && node.unreachable_since.is_some()
-                    });
-                    attachments
-                        .for_each(|attachment| _ = insert_sorted(&mut in_use, attachment.volume));
-                }
+    /// Restores a node's `volumesInUse` and `volumesAttached`.
+    fn restore_volume_usage(&mut self, id: NodeId, observed: &Node) {
+        let index = id.index();
+        let mut in_use = Vec::new();
+        if let Some(names) = &observed.volumes_in_use {
+            // A node may still list a deleted volume.
+            for volume in names.iter().filter_map(|name| self.volume_named(name)) {
+                insert_sorted(&mut in_use, volume);
             }
-            self.controller.set_volumes_in_use(id, &in_use);
-            let attached = self.controller.volumes_attached(id).to_vec();
-            let node_object = &mut self.nodes[index];
-            (node_object.volumes_in_use, node_object.volumes_attached) = (in_use, attached);
-            self.mark_node_status_dirty(id);
-            // The kubelet has known about a volume since the pod that needs it was scheduled.
-            let node_object = &self.nodes[index];
-            let has_unreported_volume = |pod: &&object::Pod| {
-                let mut volumes = pod.volumes.iter().flatten();
-                volumes.any(|volume| {
-                    !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume)
-                })
-            };
-            let pods = node_object
-                .pods
-                .iter()
-                .map(|id| &self.pods[id.index()])
-                .filter(has_unreported_volume);
-            let since = pods
-                .filter_map(|pod| pod.node)
-                .map(|(_, since)| since)
-                .min();
-            if let (Some(_), Some(since)) = (node_object.status_dirty_since, since) {
-                self.nodes[index].status_dirty_since = Some(since);
+        } else {
+            in_use = self.volumes_in_use(id);
+            for attachment in &self.attachments {
+                if attachment.node == id && observed.unreachable_since.is_some() {
+                    insert_sorted(&mut in_use, attachment.volume);
+                }
             }
         }
+
+        self.controller.set_volumes_in_use(id, &in_use);
+        let attached = self.controller.volumes_attached(id).to_vec();
+        let node_object = &mut self.nodes[index];
+        node_object.volumes_in_use = in_use;
+        node_object.volumes_attached = attached;
+        self.mark_node_status_dirty(id);
+
+        // The kubelet has known about a volume since the pod that needs it was scheduled.
+        let node_object = &self.nodes[index];
+        let has_unreported_volume = |pod: &&object::Pod| {
+            let mut volumes = pod.volumes.iter().flatten();
+            volumes.any(|volume| {
+                !node_object.volumes_in_use.contains(volume) && self.is_attachable(*volume)
+            })
+        };
+        let pods = node_object
+            .pods
+            .iter()
+            .map(|id| &self.pods[id.index()])
+            .filter(has_unreported_volume);
+        let since = pods
+            .filter_map(|pod| pod.node)
+            .map(|(_, since)| since)
+            .min();
+        if node_object.status_dirty_since.is_some() && since.is_some() {
+            self.nodes[index].status_dirty_since = since;
+        }
+    }
+
+    /// Opens a write session for each volume that a running process can write to.
+    fn restore_write_sessions(&mut self) {
         for id in self.live_pods.clone() {
             let pod = &self.pods[id.index()];
-            let Some((node, start)) = pod
-                .node_id()
-                .zip(pod.running_since)
-                .filter(|_| pod.process_running)
-            else {
+            if !pod.process_running {
+                continue;
+            }
+            let (Some(node), Some(start)) = (pod.node_id(), pod.running_since) else {
                 continue;
             };
             for volume in pod.volumes.clone().unwrap_or_default() {
@@ -524,14 +541,10 @@ impl World {
     /// Infers ReplicaSets that were not observed, with their current pod count as the desired
     /// count.
     fn restore_replica_sets(&mut self, observed: &[Workload]) {
-        let lacks_replica_sets = |observed: &Workload| {
-            observed.replica_sets.is_none() && observed.spec.kind != WorkloadKind::StatefulSet
-        };
-        for (index, _) in observed
-            .iter()
-            .enumerate()
-            .filter(|(_, observed)| lacks_replica_sets(observed))
-        {
+        for (index, observed) in observed.iter().enumerate() {
+            if observed.replica_sets.is_some() || observed.spec.kind == WorkloadKind::StatefulSet {
+                continue;
+            }
             let workload = &self.workloads[index];
             let active = workload
                 .pods
@@ -551,26 +564,23 @@ impl World {
     /// Restores what the controllers have already concluded and reported.
     fn restore_controller_state(&mut self) {
         self.update_zone_states(&mut EventLog::new());
-        for index in 0..self.nodes.len() {
-            let (zone, tainted) = (
-                self.nodes[index].spec.zone.clone(),
-                self.nodes[index].no_execute_since,
-            );
-            if let (Some(zone_status), Some(tainted)) = (self.zones.get_mut(&zone), tainted) {
-                zone_status.next_taint_at = zone_status
-                    .next_taint_at
-                    .max(tainted + zone_status.eviction_interval.unwrap_or_default());
+        for node in &self.nodes {
+            if let Some(tainted_at) = node.no_execute_since
+                && let Some(zone) = self.zones.get_mut(&node.spec.zone)
+            {
+                let next = tainted_at + zone.eviction_interval.unwrap_or_default();
+                zone.next_taint_at = zone.next_taint_at.max(next);
             }
         }
+
         for index in 0..self.claims.len() {
             let id = ClaimId(index as u32);
-            if !self.claims[index].removed && (!self.claims[index].bound || self.is_claim_lost(id))
-            {
-                self.claims[index].last_error = self.claims[index]
-                    .last_error
-                    .or(self.claim_pending_reason(id));
+            let claim = &self.claims[index];
+            if !claim.removed && (!claim.bound || self.is_claim_lost(id)) {
+                self.claims[index].last_error = claim.last_error.or(self.claim_pending_reason(id));
             }
         }
+
         for index in 0..self.volumes.len() {
             let volume = &self.volumes[index];
             if volume.exists()
@@ -584,6 +594,7 @@ impl World {
                 self.volumes[index].delete_blocker = blocker;
             }
         }
+
         for id in self.live_pods.clone() {
             self.restore_pending_pod(id);
         }
@@ -595,27 +606,25 @@ impl World {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {
-                let volumes = pod.volumes.clone().unwrap_or_default();
-                volumes
-                    .into_iter()
-                    .for_each(|volume| self.controller.mark_multi_attach_reported(volume, node));
+                for &volume in pod.volumes.iter().flatten() {
+                    self.controller.mark_multi_attach_reported(volume, node);
+                }
             }
             return;
         }
-        let mut unbound = self
+
+        let selected = self
             .claims_of(pod)
             .flatten()
-            .map(|claim| &self.claims[claim.index()]);
-        let selected = unbound.find_map(|claim| claim.selected_node.filter(|_| !claim.bound));
-        drop(unbound);
-        let exists = |node: NodeId| self.nodes[node.index()].removed_at.is_none();
+            .map(|claim| &self.claims[claim.index()])
+            .filter(|claim| !claim.bound)
+            .find_map(|claim| claim.selected_node);
+        let is_deleted = |node: &NodeId| self.nodes[node.index()].removed_at.is_some();
         match self.find_node(id) {
             // As far as the scheduler knows, the pod's volumes are being provisioned on that node.
             Ok((node, _)) if selected == Some(node) => self.restore_selected_node(id, node),
-            Err(_) if selected.is_some_and(|node| !exists(node)) => {
-                selected
-                    .into_iter()
-                    .for_each(|node| self.restore_selected_node(id, node));
+            Err(_) if let Some(node) = selected.filter(is_deleted) => {
+                self.restore_selected_node(id, node);
             }
             Err(reasons) => self.pods[id.index()].unschedulable = reasons,
             Ok(_) => {}
@@ -630,50 +639,25 @@ impl World {
 
 impl ClusterSnapshot {
     fn validate_unique_names(&self) -> RestoreResult {
-        let cluster_scoped = |name| ((), name);
-        require_unique(
-            "csidriver",
-            self.drivers.iter().map(|item| cluster_scoped(&item.name)),
-        )?;
-        require_unique(
-            "storageclass",
-            self.classes.iter().map(|item| cluster_scoped(&item.name)),
-        )?;
-        require_unique(
-            "volumesnapshotclass",
-            self.snapshot_classes
-                .iter()
-                .map(|item| cluster_scoped(&item.name)),
-        )?;
-        require_unique(
-            "node",
-            self.nodes
-                .iter()
-                .map(|item| cluster_scoped(&item.spec.name)),
-        )?;
-        require_unique(
-            "pv",
-            self.volumes
-                .iter()
-                .map(|item| cluster_scoped(&item.spec.name)),
-        )?;
-        require_unique(
-            "pvc",
-            self.claims
-                .iter()
-                .map(|item| (&item.spec.namespace, &item.spec.name)),
-        )?;
-        let namespace_of = |item: &'_ Workload| item.spec.template.namespace.clone();
-        require_unique(
-            "workload",
-            self.workloads
-                .iter()
-                .map(|item| (namespace_of(item), &item.spec.template.name)),
-        )?;
+        require_unique("csidriver", &self.drivers, |driver| (None, &driver.name))?;
+        require_unique("storageclass", &self.classes, |class| (None, &class.name))?;
+        require_unique("volumesnapshotclass", &self.snapshot_classes, |class| {
+            (None, &class.name)
+        })?;
+        require_unique("node", &self.nodes, |node| (None, &node.spec.name))?;
+        require_unique("pv", &self.volumes, |volume| (None, &volume.spec.name))?;
+
+        require_unique("pvc", &self.claims, |claim| {
+            (Some(&claim.spec.namespace), &claim.spec.name)
+        })?;
+        require_unique("workload", &self.workloads, |workload| {
+            let template = &workload.spec.template;
+            (Some(&template.namespace), &template.name)
+        })?;
+
         let pods = self.pods.iter().filter(|pod| !pod.removed);
-        require_unique(
-            "pod",
-            pods.map(|item| (&item.spec.namespace, &item.spec.name)),
-        )
+        require_unique("pod", pods, |pod| {
+            (Some(&pod.spec.namespace), &pod.spec.name)
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! Creates a cluster from a description of its initial objects.
 
 use crate::cluster::api::id::ClaimId;
-use crate::cluster::api::object::{Claim, Node, Volume, VolumePhase};
+use crate::cluster::api::object::{Node, Volume, VolumePhase};
 use crate::cluster::api::snapshot::SnapshotClass;
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, VolumeSpec};
 use crate::cluster::api::timings::Timings;
@@ -69,6 +69,7 @@ impl World {
         check_unique(initial.snapshot_classes.iter().map(|class| &class.name))?;
         check_unique(initial.nodes.iter().map(|node| &node.name))?;
         check_unique(initial.volumes.iter().map(|volume| &volume.name))?;
+
         let mut world = World {
             drivers: initial.drivers,
             classes: initial.classes,
@@ -76,48 +77,19 @@ impl World {
             ..World::empty(initial.pace, initial.timings, initial.disable_force_detach)
         };
         for class in &world.classes {
-            world
-                .driver_named(&class.driver)
-                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+            world.check_driver(&class.driver)?;
         }
         for class in &world.snapshot_classes {
-            world
-                .driver_named(&class.driver)
-                .ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
+            world.check_driver(&class.driver)?;
         }
-        initial
-            .nodes
-            .into_iter()
-            .for_each(|spec| world.nodes.push(Node::new(spec)));
+
+        world.nodes.extend(initial.nodes.into_iter().map(Node::new));
         for spec in initial.volumes {
-            world
-                .driver_named(&spec.driver)
-                .ok_or_else(|| InvalidInitialState::UnknownName(spec.driver.clone()))?;
+            world.check_driver(&spec.driver)?;
             world.volumes.push(Volume::new(spec));
         }
         for spec in initial.claims {
-            if world.claim_named(&spec.namespace, &spec.name).is_some() {
-                return Err(InvalidInitialState::DuplicateName(spec.name));
-            }
-            let volume = spec
-                .volume_name
-                .as_ref()
-                .and_then(|name| world.volume_named(name));
-            let id = ClaimId(world.claims.len() as u32);
-            let claim = world.new_claim(spec);
-            let capacity = volume.map(|id| world.volumes[id.index()].spec.size.clone());
-            let pv = volume.map(|id| &mut world.volumes[id.index()]);
-            let already_claimed = pv.as_ref().is_some_and(|volume| volume.claim.is_some());
-            world.claims.push(Claim {
-                bound: volume.is_some(),
-                claim_ref_mismatch: already_claimed,
-                volume,
-                capacity,
-                ..claim
-            });
-            if let Some(volume) = pv.filter(|_| !already_claimed) {
-                (volume.claim, volume.phase) = (Some(id), VolumePhase::Bound);
-            }
+            world.add_initial_claim(spec)?;
         }
         for (volume, node) in initial.attached {
             let volume = world
@@ -130,5 +102,38 @@ impl World {
         }
         world.update_zone_states(&mut EventLog::new());
         Ok(world)
+    }
+
+    fn check_driver(&self, name: &Name) -> Result<(), InvalidInitialState> {
+        match self.driver_named(name) {
+            Some(_) => Ok(()),
+            None => Err(InvalidInitialState::UnknownName(name.clone())),
+        }
+    }
+
+    /// Adds a PVC, bound to the PV that it names. It is Lost if an earlier PVC has taken that PV.
+    fn add_initial_claim(&mut self, spec: ClaimSpec) -> Result<(), InvalidInitialState> {
+        if self.claim_named(&spec.namespace, &spec.name).is_some() {
+            return Err(InvalidInitialState::DuplicateName(spec.name));
+        }
+
+        let id = ClaimId(self.claims.len() as u32);
+        let mut claim = self.new_claim(spec);
+        if let Some(name) = &claim.spec.volume_name
+            && let Some(volume_id) = self.volume_named(name)
+        {
+            let volume = &mut self.volumes[volume_id.index()];
+            claim.bound = true;
+            claim.volume = Some(volume_id);
+            claim.capacity = Some(volume.spec.size.clone());
+            if volume.claim.is_some() {
+                claim.claim_ref_mismatch = true;
+            } else {
+                volume.claim = Some(id);
+                volume.phase = VolumePhase::Bound;
+            }
+        }
+        self.claims.push(claim);
+        Ok(())
     }
 }

@@ -14,14 +14,13 @@ impl World {
     pub(crate) fn check_invariants(&self) -> Option<&'static str> {
         let mut desired = Vec::new();
         for (id, pod) in self.pods() {
-            if pod.needs_volumes() && pod.volumes.is_some() {
-                let volumes = pod
-                    .volumes
-                    .iter()
-                    .flatten()
-                    .filter(|&&volume| self.is_attachable(volume));
-                for entry in volumes.filter_map(|&volume| Some((pod.node_id()?, volume, id))) {
-                    insert_sorted(&mut desired, entry);
+            if pod.needs_volumes()
+                && let Some(node) = pod.node_id()
+            {
+                for &volume in pod.volumes.iter().flatten() {
+                    if self.is_attachable(volume) {
+                        insert_sorted(&mut desired, (node, volume, id));
+                    }
                 }
             }
             if pod.is_fully_removed() && self.live_pods.contains(&id) {
@@ -31,6 +30,7 @@ impl World {
                 return Some("a running pod has no node");
             }
         }
+
         if !self.controller.desired_state().eq(desired) {
             return Some("the attach/detach controller's desired state does not match the pods");
         }
@@ -56,6 +56,7 @@ impl World {
                 return Some("a deleted volume is attached");
             }
         }
+
         for claim in &self.claims {
             let volume = claim.volume.and_then(|id| self.volume(id));
             if claim.bound && !claim.removed && volume.is_none() {

@@ -24,12 +24,10 @@ impl World {
     }
 
     fn require_driver(&self, name: &Name) -> ApiResult {
-        let refs = || ObjectRefs {
-            name: Some(name.clone()),
-            ..ObjectRefs::default()
-        };
-        self.driver_named(name)
-            .map_or_else(|| reject(Rule::DriverNotFound, refs()), |_| Ok(()))
+        if self.driver_named(name).is_none() {
+            return reject(Rule::DriverNotFound, ObjectRefs::default().with_name(name));
+        }
+        Ok(())
     }
 
     pub(crate) fn create_storage_class(
@@ -37,73 +35,54 @@ impl World {
         class: &StorageClass,
         log: &mut EventLog,
     ) -> ApiResult {
-        let refs = || ObjectRefs {
-            name: Some(class.name.clone()),
-            ..ObjectRefs::default()
-        };
+        let refs = ObjectRefs::default().with_name(&class.name);
         self.require_driver(&class.driver)?;
         if self.class_named(Some(&class.name)).is_some() {
-            return reject(Rule::AlreadyExists, refs());
+            return reject(Rule::AlreadyExists, refs);
         }
         let id = ClassId(self.classes.len() as u32);
         self.classes.push(class.clone());
-        let waiting = self
-            .claims
-            .iter_mut()
-            .filter(|claim| claim.spec.class.as_ref() == Some(&class.name));
-        waiting.for_each(|claim| claim.class = Some(id));
-        self.record_event(log, Actor::User, EventKind::StorageClassCreated, refs());
+        for claim in &mut self.claims {
+            if claim.spec.class.as_ref() == Some(&class.name) {
+                claim.class = Some(id);
+            }
+        }
+        self.record_event(log, Actor::User, EventKind::StorageClassCreated, refs);
         self.bump_generation();
         Ok(())
     }
 
     pub(crate) fn create_volume(&mut self, spec: &VolumeSpec, log: &mut EventLog) -> ApiResult {
         self.require_driver(&spec.driver)?;
-        let name = || Some(spec.name.clone());
+
         if let Some(old) = self.volume_named(&spec.name) {
-            return reject(
-                Rule::AlreadyExists,
-                ObjectRefs {
-                    name: name(),
-                    ..ObjectRefs::volume(old)
-                },
-            );
+            let refs = ObjectRefs::volume(old).with_name(&spec.name);
+            return reject(Rule::AlreadyExists, refs);
         }
         if spec.access_modes.is_empty() {
-            return reject(
-                Rule::InvalidAccessModes,
-                ObjectRefs {
-                    name: name(),
-                    ..ObjectRefs::default()
-                },
-            );
+            let refs = ObjectRefs::default().with_name(&spec.name);
+            return reject(Rule::InvalidAccessModes, refs);
         }
         if spec.size.sign() <= 0 {
-            return reject(
-                Rule::InvalidSize,
-                ObjectRefs {
-                    name: name(),
-                    ..ObjectRefs::default()
-                },
-            );
+            let refs = ObjectRefs::default().with_name(&spec.name);
+            return reject(Rule::InvalidSize, refs);
         }
+
         let id = VolumeId(self.volumes.len() as u32);
         self.volumes.push(Volume::new(spec.clone()));
         // A PVC refers to its PV only by name, so a Lost PVC picks up the new PV
         // (`syncBoundClaim`).
-        let lost = self
-            .claims
-            .iter_mut()
-            .filter(|claim| claim.claim_ref_mismatch)
-            .filter_map(|claim| claim.volume.as_mut());
-        lost.filter(|old| self.volumes[old.index()].spec.name == spec.name)
-            .for_each(|old| *old = id);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::VolumeCreated,
-            ObjectRefs::volume(id),
-        );
+        for claim in &mut self.claims {
+            if claim.claim_ref_mismatch
+                && let Some(old) = claim.volume
+                && self.volumes[old.index()].spec.name == spec.name
+            {
+                claim.volume = Some(id);
+            }
+        }
+
+        let refs = ObjectRefs::volume(id);
+        self.record_event(log, Actor::User, EventKind::VolumeCreated, refs);
         self.bump_generation();
         Ok(())
     }
@@ -114,12 +93,8 @@ impl World {
         self.volumes[id.index()]
             .deletion_timestamp
             .get_or_insert(now);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::VolumeTerminating,
-            ObjectRefs::volume(id),
-        );
+        let refs = ObjectRefs::volume(id);
+        self.record_event(log, Actor::User, EventKind::VolumeTerminating, refs);
         self.bump_generation();
         Ok(())
     }
@@ -135,26 +110,29 @@ impl World {
         self.require_volume(id)?;
         let volume = &self.volumes[id.index()];
         let claim = volume.claim.map(|claim| &self.claims[claim.index()].spec);
-        let name = claim.map(|spec| ClaimRef {
+        let bound_ref = claim.map(|spec| ClaimRef {
             namespace: spec.namespace.clone(),
             name: spec.name.clone(),
         });
-        let remaining_ref = name
+        let remaining_ref = bound_ref
             .or_else(|| volume.spec.claim_ref.clone())
             .filter(|_| uid_only);
         let unchanged = volume.claim.is_none() && volume.spec.claim_ref == remaining_ref;
         if let Some(claim) = volume.claim {
             self.claims[claim.index()].claim_ref_mismatch = true;
         }
+
         let volume = &mut self.volumes[id.index()];
-        (volume.claim, volume.spec.claim_ref) = (None, remaining_ref);
+        volume.claim = None;
+        volume.spec.claim_ref = remaining_ref;
         let kind = match (unchanged, uid_only) {
             (true, _) => EventKind::NothingToDo,
             (false, true) => EventKind::ClaimUidCleared,
             (false, false) => EventKind::ClaimRefCleared,
         };
         if !unchanged {
-            (volume.phase, volume.delete_blocker) = (VolumePhase::Available, None);
+            volume.phase = VolumePhase::Available;
+            volume.delete_blocker = None;
         }
         self.record_event(log, Actor::User, kind, ObjectRefs::volume(id));
         self.bump_generation();

@@ -143,9 +143,7 @@ impl AttachDetachController {
             }
         };
         let scheduled_pods = &mut self.desired[index].scheduled_pods;
-        if let Err(index) = scheduled_pods
-            .binary_search_by_key(&scheduled_pod.pod, |scheduled_pod| scheduled_pod.pod)
-        {
+        if let Err(index) = scheduled_pods.binary_search_by_key(&scheduled_pod.pod, |p| p.pod) {
             scheduled_pods.insert(index, scheduled_pod);
         }
     }
@@ -184,7 +182,8 @@ impl AttachDetachController {
     /// Records that the Node was deleted. Its last reported volumes in use are kept.
     pub fn delete_node(&mut self, node: NodeId) {
         let state = self.node_state_mut(node);
-        (state.ready, state.out_of_service) = (false, false);
+        state.ready = false;
+        state.out_of_service = false;
     }
 
     /// Records the result of a call that the reconciler started.
@@ -217,6 +216,7 @@ impl AttachDetachController {
                 insert_sorted(&mut self.node_state_mut(node).in_use, volume);
             }
         }
+
         let state = self.node_state_mut(node);
         state.status_update_needed |= match (kind, succeeded) {
             (OperationKind::Attach, true) => insert_sorted(&mut state.volumes_attached, volume),
@@ -264,11 +264,9 @@ impl AttachDetachController {
     /// Records a new node with an empty status. It may reuse the name of a deleted node.
     pub fn add_node(&mut self, node: NodeId) {
         let state = self.node_state_mut(node);
-        (
-            state.ready,
-            state.out_of_service,
-            state.status_update_needed,
-        ) = (true, false, !state.volumes_attached.is_empty());
+        state.ready = true;
+        state.out_of_service = false;
+        state.status_update_needed = !state.volumes_attached.is_empty();
         state.in_use.clear();
     }
 
@@ -309,20 +307,9 @@ impl AttachDetachController {
 
     /// Returns the desired state of the world, sorted by node, volume and pod.
     pub fn desired_state(&self) -> impl Iterator<Item = (NodeId, VolumeId, PodId)> {
-        let flatten_entry = |desired: &VolumeToAttach| {
-            (
-                desired.node,
-                desired.volume,
-                desired
-                    .scheduled_pods
-                    .iter()
-                    .map(|scheduled_pod| scheduled_pod.pod)
-                    .collect(),
-            )
-        };
-        let all = self.desired.iter().map(flatten_entry);
-        all.flat_map(|(node, volume, pods): (_, _, Vec<PodId>)| {
-            pods.into_iter().map(move |pod| (node, volume, pod))
+        self.desired.iter().flat_map(|desired| {
+            let pods = desired.scheduled_pods.iter();
+            pods.map(|scheduled| (desired.node, desired.volume, scheduled.pod))
         })
     }
 
@@ -338,23 +325,24 @@ impl AttachDetachController {
     /// Nodes and attachments are read back unchanged.
     pub fn restart(&mut self) {
         self.operations = PendingOperations::default();
-        self.actual
-            .iter_mut()
-            .for_each(|entry| entry.detach_requested_at = None);
-        self.desired
-            .iter_mut()
-            .for_each(|desired| desired.multi_attach_reported = false);
+        for entry in &mut self.actual {
+            entry.detach_requested_at = None;
+        }
+        for desired in &mut self.desired {
+            desired.multi_attach_reported = false;
+        }
     }
 
     /// Restores an attachment known to a controller that has been running for a while. `detaching`
     /// means that the volume has already been removed from the Node's status.
     pub(crate) fn restore_attachment(
         &mut self,
-        entry: (VolumeId, NodeId, bool),
+        volume: VolumeId,
+        node: NodeId,
+        multi_attach_allowed: bool,
         confirmed: bool,
         detaching: bool,
     ) {
-        let (volume, node, multi_attach_allowed) = entry;
         if let Err(index) = self.actual_index(volume, node) {
             let entry = AttachedVolume {
                 volume,
@@ -386,7 +374,9 @@ impl AttachDetachController {
     /// consecutive count of the failures before it.
     pub(crate) fn restore_operation(
         &mut self,
-        (volume, node, multi_attach_allowed): (VolumeId, NodeId, bool),
+        volume: VolumeId,
+        node: NodeId,
+        multi_attach_allowed: bool,
         kind: OperationKind,
         pending: bool,
         last_failure: Option<(Millis, u32)>,

@@ -23,33 +23,26 @@ pub(crate) struct Stall {
 }
 
 impl World {
+    /// Makes an operation fail until it is repaired.
     pub(crate) fn stall(
         &mut self,
         operation: Operation,
         log: &mut EventLog,
     ) -> Result<(), Rejection> {
         let refs = operation.object_refs();
-        let unknown = [
-            (
-                refs.node.is_some_and(|id| self.node(id).is_none()),
-                Rule::NodeNotFound,
-            ),
-            (
-                refs.pod.is_some_and(|id| self.pod(id).is_none()),
-                Rule::PodNotFound,
-            ),
-            (
-                refs.claim.is_some_and(|id| self.claim(id).is_none()),
-                Rule::ClaimNotFound,
-            ),
-            (
-                refs.volume.is_some_and(|id| self.volume(id).is_none()),
-                Rule::VolumeNotFound,
-            ),
-        ];
-        if let Some(&(_, rule)) = unknown.iter().find(|(unknown, _)| *unknown) {
-            return reject(rule, refs);
+        if refs.node.is_some_and(|id| self.node(id).is_none()) {
+            return reject(Rule::NodeNotFound, refs);
         }
+        if refs.pod.is_some_and(|id| self.pod(id).is_none()) {
+            return reject(Rule::PodNotFound, refs);
+        }
+        if refs.claim.is_some_and(|id| self.claim(id).is_none()) {
+            return reject(Rule::ClaimNotFound, refs);
+        }
+        if refs.volume.is_some_and(|id| self.volume(id).is_none()) {
+            return reject(Rule::VolumeNotFound, refs);
+        }
+
         self.stalls.retain(|stall| stall.operation != operation);
         self.stalls.push(Stall {
             operation,
@@ -59,30 +52,18 @@ impl World {
         Ok(())
     }
 
+    /// Removes the cause of a stall, so that the operation's next retry succeeds.
     pub(crate) fn repair(&mut self, operation: Operation, log: &mut EventLog) {
-        match self.stalls.iter_mut().find(|stall| {
-            **stall
-                == Stall {
-                    operation,
-                    repaired_at: None,
-                }
-        }) {
+        let is_unrepaired =
+            |stall: &&mut Stall| stall.operation == operation && stall.repaired_at.is_none();
+        let (kind, refs) = match self.stalls.iter_mut().find(is_unrepaired) {
             Some(stall) => {
                 stall.repaired_at = Some(self.now);
-                self.record_event(
-                    log,
-                    Actor::Environment,
-                    EventKind::Repaired,
-                    operation.object_refs(),
-                );
+                (EventKind::Repaired, operation.object_refs())
             }
-            None => self.record_event(
-                log,
-                Actor::Environment,
-                EventKind::NothingToDo,
-                ObjectRefs::default(),
-            ),
-        }
+            None => (EventKind::NothingToDo, ObjectRefs::default()),
+        };
+        self.record_event(log, Actor::Environment, kind, refs);
     }
 
     /// Returns when an action that is due at `due` really runs, or `None` if it needs a repair
@@ -90,19 +71,21 @@ impl World {
     pub(crate) fn delayed_by_stalls(
         &self,
         action: ControllerAction,
-        due: Millis,
+        mut due: Millis,
     ) -> Option<Millis> {
-        let mut stalls = self
-            .stalls
-            .iter()
-            .filter(|stall| self.is_part_of(action, stall.operation));
-        stalls.try_fold(due, |due, stall| {
-            Some(due.max(stall.repaired_at? + stall.operation.backoff().at(self.pace)))
-        })
+        for stall in &self.stalls {
+            if self.is_part_of(action, stall.operation) {
+                let retry_at = stall.repaired_at? + stall.operation.backoff().at(self.pace);
+                due = due.max(retry_at);
+            }
+        }
+        Some(due)
     }
 
+    /// Returns `true` if `action` cannot complete while `operation` is stalled.
     fn is_part_of(&self, action: ControllerAction, operation: Operation) -> bool {
-        let deleted = |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
+        let is_terminating =
+            |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
         match (operation, action) {
             (Operation::Schedule(stalled), ControllerAction::Schedule(target))
             | (Operation::Mount(stalled), ControllerAction::Mount(target))
@@ -115,9 +98,9 @@ impl World {
             (
                 Operation::Provision(stalled),
                 ControllerAction::Provision(target) | ControllerAction::SyncClaim(target),
-            ) => stalled == target && !deleted(stalled),
+            ) => stalled == target && !is_terminating(stalled),
             (Operation::FinalizeClaim(stalled), ControllerAction::SyncClaim(target)) => {
-                stalled == target && deleted(stalled)
+                stalled == target && is_terminating(stalled)
             }
             (
                 Operation::Expand(stalled),

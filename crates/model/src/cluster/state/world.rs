@@ -9,9 +9,7 @@ use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{
-    Claim, Node, Pod, Volume, VolumeAttachment, VolumePhase, Workload,
-};
+use crate::cluster::api::object::{Claim, Node, Pod, Volume, VolumeAttachment, Workload};
 use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
@@ -88,6 +86,7 @@ pub enum CallFault {
     Failed,
 }
 
+/// The events that a command has produced so far.
 pub(crate) type EventLog = Vec<Event>;
 
 impl World {
@@ -284,8 +283,7 @@ impl World {
     /// Returns the existing PV with this name.
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
-        let is_match =
-            |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
+        let is_match = |volume: &Volume| volume.spec.name == *name && volume.exists();
         self.volumes()
             .find(|(_, volume)| is_match(volume))
             .map(|(id, _)| id)
@@ -328,6 +326,7 @@ impl World {
         self.classes.get(claim.class?.index())
     }
 
+    /// Creates an unbound PVC without adding it to the cluster.
     pub(crate) fn new_claim(&self, spec: ClaimSpec) -> Claim {
         let class = self.class_named(spec.class.as_ref());
         Claim {
@@ -368,6 +367,7 @@ impl World {
             .map(|name| self.claim_named(&pod.spec.namespace, name))
     }
 
+    /// Returns the index of a VolumeAttachment, or the index at which to insert it.
     pub(crate) fn attachment_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
         self.attachments
             .binary_search_by_key(&(volume, node), |attachment| {
@@ -406,6 +406,7 @@ impl World {
     }
 }
 
+/// Returns the error with which `rule` rejects a command.
 pub(crate) fn reject<T>(rule: Rule, refs: ObjectRefs) -> Result<T, Rejection> {
     Err(Rejection { rule, refs })
 }

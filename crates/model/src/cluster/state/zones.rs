@@ -103,20 +103,19 @@ impl Zones {
 
     /// Delays tainting in all zones until the given time.
     pub(crate) fn hold_until(&mut self, time: Millis) {
-        self.0
-            .iter_mut()
-            .for_each(|status| status.next_taint_at = time);
+        for status in &mut self.0 {
+            status.next_taint_at = time;
+        }
     }
 
     /// Updates the zones from their numbers of Ready and NotReady nodes.
     pub fn observe(&mut self, counts: &[(Option<Zone>, u32, u32)]) -> DisruptionChange {
         self.0
-            .retain(|status| counts.iter().any(|zone| zone.0 == status.zone));
+            .retain(|status| counts.iter().any(|(zone, ..)| *zone == status.zone));
         for (zone, ..) in counts {
             if let Err(index) = self.0.binary_search_by(|status| status.zone.cmp(zone)) {
-                let zone = zone.clone();
                 let new_status = ZoneStatus {
-                    zone,
+                    zone: zone.clone(),
                     state: None,
                     eviction_interval: NORMAL_INTERVAL,
                     next_taint_at: Millis::ZERO,
@@ -124,16 +123,19 @@ impl Zones {
                 self.0.insert(index, new_status);
             }
         }
-        let full = Some(ZoneState::FullDisruption);
-        let all_were_down = self.0.iter().all(|status| status.state == full);
-        let all_are_down = counts
-            .iter()
-            .all(|&(_, ready, not_ready)| Some(ZoneState::from_counts(ready, not_ready)) == full);
+
+        let full_disruption = Some(ZoneState::FullDisruption);
+        let all_were_down = self.0.iter().all(|status| status.state == full_disruption);
+        let all_are_down = counts.iter().all(|&(_, ready, not_ready)| {
+            Some(ZoneState::from_counts(ready, not_ready)) == full_disruption
+        });
         if all_are_down && all_were_down {
             return DisruptionChange::None;
         }
+
         for status in &mut self.0 {
-            let Some(&(_, ready, not_ready)) = counts.iter().find(|zone| zone.0 == status.zone)
+            let Some(&(_, ready, not_ready)) =
+                counts.iter().find(|(zone, ..)| *zone == status.zone)
             else {
                 continue;
             };
@@ -150,6 +152,7 @@ impl Zones {
                 };
             }
         }
+
         match (all_are_down, all_were_down) {
             (true, _) => DisruptionChange::Entered,
             (_, true) => DisruptionChange::Exited,

@@ -45,22 +45,28 @@ const MODES: [(&[&str], CsiAccessMode, CsiAccessMode); 7] = [
     ),
 ];
 
+/// Returns every subset of the access modes, starting with the empty one.
+fn access_mode_sets() -> impl Iterator<Item = Vec<AccessMode>> {
+    (0..16_u8).map(|bits| {
+        AccessMode::ALL
+            .into_iter()
+            .filter(|&mode| bits & (1 << mode as u8) != 0)
+            .collect()
+    })
+}
+
 #[test]
 fn access_modes_map_to_at_most_one_csi_mode() {
-    for set in 0..16_u8 {
-        let modes: Vec<AccessMode> = AccessMode::ALL
-            .into_iter()
-            .filter(|&mode| set & 1 << mode as u8 != 0)
-            .collect();
+    for modes in access_mode_sets() {
         let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
         let found = MODES.iter().find(|(listed, ..)| {
             listed.len() == names.len() && listed.iter().all(|name| names.contains(name))
         });
         let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
         match found {
-            Some((_, plain, capable)) => assert_eq!(
+            Some((_, without_capability, with_capability)) => assert_eq!(
                 (csi_mode(false), csi_mode(true)),
-                (Ok(*plain), Ok(*capable))
+                (Ok(*without_capability), Ok(*with_capability))
             ),
             None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{names:?}"),
         }
@@ -70,11 +76,7 @@ fn access_modes_map_to_at_most_one_csi_mode() {
 /// A set of access modes allows multiple nodes if and only if its CSI mode does.
 #[test]
 fn multi_node_access_modes_map_to_multi_node_csi_modes() {
-    for set in 1..16_u8 {
-        let modes: Vec<AccessMode> = AccessMode::ALL
-            .into_iter()
-            .filter(|&mode| set & 1 << mode as u8 != 0)
-            .collect();
+    for modes in access_mode_sets().skip(1) {
         let modes = AccessModes::from_slice(&modes);
         if let Ok(mode) = modes.to_csi(true) {
             let is_multi_node = matches!(
@@ -92,20 +94,20 @@ fn multi_node_access_modes_map_to_multi_node_csi_modes() {
 fn error_codes_match_rule_sources() {
     for &rule in Rule::ALL {
         let source = rule.source();
-        let rpcs = Rpc::ALL
+        let rpcs: Vec<&Rpc> = Rpc::ALL
             .iter()
-            .filter(|rpc| rpc.errors().iter().any(|(other, _)| *other == rule));
-        let rpcs: Vec<&Rpc> = rpcs.collect();
+            .filter(|rpc| rpc.errors().iter().any(|(other, _)| *other == rule))
+            .collect();
         assert_eq!(!rpcs.is_empty(), source.document == "CSI", "{rule:?}");
         for rpc in rpcs {
             let code = rule.code().map_or("", Code::as_str);
-            let general = source.location.starts_with("error scheme");
+            let applies_to_all_rpcs = source.location.starts_with("error scheme");
             assert!(
                 source.location.contains(code),
                 "{rule:?}: {code} is not in its source"
             );
             assert!(
-                general || source.location.contains(rpc.as_str()),
+                applies_to_all_rpcs || source.location.contains(rpc.as_str()),
                 "{rule:?}: {rpc:?}"
             );
         }
@@ -124,6 +126,10 @@ fn every_transition_has_an_inverse() {
             "no inverse transition from {to:?}"
         );
     }
+}
+
+#[test]
+fn access_mode_values_match_the_csi_protocol() {
     let numbers = [
         CsiAccessMode::SingleNodeWriter as u8,
         CsiAccessMode::MultiNodeReaderOnly as u8,
@@ -131,5 +137,5 @@ fn every_transition_has_an_inverse() {
         CsiAccessMode::SingleNodeSingleWriter as u8,
         CsiAccessMode::SingleNodeMultiWriter as u8,
     ];
-    assert_eq!(numbers, [1, 3, 5, 6, 7], "enum values in the CSI protocol");
+    assert_eq!(numbers, [1, 3, 5, 6, 7]);
 }

@@ -2,7 +2,7 @@
 //! faults and user actions at every point. The cluster has one single-node volume, two nodes and
 //! one Deployment, so at most two pods exist at a time.
 
-use super::explorer::{Exploration, Moves, Search, assert_counts, explore};
+use super::explorer::{Actions, Exploration, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
@@ -13,26 +13,26 @@ const NODE_A: NodeId = NodeId::from_index(0);
 
 /// Returns the faults and repairs of the first node, and all user actions on it and its pods.
 fn all_actions(world: &World) -> Vec<Command> {
-    let mut moves = non_forcing_actions(world);
+    let mut actions = non_forcing_actions(world);
     let node = world.node(NODE_A).unwrap();
     if node.removed_at.is_none() {
-        moves.push(match node.out_of_service {
+        actions.push(match node.out_of_service {
             None => Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute),
             Some(_) => Command::RemoveOutOfServiceTaint(NODE_A),
         });
-        moves.push(Command::DeleteNode(NODE_A));
+        actions.push(Command::DeleteNode(NODE_A));
     }
     let pods = world
         .pods()
         .filter(|(_, pod)| !pod.removed && pod.node_id() == Some(NODE_A));
-    moves.extend(pods.map(|(id, _)| Command::ForceDeletePod(id)));
-    moves
+    actions.extend(pods.map(|(id, _)| Command::ForceDeletePod(id)));
+    actions
 }
 
 /// Returns the faults and user actions that do not force anything.
 fn non_forcing_actions(world: &World) -> Vec<Command> {
     let node = world.node(NODE_A).unwrap();
-    let mut moves = vec![
+    let mut actions = vec![
         if node.powered {
             Command::PowerOff(NODE_A)
         } else {
@@ -47,30 +47,31 @@ fn non_forcing_actions(world: &World) -> Vec<Command> {
     let pods = world
         .pods()
         .filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
-    moves.extend(pods.map(|(id, _)| Command::DeletePod(id)));
+    actions.extend(pods.map(|(id, _)| Command::DeletePod(id)));
     for in_flight in world
         .in_flight_calls()
         .iter()
         .filter(|in_flight| in_flight.fault.is_none())
     {
-        let (volume, node) = (in_flight.call.volume, in_flight.call.node);
-        moves.extend([
+        let volume = in_flight.call.volume;
+        let node = in_flight.call.node;
+        actions.extend([
             Command::DropCallResponse(volume, node),
             Command::FailCall(volume, node),
         ]);
     }
-    moves
+    actions
 }
 
-fn search(moves: Moves, max_actions: u32) -> Search {
+fn search(actions: Actions, max_actions: u32) -> Search {
     Search {
-        moves,
+        actions,
         max_actions,
         check: |_, _| {},
     }
 }
 
-fn settled(force_detach_disabled: bool) -> World {
+fn settled_world(force_detach_disabled: bool) -> World {
     let mut world =
         examples::unsettled_world(Workload::Deployment, Pace::Typical, force_detach_disabled);
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
@@ -79,7 +80,7 @@ fn settled(force_detach_disabled: bool) -> World {
 
 #[test]
 fn faults_and_user_actions_at_every_point() {
-    let result = explore(settled(false), &search(all_actions, 2));
+    let result = explore(settled_world(false), &search(all_actions, 2));
     assert_counts("all actions, at most 2", &result, 13_100, 16_716, 0);
     for kind in [
         EventKind::MultiAttachByNode,
@@ -97,6 +98,7 @@ fn faults_and_user_actions_at_every_point() {
             "{kind:?} never occurred"
         );
     }
+
     assert_eq!(
         result.outside_csi, 342,
         "states outside the CSI state diagram"
@@ -113,7 +115,7 @@ fn faults_during_initial_provisioning() {
     let result = explore(start, &search(all_actions, 1));
     assert_counts("from the start, 1 action", &result, 2301, 2764, 0);
     assert_eq!(
-        two_writers(&result),
+        history_to_two_writers(&result),
         Some(&vec![Command::Disconnect(NODE_A)])
     );
 }
@@ -122,8 +124,8 @@ fn faults_during_initial_provisioning() {
 /// healthy node is tainted, its pods terminate gracefully, but the volume is detached while it is
 /// still being unmounted.
 #[test]
-fn every_timing() {
-    for (timing, states, moves) in [
+fn single_action_causes_damage_only_with_late_timing() {
+    for (timing, states, transitions) in [
         (Pace::Earliest, 211, 231),
         (Pace::Typical, 236, 258),
         (Pace::Latest, 204, 212),
@@ -138,7 +140,7 @@ fn every_timing() {
                     &format!("all actions, {timing:?}, at most 1"),
                     &result,
                     states,
-                    moves,
+                    transitions,
                     0,
                 );
             }
@@ -149,7 +151,7 @@ fn every_timing() {
 /// If the user forces nothing and force detach is disabled, there is only ever one writer.
 #[test]
 fn single_writer_without_force_detach() {
-    let result = explore(settled(true), &search(non_forcing_actions, 3));
+    let result = explore(settled_world(true), &search(non_forcing_actions, 3));
     assert_counts(
         "non-forcing, force detach disabled, 3 actions",
         &result,
@@ -166,20 +168,20 @@ fn single_writer_without_force_detach() {
 /// has rebooted is disconnected while a container starts, before it reports that container.
 #[test]
 fn force_detach_timeout_alone_allows_two_writers() {
-    let two = explore(settled(false), &search(non_forcing_actions, 2));
-    assert_counts("non-forcing, 2 actions", &two, 1894, 2415, 0);
-    assert_eq!(two.damage, []);
-    let three = explore(settled(false), &search(non_forcing_actions, 3));
-    assert_counts("non-forcing, 3 actions", &three, 70_257, 91_193, 14);
+    let two_faults = explore(settled_world(false), &search(non_forcing_actions, 2));
+    assert_counts("non-forcing, 2 actions", &two_faults, 1894, 2415, 0);
+    assert_eq!(two_faults.damage, []);
+    let three_faults = explore(settled_world(false), &search(non_forcing_actions, 3));
+    assert_counts("non-forcing, 3 actions", &three_faults, 70_257, 91_193, 14);
     let faults = vec![
         Command::PowerOff(NODE_A),
         Command::PowerOn(NODE_A),
         Command::Disconnect(NODE_A),
     ];
-    assert_eq!(two_writers(&three), Some(&faults));
+    assert_eq!(history_to_two_writers(&three_faults), Some(&faults));
 }
 
-fn two_writers(result: &Exploration) -> Option<&Vec<Command>> {
+fn history_to_two_writers(result: &Exploration) -> Option<&Vec<Command>> {
     let entry = result
         .damage
         .iter()
@@ -191,35 +193,19 @@ fn two_writers(result: &Exploration) -> Option<&Vec<Command>> {
 /// fault and one user action. They also exist as stories in `tests/stories/cluster`.
 #[test]
 fn shortest_histories_to_two_writers() {
-    let disconnect = || Command::Disconnect(NODE_A);
-    let taint = || Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute);
-    let force = || Command::ForceDeletePod(PodId::from_index(0));
-    let cases: [(Moves, Vec<Command>); 3] = [
-        (
-            |_| {
-                vec![
-                    Command::Disconnect(NODE_A),
-                    Command::ForceDeletePod(PodId::from_index(0)),
-                ]
-            },
-            vec![disconnect(), force()],
-        ),
-        (
-            |_| {
-                vec![
-                    Command::Disconnect(NODE_A),
-                    Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute),
-                ]
-            },
-            vec![disconnect(), taint()],
-        ),
-        (
-            |_| vec![Command::Disconnect(NODE_A), Command::DeleteNode(NODE_A)],
-            vec![disconnect(), Command::DeleteNode(NODE_A)],
-        ),
+    const DISCONNECT: Command = Command::Disconnect(NODE_A);
+    const FORCE_DELETE: Command = Command::ForceDeletePod(PodId::from_index(0));
+    const TAINT: Command = Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute);
+    let cases: [Actions; 3] = [
+        |_| vec![DISCONNECT, FORCE_DELETE],
+        |_| vec![DISCONNECT, TAINT],
+        |_| vec![DISCONNECT, Command::DeleteNode(NODE_A)],
     ];
-    for (moves, expected) in cases {
-        let result = explore(settled(false), &search(moves, 2));
-        assert_eq!(two_writers(&result), Some(&expected));
+
+    for actions in cases {
+        let world = settled_world(false);
+        let expected = actions(&world);
+        let result = explore(world, &search(actions, 2));
+        assert_eq!(history_to_two_writers(&result), Some(&expected));
     }
 }

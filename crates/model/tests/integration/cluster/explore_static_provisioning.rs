@@ -14,7 +14,7 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn volume(text: &str, gibibytes: u32, reclaim: ReclaimPolicy) -> VolumeSpec {
+fn volume(text: &str, gibibytes: u32, reclaim_policy: ReclaimPolicy) -> VolumeSpec {
     VolumeSpec {
         name: name(text),
         driver: name("share"),
@@ -28,7 +28,7 @@ fn volume(text: &str, gibibytes: u32, reclaim: ReclaimPolicy) -> VolumeSpec {
         node_affinity: None,
         labels: Vec::new(),
         read_only: false,
-        reclaim_policy: reclaim,
+        reclaim_policy,
     }
 }
 
@@ -49,7 +49,7 @@ fn claim(text: &str, gibibytes: u32, volume_name: Option<&str>) -> ClaimSpec {
 }
 
 /// Creates a node and two PVs, one with the Retain and one with the Delete reclaim policy.
-fn start() -> World {
+fn initial_world() -> World {
     let node = NodeSpec {
         capacity: 10,
         ..NodeSpec::new(name("node-a"))
@@ -70,34 +70,36 @@ fn start() -> World {
 }
 
 /// Returns the user actions on two PVCs (one of which names a PV), a pod and the PVs.
-fn moves(world: &World) -> Vec<Command> {
-    let mut moves = Vec::new();
+fn actions(world: &World) -> Vec<Command> {
+    let mut actions = Vec::new();
     for spec in [claim("free", 1, None), claim("named", 6, Some("kept"))] {
-        moves.push(match world.claim_named(&spec.namespace, &spec.name) {
+        actions.push(match world.claim_named(&spec.namespace, &spec.name) {
             Some(id) => Command::DeleteClaim(id),
             None => Command::CreateClaim(spec),
         });
     }
+
     let pod = PodSpec::new(name("web"), vec![name("free")]);
-    moves.push(match world.pod_named(&pod.namespace, &pod.name) {
+    actions.push(match world.pod_named(&pod.namespace, &pod.name) {
         Some(id) => Command::DeletePod(id),
         None => Command::CreatePod(pod),
     });
-    let alive = world
+
+    let running = world
         .pods()
         .filter(|(_, pod)| pod.process_running && !pod.removed);
-    moves.extend(alive.map(|(id, _)| Command::FinishPod(id, true)));
+    actions.extend(running.map(|(id, _)| Command::FinishPod(id, true)));
     for (id, _) in world.volumes().filter(|(_, volume)| volume.exists()) {
-        moves.extend([
+        actions.extend([
             Command::ClearClaimRef(id, false),
             Command::ClearClaimRef(id, true),
             Command::DeleteVolume(id),
         ]);
     }
-    moves
+    actions
 }
 
-fn mounted_by(world: &World, claim: &Claim) -> bool {
+fn is_in_use(world: &World, claim: &Claim) -> bool {
     let spec = &claim.spec;
     world.pods().any(|(_, pod)| {
         let uses = pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
@@ -129,14 +131,16 @@ fn check_invariants(before: &World, after: &World) {
             _ => {}
         }
     }
+
     for (id, claim) in before.claims() {
         let new = after.claim(id).unwrap();
         assert!(
-            !new.removed || claim.removed || !mounted_by(before, claim),
+            !new.removed || claim.removed || !is_in_use(before, claim),
             "a PVC was deleted while a pod uses it"
         );
         if new.bound && !claim.bound {
-            let (spec, old) = (&new.spec, before.volume(new.volume.unwrap()).unwrap());
+            let spec = &new.spec;
+            let old = before.volume(new.volume.unwrap()).unwrap();
             let reserved_for_claim = old
                 .spec
                 .claim_ref
@@ -156,14 +160,12 @@ fn check_invariants(before: &World, after: &World) {
 
 #[test]
 fn static_volumes_and_their_claims() {
-    let result = explore(
-        start(),
-        &Search {
-            moves,
-            max_actions: 4,
-            check: check_invariants,
-        },
-    );
+    let search = Search {
+        actions,
+        max_actions: 4,
+        check: check_invariants,
+    };
+    let result = explore(initial_world(), &search);
     for kind in [
         EventKind::Bound,
         EventKind::ClaimPending,

@@ -1,12 +1,12 @@
 //! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
 //! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
 
-use super::explorer::{Moves, Search, assert_counts, explore};
+use super::explorer::{Actions, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    AccessModes, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind, InitialState,
-    NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec, StorageClass,
-    VolumePhase, VolumeSpec, World,
+    AccessModes, Claim, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind,
+    InitialState, NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec,
+    StorageClass, VolumePhase, VolumeSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -21,7 +21,7 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn claim(claim_name: &str, source: Option<DataSource>) -> ClaimSpec {
+fn claim(claim_name: &str, data_source: Option<DataSource>) -> ClaimSpec {
     ClaimSpec {
         namespace: name("default"),
         name: name(claim_name),
@@ -29,7 +29,7 @@ fn claim(claim_name: &str, source: Option<DataSource>) -> ClaimSpec {
         size: Quantity::from_gib(2),
         access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
         block: false,
-        data_source: source,
+        data_source,
         explicitly_no_class: false,
         attributes_class: None,
         selector: Vec::new(),
@@ -39,7 +39,7 @@ fn claim(claim_name: &str, source: Option<DataSource>) -> ClaimSpec {
 
 /// Creates one node, an expandable StorageClass, a matching 2Gi PV, and a PVC and a pod that use
 /// it, then lets the cluster settle.
-fn start() -> World {
+fn initial_world() -> World {
     let class = StorageClass {
         name: name("disk"),
         driver: name("disk"),
@@ -68,6 +68,7 @@ fn start() -> World {
         reclaim_policy: ReclaimPolicy::Delete,
         read_only: false,
     };
+
     let snapshot_class = SnapshotClass {
         name: name("kept"),
         driver: name("disk"),
@@ -86,12 +87,9 @@ fn start() -> World {
     world
         .apply(&Command::CreateClaim(claim("data", None)))
         .unwrap();
-    world
-        .apply(&Command::CreatePod(PodSpec::new(
-            name("web"),
-            vec![name("data")],
-        )))
-        .unwrap();
+
+    let pod = PodSpec::new(name("web"), vec![name("data")]);
+    world.apply(&Command::CreatePod(pod)).unwrap();
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     assert!(world.claim(DATA).unwrap().bound && world.pod(WEB).unwrap().ready);
     world
@@ -106,7 +104,7 @@ fn storage_actions(world: &World) -> Vec<Command> {
         record: name(record),
         sync,
     };
-    let mut moves = vec![
+    let mut actions = vec![
         Command::ResizeClaim(DATA, Quantity::from_gib(3)),
         Command::DeleteClaim(DATA),
         Command::DeletePod(WEB),
@@ -115,33 +113,31 @@ fn storage_actions(world: &World) -> Vec<Command> {
         write("sure", true),
     ];
     if world.snapshots().next().is_none() {
-        moves.push(Command::CreateSnapshot(SnapshotSpec {
+        actions.push(Command::CreateSnapshot(SnapshotSpec {
             namespace: name("default"),
             name: name("snap"),
             claim: name("data"),
             class: None,
         }));
     }
+
     if find_claim("restored").is_none() {
-        moves.push(Command::CreateClaim(claim(
-            "restored",
-            Some(DataSource::Snapshot(name("snap"))),
-        )));
+        let source = DataSource::Snapshot(name("snap"));
+        actions.push(Command::CreateClaim(claim("restored", Some(source))));
     }
     if find_claim("cloned").is_none() {
-        moves.push(Command::CreateClaim(claim(
-            "cloned",
-            Some(DataSource::Claim(name("data"))),
-        )));
+        let source = DataSource::Claim(name("data"));
+        actions.push(Command::CreateClaim(claim("cloned", Some(source))));
     }
-    moves.extend(find_claim("restored").map(Command::DeleteClaim));
+    actions.extend(find_claim("restored").map(Command::DeleteClaim));
+
     let node = world.node(NODE_A).unwrap();
-    moves.push(if node.powered {
+    actions.push(if node.powered {
         Command::PowerOff(NODE_A)
     } else {
         Command::PowerOn(NODE_A)
     });
-    moves
+    actions
 }
 
 /// Checks the invariants of stored data.
@@ -156,6 +152,7 @@ fn check_invariants(before: &World, after: &World) {
             );
         }
     }
+
     for (id, claim) in after
         .claims()
         .filter(|(_, claim)| claim.bound && !claim.removed)
@@ -164,7 +161,7 @@ fn check_invariants(before: &World, after: &World) {
         let capacity = claim.capacity.as_ref().unwrap();
         assert!(
             *capacity <= volume.spec.size,
-            "a file system is larger than its disk"
+            "a filesystem is larger than its disk"
         );
         match before.claim(id).filter(|claim| claim.bound) {
             Some(old) => assert!(
@@ -174,6 +171,7 @@ fn check_invariants(before: &World, after: &World) {
             None => check_new_binding(before, claim),
         }
     }
+
     for (id, snapshot) in before.snapshots() {
         let new = after.snapshot(id).unwrap();
         let in_progress = snapshot.driver_call.is_some() && !snapshot.ready;
@@ -192,10 +190,9 @@ fn check_invariants(before: &World, after: &World) {
                 snapshot.deletion_timestamp.is_some()
                     && new.content_deleted == snapshot.content.is_some()
             );
-            let from = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
-            let is_restoring = |claim: &tsunagu_model::cluster::Claim| {
-                claim.spec.data_source == from && !claim.bound
-            };
+            let data_source = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
+            let is_restoring =
+                |claim: &Claim| claim.spec.data_source == data_source && !claim.bound;
             assert!(
                 !after
                     .claims()
@@ -207,7 +204,7 @@ fn check_invariants(before: &World, after: &World) {
 }
 
 /// Checks that a newly bound PVC has at least the requested size and the size of its source.
-fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
+fn check_new_binding(before: &World, claim: &Claim) {
     assert!(
         claim.capacity.as_ref() >= Some(&claim.spec.size),
         "a PVC got less than it requested"
@@ -216,17 +213,17 @@ fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
         let snapshot = before
             .snapshot_named(&claim.spec.namespace, source)
             .unwrap();
-        let taken = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
+        let content = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
         assert!(
-            claim.capacity.as_ref() >= Some(&taken.size),
+            claim.capacity.as_ref() >= Some(&content.size),
             "a restored PVC is smaller than its source"
         );
     }
 }
 
-fn search(moves: Moves, max_actions: u32) -> Search {
+fn search(actions: Actions, max_actions: u32) -> Search {
     Search {
-        moves,
+        actions,
         max_actions,
         check: check_invariants,
     }
@@ -234,7 +231,7 @@ fn search(moves: Moves, max_actions: u32) -> Search {
 
 #[test]
 fn stored_data_survives_every_interleaving() {
-    let result = explore(start(), &search(storage_actions, 3));
+    let result = explore(initial_world(), &search(storage_actions, 3));
     assert_counts("storage, 3 actions", &result, 90_948, 111_559, 2654);
     for kind in [
         EventKind::FileSystemResized,
@@ -251,5 +248,6 @@ fn stored_data_survives_every_interleaving() {
             "{kind:?} never occurred"
         );
     }
-    assert_eq!((result.damage, result.outside_csi), (Vec::new(), 0));
+    assert_eq!(result.damage, []);
+    assert_eq!(result.outside_csi, 0);
 }

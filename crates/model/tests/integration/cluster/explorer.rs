@@ -14,25 +14,28 @@ use tsunagu_model::cluster::csi::{Code, Rpc, RpcCall, VolumeState};
 use tsunagu_model::cluster::{Command, ControllerAction, Damage, Event, EventKind, World};
 use tsunagu_model::time::Millis;
 
+/// The maximum simulated duration of a history.
 pub(crate) const HORIZON: Millis = Millis::minutes(20);
 /// A search that exceeds this many states is assumed not to terminate.
 const MAX_STATES: usize = 3_000_000;
 
-pub(crate) type Moves = fn(&World) -> Vec<Command>;
+pub(crate) type Actions = fn(&World) -> Vec<Command>;
 
+/// What to explore, and how far.
 pub(crate) struct Search {
     /// Returns the user actions and faults to try.
-    pub(crate) moves: Moves,
+    pub(crate) actions: Actions,
     /// The maximum number of them in one history.
     pub(crate) max_actions: u32,
     /// An additional check of every transition.
     pub(crate) check: fn(&World, &World),
 }
 
+/// The result of a search.
 #[derive(Default)]
 pub(crate) struct Exploration {
     pub(crate) states: usize,
-    pub(crate) moves: usize,
+    pub(crate) transitions: usize,
     /// The number of histories that were truncated at the horizon.
     pub(crate) truncated: usize,
     pub(crate) event_kinds: BTreeSet<EventKind>,
@@ -48,38 +51,36 @@ pub(crate) struct Exploration {
 pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     let mut result = Exploration::default();
     let start_time = start.now();
-    let mut known: HashMap<u64, u32> = HashMap::new();
+    // The fewest actions with which each state has been reached, by the hash of the state.
+    let mut visited: HashMap<u64, u32> = HashMap::new();
+    // For each queued state, the index of its parent and the action that led to it.
     let mut paths: Vec<(usize, Option<Command>)> = vec![(0, None)];
     let mut queue = VecDeque::from([(start, 0, 0)]);
     while let Some((world, actions, path)) = queue.pop_front() {
         result.states += 1;
-        check_world(&world);
-        let volumes = || world.volumes().map(|(volume, _)| volume);
-        let mut pairs = world
-            .nodes()
-            .flat_map(|(node, _)| volumes().map(move |volume| (volume, node)));
-        result.outside_csi +=
-            usize::from(pairs.any(|(volume, node)| world.csi_state(volume, node).is_none()));
+        assert_eq!(world.violated_invariant(), None);
+        result.outside_csi += usize::from(is_outside_csi_diagram(&world));
         let due = world.due_actions();
-        let mut moves: Vec<(Command, u32)> = due
+        // Each command with its cost: only user actions and faults count toward the bound.
+        let mut commands: Vec<(Command, u32)> = due
             .iter()
             .map(|&step| (Command::RunController(step), 0))
             .collect();
         if due.is_empty() {
             match world.next_wakeup() {
-                Some(wake) if wake - start_time <= HORIZON => moves.push((Command::Tick, 0)),
+                Some(time) if time - start_time <= HORIZON => commands.push((Command::Tick, 0)),
                 Some(_) => result.truncated += 1,
                 None => assert_quiescent(&world),
             }
         }
+
         if actions < search.max_actions {
-            moves.extend(
-                (search.moves)(&world)
-                    .into_iter()
-                    .map(|command| (command, 1)),
-            );
+            for command in (search.actions)(&world) {
+                commands.push((command, 1));
+            }
         }
-        for (command, cost) in moves {
+
+        for (command, cost) in commands {
             let mut after = world.clone();
             let Ok(events) = after.apply(&command) else {
                 assert_eq!(
@@ -88,7 +89,8 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
                 );
                 continue;
             };
-            result.moves += 1;
+
+            result.transitions += 1;
             assert_eq!(
                 world.decide(&command).as_ref(),
                 Ok(&events),
@@ -99,43 +101,50 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
             result
                 .event_kinds
                 .extend(events.iter().map(|event| event.kind));
+
             let actions = actions + cost;
             let mut hasher = DefaultHasher::new();
             after.canonicalize().hash(&mut hasher);
-            let best = known.entry(hasher.finish()).or_insert(u32::MAX);
+            let best = visited.entry(hasher.finish()).or_insert(u32::MAX);
             if actions >= *best {
                 continue;
             }
+
             *best = actions;
             paths.push((path, (cost == 1).then_some(command)));
             let damage = after.volumes().find_map(|(_, volume)| volume.damage());
             if let Some(damage) = damage
-                && !result.damage.iter().any(|(known, _)| *known == damage)
+                && !result.damage.iter().any(|(other, _)| *other == damage)
             {
                 result
                     .damage
                     .push((damage, history(&paths, paths.len() - 1)));
             }
             queue.push_back((after, actions, paths.len() - 1));
-            assert!(known.len() <= MAX_STATES, "more than {MAX_STATES} states");
+            assert!(visited.len() <= MAX_STATES, "more than {MAX_STATES} states");
         }
     }
     result
 }
 
+/// Returns the user actions and faults on the path to the state with this index.
 fn history(paths: &[(usize, Option<Command>)], mut index: usize) -> Vec<Command> {
     let mut commands = Vec::new();
     while index > 0 {
-        let (before, command) = &paths[index];
+        let (parent, command) = &paths[index];
         commands.extend(command.clone());
-        index = *before;
+        index = *parent;
     }
     commands.reverse();
     commands
 }
 
-fn check_world(world: &World) {
-    assert_eq!(world.violated_invariant(), None);
+/// Returns `true` if some volume has been detached from a node that still mounts it.
+fn is_outside_csi_diagram(world: &World) -> bool {
+    world.nodes().any(|(node, _)| {
+        let mut volumes = world.volumes();
+        volumes.any(|(volume, _)| world.csi_state(volume, node).is_none())
+    })
 }
 
 /// Asserts that a state with nothing due and no pending timer never changes.
@@ -145,6 +154,7 @@ fn assert_quiescent(world: &World) {
     assert_eq!(&later, world, "a settled state does not change");
 }
 
+/// Checks the properties that hold for every accepted command.
 fn check_step(before: &World, command: &Command, events: &[Event], after: &World) {
     assert!(!events.is_empty(), "{command:?} emitted no event");
     check_csi(before, command, events, after);
@@ -164,11 +174,13 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
             );
         }
     }
+
     for event in events
         .iter()
         .filter(|event| event.kind == EventKind::Detaching)
     {
-        let (volume, node) = (event.refs.volume.unwrap(), event.refs.node.unwrap());
+        let volume = event.refs.volume.unwrap();
+        let node = event.refs.node.unwrap();
         let used = before
             .node(node)
             .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
@@ -195,6 +207,7 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
         .flat_map(|event| before.csi_calls(event))
         .collect();
     assert!(calls.iter().all(|call| Rpc::ALL.contains(&call.rpc)));
+
     let mount_count = |world: &World, volume, node| {
         let pods = world
             .pods()
@@ -202,7 +215,7 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
         pods.filter(|(_, pod)| pod.volumes.iter().flatten().any(|&other| other == volume))
             .count()
     };
-    let power = matches!(command, Command::PowerOff(_));
+    let powered_off = matches!(command, Command::PowerOff(_));
     for (volume, _) in before.volumes() {
         for (node, _) in before.nodes() {
             let mut state = before.csi_state(volume, node);
@@ -221,8 +234,10 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
                     Rpc::NodePublishVolume if pods > 0 => pods += 1,
                     Rpc::NodeUnpublishVolume if pods > 1 => pods -= 1,
                     Rpc::ControllerUnpublishVolume if state == Some(VolumeState::Published) => {
-                        let forced = matches!(command, Command::RunController(ControllerAction::CompleteCall(call)) if !call.verify_safe_to_detach);
-                        assert!(forced, "detached while mounted, without force");
+                        assert!(
+                            is_force_detach(command),
+                            "detached while mounted, without force"
+                        );
                         state = None;
                     }
                     // Cleanup after the disk has been detached is already outside the diagram.
@@ -242,9 +257,10 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
                     }
                 }
             }
+
             let cleaned_up =
                 state.is_none() && after.csi_state(volume, node) == Some(VolumeState::Created);
-            if !power && !cleaned_up {
+            if !powered_off && !cleaned_up {
                 assert_eq!(
                     state,
                     after.csi_state(volume, node),
@@ -255,27 +271,30 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
     }
 }
 
+/// Returns `true` if the command completes a call that skips the check of `volumesInUse`.
+fn is_force_detach(command: &Command) -> bool {
+    match command {
+        Command::RunController(ControllerAction::CompleteCall(call)) => !call.verify_safe_to_detach,
+        _ => false,
+    }
+}
+
 /// Prints the size of the search and compares it with the expected counts.
 #[track_caller]
 pub(crate) fn assert_counts(
     name: &str,
     result: &Exploration,
     states: usize,
-    moves: usize,
+    transitions: usize,
     truncated: usize,
 ) {
-    let Exploration {
-        states: actual_states,
-        moves: actual_moves,
-        truncated: actual_truncated,
-        ..
-    } = result;
     println!(
-        "{name}: {actual_states} states, {actual_moves} transitions, {actual_truncated} histories truncated at the horizon"
+        "{name}: {} states, {} transitions, {} histories truncated at the horizon",
+        result.states, result.transitions, result.truncated
     );
     assert_eq!(
-        (*actual_states, *actual_moves, *actual_truncated),
-        (states, moves, truncated),
+        (result.states, result.transitions, result.truncated),
+        (states, transitions, truncated),
         "{name}: states, transitions, truncated histories"
     );
 }

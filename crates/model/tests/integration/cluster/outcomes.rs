@@ -47,21 +47,14 @@ Pod          network  delete Node     never           1 cut
 Pod          network  repair          never           1 none
 ";
 
-fn all_cases() -> impl Iterator<Item = (Workload, Failure, Fix)> {
-    let failures = |workload| {
-        Failure::ALL
-            .into_iter()
-            .map(move |failure| (workload, failure))
-    };
-    let with_fixes = |(workload, failure)| {
-        Fix::ALL
-            .into_iter()
-            .map(move |fix| (workload, failure, fix))
-    };
-    Workload::ALL
-        .into_iter()
-        .flat_map(failures)
-        .flat_map(with_fixes)
+fn all_cases() -> Vec<(Workload, Failure, Fix)> {
+    let mut cases = Vec::new();
+    for workload in Workload::ALL {
+        for failure in Failure::ALL {
+            cases.extend(Fix::ALL.map(|fix| (workload, failure, fix)));
+        }
+    }
+    cases
 }
 
 #[test]
@@ -101,6 +94,7 @@ fn forecast_finds_the_four_fixes() {
         let (waiting, _) = world.pods().last().unwrap();
         let forecast = Forecast::from(&world);
         assert_eq!(forecast.eta(waiting), Eta::Never);
+
         let fixes = fix_search::search_fixes(&forecast, waiting);
         for fix in [Fix::ForceDelete, Fix::Taint, Fix::DeleteNode, Fix::Repair] {
             let outage = Outage::new(workload, failure, fix);
@@ -117,7 +111,9 @@ fn forecast_finds_the_four_fixes() {
             let Eta::Within(first, last) = candidate.ready else {
                 panic!("{candidate:?}")
             };
-            let (first, last) = (DEFAULT_FIX_DELAY + first, DEFAULT_FIX_DELAY + last);
+            let first = DEFAULT_FIX_DELAY + first;
+            let last = DEFAULT_FIX_DELAY + last;
+
             // The forecast also covers the pod moving to the other node, which adds a status
             // report, a detach and an attach.
             let to = if fix == Fix::Repair {
@@ -157,39 +153,33 @@ fn retained_volume_needs_claim_ref_cleared() {
     ] {
         world.apply(&command).unwrap();
     }
+
     let (next, _) = world.pods().last().unwrap();
     let fixes = fix_search::search_fixes(&Forecast::from(&world), next);
-    assert_eq!(
-        fixes
-            .iter()
-            .map(|fix| &fix.commands[..])
-            .collect::<Vec<_>>(),
-        [[Command::ClearClaimRef(volume, false)]]
-    );
+    let commands: Vec<_> = fixes.iter().map(|fix| &fix.commands[..]).collect();
+    assert_eq!(commands, [[Command::ClearClaimRef(volume, false)]]);
 }
 
 /// Every blocker that is predicted to resolve does so within its range, and one that is predicted
 /// never to resolve is still there a day later.
 #[test]
-fn predicted_resolutions_come_true() {
+fn blockers_resolve_as_predicted() {
     let (mut resolved, mut never) = (0, 0);
     for (workload, failure, fix) in all_cases() {
         for pace in Pace::ALL {
             let mut world = examples::world(workload, pace);
-            let commands = Outage::new(workload, failure, fix).commands(&world);
-            for command in commands
-                .into_iter()
-                .chain([Command::Advance(DEFAULT_FIX_DELAY)])
-            {
-                if let Command::Advance(length) = command {
+            let mut commands = Outage::new(workload, failure, fix).commands(&world);
+            commands.push(Command::Advance(DEFAULT_FIX_DELAY));
+            for command in commands {
+                if let Command::Advance(duration) = command {
                     // Check once per second.
-                    for _ in 0..length.0 / 1000 {
+                    for _ in 0..duration.0 / 1000 {
                         world.apply(&Command::Advance(Millis::secs(1))).unwrap();
-                        check(&world, &mut resolved, &mut never);
+                        check_predictions(&world, &mut resolved, &mut never);
                     }
                 } else {
                     world.apply(&command).unwrap();
-                    check(&world, &mut resolved, &mut never);
+                    check_predictions(&world, &mut resolved, &mut never);
                 }
             }
         }
@@ -198,13 +188,14 @@ fn predicted_resolutions_come_true() {
     assert!(resolved > 1000 && never > 100);
 }
 
-fn check(world: &World, resolved: &mut u32, never: &mut u32) {
+/// Checks the prediction for each pod's root cause, and counts it in `resolved` or `never`.
+fn check_predictions(world: &World, resolved: &mut u32, never: &mut u32) {
     for (id, _) in world.pods() {
         let blockers = world.pod_blockers(id);
         let Some(last) = blockers.last() else {
             continue;
         };
-        let rule = |world: &World| {
+        let root_cause = |world: &World| {
             world
                 .pod_blockers(id)
                 .last()
@@ -213,7 +204,7 @@ fn check(world: &World, resolved: &mut u32, never: &mut u32) {
         let still_blocked = |until: Millis| {
             let mut later = world.clone();
             later.apply(&Command::Advance(until - world.now())).unwrap();
-            rule(&later) == rule(world)
+            root_cause(&later) == root_cause(world)
         };
         match last.resolution {
             Resolution::Never => {

@@ -44,7 +44,7 @@ enum Eviction {
 }
 
 /// Creates two warm sandboxes and a volume with three files from an earlier session.
-fn start_with(setup: Setup) -> World {
+fn initial_world_with(setup: Setup) -> World {
     let owner = if setup.storage.root_squash {
         FileOwner::Agent
     } else {
@@ -62,10 +62,10 @@ fn start_with(setup: Setup) -> World {
     world
 }
 
-fn start(squash: bool) -> World {
+fn initial_world(root_squash: bool) -> World {
     let mut setup = presets::setup();
-    setup.storage.root_squash = squash;
-    start_with(setup)
+    setup.storage.root_squash = root_squash;
+    initial_world_with(setup)
 }
 
 fn volume(world: &World) -> VolumeId {
@@ -73,33 +73,41 @@ fn volume(world: &World) -> VolumeId {
 }
 
 /// Returns the possible faults. A history contains at most one.
-fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
-    let used = |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].removed;
-    let node = |pod: PodId| world.pods()[pod.index()].node;
-    if !world.pod_ids().any(|pod| used(&pod)) {
+fn faults(world: &World, eviction: Eviction, all_kinds: bool) -> Vec<Command> {
+    let is_used =
+        |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].removed;
+    let node_of = |pod: PodId| world.pods()[pod.index()].node;
+    if !world.pod_ids().any(|pod| is_used(&pod)) {
         return Vec::new();
     }
+
     let mut faults = vec![Command::StorageDown];
-    for node in world.node_ids().filter(|&id| {
-        world
-            .pod_ids()
-            .any(|pod| used(&pod) && node(pod) == Some(id))
-    }) {
+    for node in world.node_ids() {
+        let mut pods = world.pod_ids().filter(is_used);
+        if !pods.any(|pod| node_of(pod) == Some(node)) {
+            continue;
+        }
         faults.extend([
             Command::PowerOff { node },
             Command::Disconnect { node },
             Command::StopDaemon { node },
         ]);
-        faults.extend(all.then_some(Command::Drain { node }));
+        if all_kinds {
+            faults.push(Command::Drain { node });
+        }
     }
-    for pod in world.pod_ids().filter(used) {
+
+    for pod in world.pod_ids().filter(is_used) {
         faults.extend([
             Command::RestartContainer { pod },
             Command::DeletePod { pod, force: false },
         ]);
-        faults.extend((eviction == Eviction::Enabled).then_some(Command::Evict { pod }));
+        if eviction == Eviction::Enabled {
+            faults.push(Command::Evict { pod });
+        }
     }
-    if !all {
+
+    if !all_kinds {
         return faults;
     }
     for claim in world
@@ -108,6 +116,7 @@ fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
     {
         faults.push(Command::ExpireClaim { claim });
     }
+
     for (sandbox, state) in world.sandbox_ids().zip(world.sandboxes()) {
         if state.phase == SandboxPhase::Running && state.owner != SandboxOwner::Pool {
             faults.extend([
@@ -137,14 +146,14 @@ fn repairs(world: &World) -> Vec<Command> {
 }
 
 /// Returns everything that the orchestrator may try, safe or not. Only the guards prevent harm.
-fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
-    let mut moves = Vec::new();
+fn orchestrator_commands(world: &World, sessions: Sessions) -> Vec<Command> {
+    let mut commands = Vec::new();
     let volume = volume(world);
     let bound = world.volumes()[volume.index()].phase == VolumePhase::Bound;
     if world.claims().len() <= sessions as usize && bound {
         let name = Name::new(["session-1", "session-2"][world.claims().len()]).unwrap();
         for finalizer in [true, false] {
-            moves.push(Command::CreateClaim {
+            commands.push(Command::CreateClaim {
                 spec: ClaimSpec {
                     finalizer,
                     ..ClaimSpec::new(name.clone())
@@ -152,25 +161,20 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
             });
         }
     }
+
     for (claim, state) in world
         .claim_ids()
         .zip(world.claims())
         .filter(|(_, state)| !state.removed)
     {
         if state.deletion.is_none() {
-            moves.push(Command::DeleteClaim {
-                claim,
-                cascade: Cascade::Background,
-            });
+            for cascade in [Cascade::Background, Cascade::Foreground] {
+                commands.push(Command::DeleteClaim { claim, cascade });
+            }
         }
-        if state.deletion.is_none() {
-            moves.push(Command::DeleteClaim {
-                claim,
-                cascade: Cascade::Foreground,
-            });
-        }
-        moves.push(Command::RemoveFinalizers { claim });
+        commands.push(Command::RemoveFinalizers { claim });
     }
+
     for (pod, state) in world
         .pod_ids()
         .zip(world.pods())
@@ -180,72 +184,74 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
             continue;
         }
         if state.finalizer && (state.terminating || state.failed) {
-            moves.push(Command::RemovePodFinalizer { pod });
+            commands.push(Command::RemovePodFinalizer { pod });
         } else if !state.finalizer {
-            moves.push(Command::AddFinalizer { pod });
+            commands.push(Command::AddFinalizer { pod });
         }
         if state.mounts.len() < 2 {
-            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
-            moves.push(Command::BindMount {
-                pod,
-                volume,
-                mode,
-                target,
-            });
-            moves.push(Command::BindMount {
-                pod,
-                volume,
-                mode,
-                target: MountTarget::Root,
-            });
+            for target in [MountTarget::Subdirectory, MountTarget::Root] {
+                commands.push(Command::BindMount {
+                    pod,
+                    volume,
+                    mode: MountMode::ReadWrite,
+                    target,
+                });
+            }
         }
+
         if !state.mounts.is_empty() {
-            moves.extend([
+            commands.extend([
                 Command::Unmount { pod, lazy: false },
                 Command::Unmount { pod, lazy: true },
             ]);
         }
+
         if !state.signaled {
-            moves.extend(
-                [ReadyLocation::Directory, ReadyLocation::Volume]
-                    .map(|location| Command::SignalReady { pod, location }),
-            );
+            for location in [ReadyLocation::Directory, ReadyLocation::Volume] {
+                commands.push(Command::SignalReady { pod, location });
+            }
         }
         if matches!(state.agent, Agent::Working(_)) {
-            moves.push(Command::StopAgent { pod });
+            commands.push(Command::StopAgent { pod });
         }
     }
+
     if bound {
-        moves.push(Command::DeleteVolume { volume });
+        commands.push(Command::DeleteVolume { volume });
     }
-    moves
+    commands
 }
 
-fn agent(world: &World) -> Vec<Command> {
-    let mut moves = Vec::new();
+/// Returns what the agents in the pods may try.
+fn agent_commands(world: &World) -> Vec<Command> {
+    let mut commands = Vec::new();
     for (pod, state) in world.pod_ids().zip(world.pods()) {
         if state.agent == Agent::Working(Cwd::Directory) && !state.has_local_work {
-            moves.push(Command::Write { pod });
+            commands.push(Command::Write { pod });
         }
         if state.agent == Agent::Waiting && state.mounts.is_empty() {
-            moves.push(Command::Tamper {
+            commands.push(Command::Tamper {
                 pod,
                 action: TamperAction::Symlink,
             });
         }
     }
-    moves
+    commands
 }
 
 /// Returns the automatic steps that are due, within the bounds.
-fn due(world: &World, sessions: Sessions) -> Vec<Command> {
-    let bounded = |command: &Command| match command {
+fn due_commands(world: &World, sessions: Sessions) -> Vec<Command> {
+    let is_in_bounds = |command: &Command| match command {
         Command::RefillPool | Command::DeletePoolMember { .. } => false,
         Command::CreatePod { .. } => sessions == Sessions::One && world.pods().len() < 3,
         Command::PickSandbox { .. } => world.sandboxes().len() < 3,
         _ => true,
     };
-    world.due_actions().into_iter().filter(bounded).collect()
+    world
+        .due_actions()
+        .into_iter()
+        .filter(is_in_bounds)
+        .collect()
 }
 
 struct Exploration {
@@ -281,9 +287,9 @@ impl Hasher for FastHasher {
     }
 }
 
-fn fingerprint(world: &World, faulty: bool) -> u64 {
+fn fingerprint(world: &World, has_fault: bool) -> u64 {
     let mut hasher = FastHasher::default();
-    (world, faulty).hash(&mut hasher);
+    (world, has_fault).hash(&mut hasher);
     hasher.finish()
 }
 
@@ -305,57 +311,37 @@ fn explore_for(
     let mut queue = VecDeque::from([(0_usize, start, false)]);
     let mut states = 1;
     let mut covered = BTreeSet::new();
-    while let Some((index, world, faulty)) = queue.pop_front() {
-        let mut moves: Vec<(Command, bool)> = Vec::new();
+    while let Some((index, world, has_fault)) = queue.pop_front() {
         let fault_free = [
-            orchestrator(&world, sessions),
-            agent(&world),
+            orchestrator_commands(&world, sessions),
+            agent_commands(&world),
             repairs(&world),
-            due(&world, sessions),
+            due_commands(&world, sessions),
         ];
-        moves.extend(
-            fault_free
-                .into_iter()
-                .flatten()
-                .map(|command| (command, faulty)),
-        );
-        if !faulty {
-            moves.extend(
-                faults(&world, eviction, sessions == Sessions::One)
-                    .into_iter()
-                    .map(|command| (command, true)),
-            );
+        let mut commands: Vec<(Command, bool)> = fault_free
+            .into_iter()
+            .flatten()
+            .map(|command| (command, has_fault))
+            .collect();
+        if !has_fault {
+            for command in faults(&world, eviction, sessions == Sessions::One) {
+                commands.push((command, true));
+            }
         }
-        for (command, faulty) in moves {
+
+        for (command, has_fault) in commands {
             if world.decide(&command).is_err() {
                 continue;
             }
             let mut after = world.clone();
             after.apply(&command).unwrap();
-            if let Command::CreateClaim { .. } = command {
-                let claim = after.claim_ids().last().unwrap();
-                after
-                    .apply(&Command::SelectVolume {
-                        claim,
-                        volume: volume(&after),
-                    })
-                    .unwrap();
-                let adoption = [
-                    Command::PickSandbox {
-                        claim,
-                        waited: false,
-                    },
-                    Command::AdoptSandbox { claim },
-                ];
-                if claim.index() == 1
-                    && adoption.iter().any(|command| after.apply(command).is_err())
-                {
-                    continue;
-                }
-            }
-            if !visited.insert(fingerprint(&after, faulty)) {
+            if matches!(command, Command::CreateClaim { .. }) && !prepare_new_claim(&mut after) {
                 continue;
             }
+            if !visited.insert(fingerprint(&after, has_fault)) {
+                continue;
+            }
+
             assert_eq!(after.violated_invariant(), None, "after {command:?}");
             if !guard_bypassed {
                 assert_eq!(
@@ -364,6 +350,7 @@ fn explore_for(
                     "{command:?}"
                 );
             }
+
             record_coverage(&after, &mut covered);
             states += 1;
             assert!(states <= MAX_STATES, "more than {MAX_STATES} states");
@@ -376,14 +363,34 @@ fn explore_for(
                     harm: Some((harm, history(&parents, current))),
                 };
             }
-            queue.push_back((current, after, faulty));
+            queue.push_back((current, after, has_fault));
         }
     }
+
     Exploration {
         states,
         covered,
         harm: None,
     }
+}
+
+/// Selects the volume for the newest claim, and gives a second claim its sandbox immediately.
+/// Returns `false` if that is not possible.
+fn prepare_new_claim(world: &mut World) -> bool {
+    let claim = world.claim_ids().last().unwrap();
+    let volume = volume(world);
+    world
+        .apply(&Command::SelectVolume { claim, volume })
+        .unwrap();
+    if claim.index() != 1 {
+        return true;
+    }
+
+    let pick = Command::PickSandbox {
+        claim,
+        waited: false,
+    };
+    world.apply(&pick).is_ok() && world.apply(&Command::AdoptSandbox { claim }).is_ok()
 }
 
 /// Checks the invariants that concern a transition rather than a single state. The other invariants
@@ -395,7 +402,7 @@ fn violated_transition_invariant(
 ) -> Option<&'static str> {
     let pods = || before.pods().iter().zip(after.pods());
     if pods().any(|(pod, next)| pod.finalizer && !next.finalizer && !pod.mounts.is_empty()) {
-        return Some("I2: a pod's finalizer was removed while its volume was mounted");
+        return Some("a pod's finalizer was removed while its volume was mounted");
     }
     for (claim, (state, next)) in before
         .claim_ids()
@@ -404,31 +411,32 @@ fn violated_transition_invariant(
         let pod = before.pod_of(claim).map(|pod| &before.pods()[pod.index()]);
         let mounted = pod.is_some_and(|pod| !pod.removed && !pod.mounts.is_empty());
         if state.finalizer && !next.finalizer && mounted {
-            return Some("I2: a claim's finalizer was removed while its volume was mounted");
+            return Some("a claim's finalizer was removed while its volume was mounted");
         }
     }
+
     let is_unbound =
         |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
     let mut volumes = before.volumes().iter().zip(after.volumes());
     if volumes.any(|(volume, next)| is_unbound(&volume.phase, &next.phase))
         && !matches!(command, Command::DeleteVolume { .. })
     {
-        return Some("I7: a volume was deleted with its session");
+        return Some("a volume was deleted with its session");
     }
     if pods().any(|(pod, next)| pod.removed && next.mounts.len() > pod.mounts.len()) {
-        return Some("I12: a volume was mounted for a deleted pod");
+        return Some("a volume was mounted for a deleted pod");
     }
     None
 }
 
 fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Command> {
-    let mut moves = Vec::new();
-    while let (before, Some(command)) = &parents[index] {
-        moves.push(command.clone());
-        index = *before;
+    let mut commands = Vec::new();
+    while let (parent, Some(command)) = &parents[index] {
+        commands.push(command.clone());
+        index = *parent;
     }
-    moves.reverse();
-    moves
+    commands.reverse();
+    commands
 }
 
 fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
@@ -439,37 +447,38 @@ fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let working = world.pods().iter().filter(is_working).count();
     let finished = world.claims().iter().filter(|claim| claim.removed).count();
     let mounted = world.pods().iter().any(|pod| !pod.mounts.is_empty());
-    let facts = [
-        (working == 1, "an agent is using the volume"),
-        (
-            finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed),
-            "a session has ended",
-        ),
-        (
-            finished == 1 && working == 1,
-            "the next session reuses the volume",
-        ),
-        (finished == 2, "two sessions have ended"),
-        (world.pods().len() == 3, "a pod was recreated"),
-        (
-            world.volumes()[volume.index()].phase == VolumePhase::Deleted,
-            "the volume was deleted on purpose",
-        ),
-        (
-            mounted
-                && world
-                    .nodes()
-                    .iter()
-                    .any(|node| node.health == NodeHealth::Partitioned),
-            "a node is partitioned while a volume is mounted",
-        ),
-    ];
-    covered.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
+    let any_pod_removed = world.pods().iter().any(|pod| pod.removed);
+    let is_partitioned = world
+        .nodes()
+        .iter()
+        .any(|node| node.health == NodeHealth::Partitioned);
+
+    if working == 1 {
+        covered.insert("an agent is using the volume");
+    }
+    if finished == 1 && !mounted && any_pod_removed {
+        covered.insert("a session has ended");
+    }
+    if finished == 1 && working == 1 {
+        covered.insert("the next session reuses the volume");
+    }
+    if finished == 2 {
+        covered.insert("two sessions have ended");
+    }
+    if world.pods().len() == 3 {
+        covered.insert("a pod was recreated");
+    }
+    if world.volumes()[volume.index()].phase == VolumePhase::Deleted {
+        covered.insert("the volume was deleted on purpose");
+    }
+    if mounted && is_partitioned {
+        covered.insert("a node is partitioned while a volume is mounted");
+    }
 }
 
 /// Formats a history with the step names of stories. The implicit pick and adopt are shown only for
 /// the second claim.
-fn format_history(moves: &[Command]) -> String {
+fn format_history(commands: &[Command]) -> String {
     let mut claims = 0;
     let name_of = |command: &Command| {
         claims += u32::from(matches!(command, Command::CreateClaim { .. }));
@@ -478,7 +487,7 @@ fn format_history(moves: &[Command]) -> String {
             _ => command.as_str(),
         }
     };
-    moves.iter().map(name_of).collect::<Vec<_>>().join(" ")
+    commands.iter().map(name_of).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
@@ -489,17 +498,12 @@ fn story_commands(guard: Rule) -> String {
         guard.as_str()
     );
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let steps = text
-        .split("steps:")
-        .nth(1)
-        .unwrap()
-        .split("expect:")
-        .next()
-        .unwrap();
-    let moves = steps
+    let (_, rest) = text.split_once("steps:").unwrap();
+    let steps = rest.split("expect:").next().unwrap();
+    let commands = steps
         .lines()
         .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
-    moves
+    commands
         .filter(|name| !["provision", "settle", "select"].contains(name))
         .collect::<Vec<_>>()
         .join(" ")
@@ -507,28 +511,34 @@ fn story_commands(guard: Rule) -> String {
 
 #[test]
 fn no_harm_with_all_guards_enabled() {
-    let one = explore(start(false), Eviction::Disabled, Sessions::One);
-    assert!(one.harm.is_none(), "{:?}", one.harm);
-    assert_eq!(one.states, 18_932);
+    let one_session = explore(initial_world(false), Eviction::Disabled, Sessions::One);
+    assert!(one_session.harm.is_none(), "{:?}", one_session.harm);
+    assert_eq!(one_session.states, 18_932);
     let common = [
         "a node is partitioned while a volume is mounted",
         "a session has ended",
         "an agent is using the volume",
         "the volume was deleted on purpose",
     ];
-    let only_one = ["a pod was recreated"];
-    assert_eq!(one.covered, common.into_iter().chain(only_one).collect());
+    let only_with_one = ["a pod was recreated"];
+    assert_eq!(
+        one_session.covered,
+        common.into_iter().chain(only_with_one).collect()
+    );
 
     // Two sessions reach 40 times as many states.
     if tsunagu_tests::is_full_run() {
-        let two = explore(start(false), Eviction::Disabled, Sessions::Two);
-        assert!(two.harm.is_none(), "{:?}", two.harm);
-        assert_eq!(two.states, 771_688);
-        let only_two = [
+        let two_sessions = explore(initial_world(false), Eviction::Disabled, Sessions::Two);
+        assert!(two_sessions.harm.is_none(), "{:?}", two_sessions.harm);
+        assert_eq!(two_sessions.states, 771_688);
+        let only_with_two = [
             "the next session reuses the volume",
             "two sessions have ended",
         ];
-        assert_eq!(two.covered, common.into_iter().chain(only_two).collect());
+        assert_eq!(
+            two_sessions.covered,
+            common.into_iter().chain(only_with_two).collect()
+        );
     }
 }
 
@@ -536,21 +546,26 @@ fn no_harm_with_all_guards_enabled() {
 /// with root squash can, even if every other precaution is missing.
 #[test]
 fn only_root_squash_protects_against_eviction() {
-    let found = explore(start(false), Eviction::Enabled, Sessions::One);
-    let (harm, moves) = found.harm.unwrap();
+    let result = explore(initial_world(false), Eviction::Enabled, Sessions::One);
+    let (harm, commands) = result.harm.unwrap();
     assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
     assert_eq!(
-        format_history(&moves),
+        format_history(&commands),
         "claim pick adopt protect bind evict remove-dir end-removal"
     );
 
-    let wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
-    let found = explore_for(start(true), Eviction::Enabled, Sessions::One, wiped);
-    assert_eq!((found.harm, found.states), (None, 16_364));
+    let is_wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
+    let result = explore_for(
+        initial_world(true),
+        Eviction::Enabled,
+        Sessions::One,
+        is_wiped,
+    );
+    assert_eq!((result.harm, result.states), (None, 16_364));
 }
 
 /// Each guard, with the shortest history that causes harm without it.
-const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
+const SHORTEST_HISTORIES: [(Rule, &str); Rule::GUARDS.len()] = [
     (
         Rule::ClaimFinalizer,
         "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal",
@@ -590,7 +605,8 @@ const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
     ),
     (
         Rule::NodeNotFenced,
-        "claim pick adopt protect bind delete-claim cut-off release revive collect stop remove-dir end-removal",
+        "claim pick adopt protect bind delete-claim cut-off release revive collect stop \
+         remove-dir end-removal",
     ),
     (
         Rule::VolumeInUse,
@@ -619,33 +635,36 @@ const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
 
 /// Returns the first harm that occurs without `guard`, and the history that leads to it.
 fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
-    let mut world = start_with(setup);
+    let mut world = initial_world_with(setup);
     world
         .apply(&Command::BypassGuard {
             guard,
             bypass: true,
         })
         .unwrap();
+
     // A competing writer requires two sessions.
-    let two = guard == Rule::VolumeHasLiveWriter;
-    let found = explore(
-        world,
-        Eviction::Disabled,
-        if two { Sessions::Two } else { Sessions::One },
-    );
-    let (harm, moves) = found
+    let sessions = if guard == Rule::VolumeHasLiveWriter {
+        Sessions::Two
+    } else {
+        Sessions::One
+    };
+    let result = explore(world, Eviction::Disabled, sessions);
+    let (harm, commands) = result
         .harm
         .unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
     let harm = format!("{harm:?}");
     (
         harm.split('(').next().unwrap().to_owned(),
-        format_history(&moves),
+        format_history(&commands),
     )
 }
 
 #[test]
 fn each_guard_is_needed() {
-    for ((&(guard, moves), harm), listed) in SHORTEST.iter().zip(FIRST_HARMS).zip(Rule::GUARDS) {
+    for ((&(guard, commands), harm), listed) in
+        SHORTEST_HISTORIES.iter().zip(FIRST_HARMS).zip(Rule::GUARDS)
+    {
         assert_eq!(guard, *listed);
         let mut setup = presets::setup();
         match guard {
@@ -656,12 +675,12 @@ fn each_guard_is_needed() {
         }
         assert_eq!(
             first_harm_without(guard, setup),
-            (harm.to_owned(), moves.to_owned()),
+            (harm.to_owned(), commands.to_owned()),
             "{guard:?}"
         );
         assert_eq!(
             story_commands(guard),
-            moves,
+            commands,
             "the story of {guard:?} is the shortest history"
         );
     }
@@ -671,9 +690,9 @@ fn each_guard_is_needed() {
 #[test]
 fn each_part_of_the_template_is_needed() {
     let late_binding = presets::setup().template;
-    let wait = "claim pick adopt protect bind signal";
+    let not_visible = "claim pick adopt protect bind signal";
     let outside_volume = "claim pick adopt protect bind signal wake";
-    for (template, shared, harm, moves) in [
+    for (template, shared, harm, commands) in [
         (
             Template {
                 force_shared: false,
@@ -681,7 +700,7 @@ fn each_part_of_the_template_is_needed() {
             },
             true,
             "ReadyNotVisible",
-            wait,
+            not_visible,
         ),
         (late_binding, false, "WorkingOutsideVolume", outside_volume),
     ] {
@@ -692,7 +711,7 @@ fn each_part_of_the_template_is_needed() {
         }
         assert_eq!(
             first_harm_without(Rule::IncompatibleTemplate, setup),
-            (harm.to_owned(), moves.to_owned())
+            (harm.to_owned(), commands.to_owned())
         );
     }
 }

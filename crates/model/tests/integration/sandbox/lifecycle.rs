@@ -4,9 +4,9 @@
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, SandboxOwner,
-    SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase, Wiped, World,
-    presets,
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, Sandbox,
+    SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase,
+    Wiped, World, presets,
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -33,6 +33,11 @@ fn assert_rejected(world: &mut World, command: Command, rule: Rule) {
     assert_eq!(*world, before, "a rejected command changed the state");
 }
 
+fn running_sandboxes(world: &World) -> impl Iterator<Item = &Sandbox> {
+    let sandboxes = world.sandboxes().iter();
+    sandboxes.filter(|sandbox| sandbox.phase == SandboxPhase::Running)
+}
+
 /// Runs a careful orchestrator's steps, and lets the other components act in between.
 fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'static str> {
     let mut steps = Vec::new();
@@ -46,6 +51,7 @@ fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'stat
     }
 }
 
+/// Runs the steps that pause a session, and returns their names.
 fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
     let mut steps = Vec::new();
     while let Some(next) = world.next_pause_step(claim) {
@@ -61,10 +67,8 @@ fn working_session() -> (World, ClaimId, VolumeId, PodId) {
     let mut world = presets::warm_world();
     apply_ok(&mut world, presets::claim(1));
     apply_ok(&mut world, presets::volume(1));
-    let (claim, volume) = (
-        world.claim_ids().next().unwrap(),
-        world.volume_ids().next().unwrap(),
-    );
+    let claim = world.claim_ids().next().unwrap();
+    let volume = world.volume_ids().next().unwrap();
     assert_eq!(
         use_volume(&mut world, claim, volume),
         ["select", "protect", "bind", "signal"]
@@ -103,17 +107,15 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 #[test]
 fn claim_that_loses_the_last_pool_member_starts_cold() {
     let mut world = presets::warm_world();
-    apply_ok(
-        &mut world,
-        Command::EditPool {
-            replicas: 1,
-            strategy: UpdateStrategy::OnReplenish,
-        },
-    );
+    let command = Command::EditPool {
+        replicas: 1,
+        strategy: UpdateStrategy::OnReplenish,
+    };
+    apply_ok(&mut world, command);
     world.run_until_stable();
-    let (first, second) = (presets::claim(1), presets::claim(2));
-    apply_ok(&mut world, first);
-    apply_ok(&mut world, second);
+    apply_ok(&mut world, presets::claim(1));
+    apply_ok(&mut world, presets::claim(2));
+
     let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
     let pick = |claim| Command::PickSandbox {
         claim,
@@ -150,6 +152,7 @@ fn claim_waits_for_a_starting_member_until_the_timeout() {
         }),
         "the pick is not due yet"
     );
+
     let waiting = apply_ok(
         &mut world,
         Command::PickSandbox {
@@ -158,6 +161,7 @@ fn claim_waits_for_a_starting_member_until_the_timeout() {
         },
     );
     assert_eq!(waiting, [Event::WaitingForPoolMember { claim }]);
+
     let cold = apply_ok(
         &mut world,
         Command::PickSandbox {
@@ -184,41 +188,30 @@ fn claim_with_overrides_starts_cold() {
 fn only_non_annotation_changes_make_members_stale() {
     let mut world = presets::warm_world();
     let original = *world.template();
-    apply_ok(
-        &mut world,
-        Command::EditTemplate {
-            template: Template {
-                force_shared: false,
-                ..original
-            },
-        },
-    );
+    let template = Template {
+        force_shared: false,
+        ..original
+    };
+    apply_ok(&mut world, Command::EditTemplate { template });
     assert!(world.sandboxes().iter().all(|sandbox| !sandbox.stale));
-    apply_ok(
-        &mut world,
-        Command::EditTemplate {
-            template: Template {
-                sticky: true,
-                ..original
-            },
-        },
-    );
+
+    let template = Template {
+        sticky: true,
+        ..original
+    };
+    apply_ok(&mut world, Command::EditTemplate { template });
     assert!(world.sandboxes().iter().all(|sandbox| sandbox.stale));
+
     // OnReplenish keeps stale members, and a claim may adopt one. Recreate replaces them.
     assert_eq!(world.due_actions(), []);
-    apply_ok(
-        &mut world,
-        Command::EditPool {
-            replicas: 2,
-            strategy: UpdateStrategy::Recreate,
-        },
-    );
+    let command = Command::EditPool {
+        replicas: 2,
+        strategy: UpdateStrategy::Recreate,
+    };
+    apply_ok(&mut world, command);
     world.run_until_stable();
-    let running = world
-        .sandboxes()
-        .iter()
-        .filter(|sandbox| sandbox.phase == SandboxPhase::Running);
-    assert!(running.clone().count() == 2 && running.clone().all(|sandbox| sandbox.template.sticky));
+    assert_eq!(running_sandboxes(&world).count(), 2);
+    assert!(running_sandboxes(&world).all(|sandbox| sandbox.template.sticky));
 }
 
 #[test]
@@ -232,21 +225,12 @@ fn pool_replaces_unready_members_but_not_unschedulable_ones() {
         Command::ReplacePoolMember { sandbox },
         Rule::PoolNotProgressing,
     );
-    let (pod, node) = (
-        world.pod_ids().next().unwrap(),
-        world.node_ids().next().unwrap(),
-    );
+    let pod = world.pod_ids().next().unwrap();
+    let node = world.node_ids().next().unwrap();
     apply_ok(&mut world, Command::SchedulePod { pod, node });
     apply_ok(&mut world, Command::ReplacePoolMember { sandbox });
     world.run_until_stable();
-    assert_eq!(
-        world
-            .sandboxes()
-            .iter()
-            .filter(|sandbox| sandbox.phase == SandboxPhase::Running)
-            .count(),
-        2
-    );
+    assert_eq!(running_sandboxes(&world).count(), 2);
 }
 
 #[test]
@@ -258,25 +242,15 @@ fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
         world.pods()[pod.index()].containers,
         ContainerState::Running
     );
-    assert_eq!(
-        world
-            .sandboxes()
-            .iter()
-            .filter(|sandbox| sandbox.phase == SandboxPhase::Running)
-            .count(),
-        1
-    );
+    assert_eq!(running_sandboxes(&world).count(), 1);
     apply_ok(&mut world, presets::claim(2));
     let other = world.claim_ids().last().unwrap();
     assert_ne!(claim, other);
-    assert_rejected(
-        &mut world,
-        Command::PickSandbox {
-            claim: other,
-            waited: false,
-        },
-        Rule::PoolNotFound,
-    );
+    let command = Command::PickSandbox {
+        claim: other,
+        waited: false,
+    };
+    assert_rejected(&mut world, command, Rule::PoolNotFound);
 }
 
 #[test]
@@ -285,13 +259,11 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
     let sandbox = world.claims()[claim.index()].sandbox.unwrap();
     assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
     apply_ok(&mut world, Command::StopAgent { pod: first });
-    apply_ok(
-        &mut world,
-        Command::Unmount {
-            pod: first,
-            lazy: false,
-        },
-    );
+    let command = Command::Unmount {
+        pod: first,
+        lazy: false,
+    };
+    apply_ok(&mut world, command);
     apply_ok(&mut world, Command::Suspend { sandbox });
     world.run_until_stable();
     assert!(
@@ -301,6 +273,7 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
     apply_ok(&mut world, Command::RemovePodFinalizer { pod: first });
     apply_ok(&mut world, Command::Resume { sandbox });
     world.run_until_stable();
+
     let second = world.pod_of(claim).unwrap();
     assert_ne!(first, second);
     assert_eq!(
@@ -320,10 +293,8 @@ fn failed_pod_is_replaced_only_after_suspend_and_resume() {
     apply_ok(&mut world, presets::claim(1));
     world.run_until_stable();
     let claim = world.claim_ids().next().unwrap();
-    let (sandbox, pod) = (
-        world.claims()[0].sandbox.unwrap(),
-        world.pod_of(claim).unwrap(),
-    );
+    let sandbox = world.claims()[0].sandbox.unwrap();
+    let pod = world.pod_of(claim).unwrap();
     apply_ok(&mut world, Command::Evict { pod });
     world.run_until_stable();
     assert_eq!(world.pod_of(claim), Some(pod));
@@ -336,7 +307,7 @@ fn failed_pod_is_replaced_only_after_suspend_and_resume() {
 
 #[test]
 fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
-    for (reclaim, after) in [
+    for (reclaim, expected_phase) in [
         (ReclaimPolicy::Delete, VolumePhase::Deleted),
         (ReclaimPolicy::Retain, VolumePhase::Released),
     ] {
@@ -349,6 +320,7 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
             2,
             "each member has a disk, claimed or not"
         );
+
         let spec = ClaimSpec {
             shutdown: ShutdownPolicy::Retain,
             ..ClaimSpec::new(name("session-1"))
@@ -356,6 +328,7 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
         apply_ok(&mut world, Command::CreateClaim { spec });
         apply_ok(&mut world, presets::volume(1));
         world.run_until_stable();
+
         let claim = world.claim_ids().next().unwrap();
         let sandbox = world.claims()[0].sandbox.unwrap();
         let disk = world
@@ -363,9 +336,10 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
             .iter()
             .position(|volume| volume.owner == Some(sandbox))
             .unwrap();
+
         // When the claim expires, its controller deletes the adopted sandbox.
         apply_ok(&mut world, Command::ExpireClaim { claim });
-        assert_eq!(world.volumes()[disk].phase, after);
+        assert_eq!(world.volumes()[disk].phase, expected_phase);
         assert!(world.claims()[0].expired && !world.claims()[0].removed);
         let session_volume = world.volume_named(&name("data-1")).unwrap();
         assert_eq!(
@@ -380,13 +354,11 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
     let (mut world, claim, volume, pod) = working_session();
     let node = world.pods()[pod.index()].node.unwrap();
     apply_ok(&mut world, Command::PowerOff { node });
-    apply_ok(
-        &mut world,
-        Command::DeleteClaim {
-            claim,
-            cascade: Cascade::Background,
-        },
-    );
+    let command = Command::DeleteClaim {
+        claim,
+        cascade: Cascade::Background,
+    };
+    apply_ok(&mut world, command);
     assert_rejected(
         &mut world,
         Command::RemoveFinalizers { claim },
@@ -396,15 +368,14 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
     apply_ok(&mut world, Command::RemoveFinalizers { claim });
     world.run_until_stable();
     apply_ok(&mut world, presets::claim(2));
+
     let next_claim = world.claim_ids().last().unwrap();
     use_volume(&mut world, next_claim, volume);
     let second = world.pod_of(next_claim).unwrap();
     apply_ok(&mut world, Command::Write { pod: second });
     let volume = &world.volumes()[volume.index()];
-    assert_eq!(
-        (volume.wiped, &volume.written_by[..]),
-        (Wiped::No, &[pod, second][..])
-    );
+    assert_eq!(volume.wiped, Wiped::No);
+    assert_eq!(volume.written_by, [pod, second]);
     assert!(matches!(
         world.sandboxes()[world.pods()[second.index()].sandbox.index()].owner,
         SandboxOwner::Claim(_)

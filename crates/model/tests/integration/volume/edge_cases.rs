@@ -59,7 +59,7 @@ fn spec(claim: &str, class: &str, size_gib: u32, zone: Option<Zone>) -> ClaimSpe
     }
 }
 
-fn request(world: &mut World, spec: ClaimSpec) -> (ClaimId, Vec<Event>) {
+fn create_claim(world: &mut World, spec: ClaimSpec) -> (ClaimId, Vec<Event>) {
     let events = world.apply(&Command::CreateClaim(spec)).unwrap();
     (world.claim_ids().last().unwrap(), events)
 }
@@ -72,16 +72,12 @@ fn nodes(world: &World) -> [NodeId; 3] {
 /// Returns a cluster with an Available PV of each size and zone, created in this order.
 fn with_available_volumes(class: &str, specs: &[(u32, Option<Zone>)]) -> (World, Vec<VolumeId>) {
     let mut world = world();
-    let claims = specs.iter().enumerate();
-    let claims: Vec<ClaimId> = claims
-        .map(|(index, (size, zone))| {
-            let (claim, _) = request(
-                &mut world,
-                spec(&format!("old-{index}"), class, *size, zone.clone()),
-            );
-            claim
-        })
-        .collect();
+    let mut claims = Vec::new();
+    for (index, (size, zone)) in specs.iter().enumerate() {
+        let spec = spec(&format!("old-{index}"), class, *size, zone.clone());
+        let (claim, _) = create_claim(&mut world, spec);
+        claims.push(claim);
+    }
     let volumes = world.volume_ids().collect::<Vec<_>>();
     for (claim, volume) in claims.into_iter().zip(&volumes) {
         world.apply(&Command::DeleteClaim { claim }).unwrap();
@@ -93,8 +89,9 @@ fn with_available_volumes(class: &str, specs: &[(u32, Option<Zone>)]) -> (World,
     (world, volumes)
 }
 
-fn bound_to(world: &mut World, spec: ClaimSpec) -> Option<VolumeId> {
-    match request(world, spec).1[..] {
+/// Creates a PVC and returns the existing PV that it binds to, or `None` if one is provisioned.
+fn bind_new_claim(world: &mut World, spec: ClaimSpec) -> Option<VolumeId> {
+    match create_claim(world, spec).1[..] {
         [Event::ClaimCreated { .. }, Event::Bound { volume, .. }] => Some(volume),
         [Event::ClaimCreated { .. }, Event::Provisioned { .. }] => None,
         ref other => panic!("{other:?}"),
@@ -106,27 +103,27 @@ fn claim_binds_the_smallest_matching_volume() {
     let specs = [(50, None), (30, None), (10, None), (30, None)];
     let (mut world, volumes) = with_available_volumes("kept", &specs);
     assert_eq!(
-        bound_to(&mut world, spec("a", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("a", "kept", 20, None)),
         Some(volumes[1]),
         "the older of the two 30 GiB volumes"
     );
     assert_eq!(
-        bound_to(&mut world, spec("b", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("b", "kept", 20, None)),
         Some(volumes[3]),
         "the other 30 GiB volume"
     );
     assert_eq!(
-        bound_to(&mut world, spec("c", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("c", "kept", 20, None)),
         Some(volumes[0]),
         "the 50 GiB volume"
     );
     assert_eq!(
-        bound_to(&mut world, spec("d", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("d", "kept", 20, None)),
         None,
         "10 GiB is too small"
     );
     assert_eq!(
-        bound_to(&mut world, spec("e", "kept", 10, None)),
+        bind_new_claim(&mut world, spec("e", "kept", 10, None)),
         Some(volumes[2]),
         "a volume may fit exactly"
     );
@@ -139,7 +136,8 @@ fn claim_binds_the_smallest_matching_volume() {
 fn immediate_claim_binds_the_smallest_volume_in_any_zone() {
     let specs = [(40, zone("zone-a")), (20, zone("zone-b")), (35, None)];
     let (world, volumes) = with_available_volumes("kept", &specs);
-    let bound_volume = |size, zone| bound_to(&mut world.clone(), spec("new", "kept", size, zone));
+    let bound_volume =
+        |size, zone| bind_new_claim(&mut world.clone(), spec("new", "kept", size, zone));
     assert_eq!(bound_volume(10, None), Some(volumes[1]));
     assert_eq!(
         bound_volume(10, zone("zone-a")),
@@ -156,7 +154,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
     let mut world = world();
     let [a, b, zoneless] = nodes(&world);
     let mut release_volume = |size, node| {
-        let (claim, _) = request(&mut world, spec("old", "late", size, None));
+        let (claim, _) = create_claim(&mut world, spec("old", "late", size, None));
         for command in [
             Command::Attach { claim, node },
             Command::Detach { claim, node: None },
@@ -175,9 +173,10 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
     for volume in volumes {
         world.apply(&Command::ClearClaimRef { volume }).unwrap();
     }
+
     let bound_volume = |size, node| {
         let mut world = world.clone();
-        let (claim, _) = request(&mut world, spec("new", "late", size, None));
+        let (claim, _) = create_claim(&mut world, spec("new", "late", size, None));
         match world.apply(&Command::Attach { claim, node }).unwrap()[..] {
             [Event::Bound { volume, .. }, Event::Attached { .. }] => Some(volume),
             [Event::Provisioned { .. }, Event::Attached { .. }] => None,
@@ -210,7 +209,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
 fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
     let mut world = world();
     let [a, ..] = nodes(&world);
-    let (claim, _) = request(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
     let pod = name("web-1");
     for command in [
         Command::Attach { claim, node: a },
@@ -224,6 +223,7 @@ fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
     ] {
         world.apply(&command).unwrap();
     }
+
     let volume = world.volume_ids().last().unwrap();
     let events = world
         .apply(&Command::Unmount {
@@ -255,15 +255,15 @@ fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
 fn volume_with_another_class_or_mode_does_not_bind() {
     let (world, _) = with_available_volumes("kept", &[(20, None)]);
     assert_eq!(
-        bound_to(&mut world.clone(), spec("new", "now", 10, None)),
+        bind_new_claim(&mut world.clone(), spec("new", "now", 10, None)),
         None
     );
     let rwx = ClaimSpec {
         mode: AccessMode::ReadWriteMany,
         ..spec("new", "kept", 10, None)
     };
-    assert_eq!(bound_to(&mut world.clone(), rwx), None);
-    assert!(bound_to(&mut world.clone(), spec("new", "kept", 10, None)).is_some());
+    assert_eq!(bind_new_claim(&mut world.clone(), rwx), None);
+    assert!(bind_new_claim(&mut world.clone(), spec("new", "kept", 10, None)).is_some());
 }
 
 /// A PV that was made available while still attached binds to the next PVC, which is then
@@ -273,13 +273,13 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
     let mut world = world();
     let [a, _, zoneless] = nodes(&world);
     let attach = |claim, node| Command::Attach { claim, node };
-    let (old, _) = request(&mut world, spec("old", "late", 20, None));
+    let (old, _) = create_claim(&mut world, spec("old", "late", 20, None));
     world.apply(&attach(old, zoneless)).unwrap();
     let volume = world.volume_ids().next().unwrap();
     world.apply(&Command::DeleteClaim { claim: old }).unwrap();
     world.apply(&Command::ClearClaimRef { volume }).unwrap();
 
-    let (new, _) = request(&mut world, spec("new", "late", 20, None));
+    let (new, _) = create_claim(&mut world, spec("new", "late", 20, None));
     let rejection = Rejection::AttachedElsewhere {
         volume,
         attached_node: zoneless,
@@ -291,6 +291,7 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
         ClaimPhase::Pending,
         "a rejected command binds nothing"
     );
+
     let events = world.apply(&attach(new, zoneless)).unwrap();
     assert_eq!(
         events,
@@ -309,7 +310,7 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
 fn next_pod_name_counts_mounted_and_unconfirmed_pods_on_the_node() {
     let mut world = world();
     let [a, b, _] = nodes(&world);
-    let (claim, _) = request(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
     let pod = |world: &World, node| match world.next_mount(claim, node) {
         Command::Mount { pod, .. } => pod.to_string(),
         other => panic!("{other:?}"),
@@ -351,7 +352,7 @@ fn detach_from_one_node_ignores_other_nodes() {
         mode: AccessMode::ReadWriteMany,
         ..spec("data", "kept", 20, None)
     };
-    let (claim, _) = request(&mut world, rwx);
+    let (claim, _) = create_claim(&mut world, rwx);
     let volume = world.volume_ids().next().unwrap();
     for node in [b, a] {
         world.apply(&Command::Attach { claim, node }).unwrap();
@@ -365,6 +366,7 @@ fn detach_from_one_node_ignores_other_nodes() {
             })
             .unwrap();
     }
+
     let detach = |node| Command::Detach { claim, node };
     let attached: Vec<NodeId> = world
         .volume(volume)
@@ -401,7 +403,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
         mode: AccessMode::ReadWriteMany,
         ..spec("data", "now", 20, None)
     };
-    let (claim, _) = request(&mut world, rwx);
+    let (claim, _) = create_claim(&mut world, rwx);
     let volume = world.volume_ids().next().unwrap();
     for node in [a, b] {
         world.apply(&Command::Attach { claim, node }).unwrap();
@@ -413,6 +415,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
             })
             .unwrap();
     }
+
     world.apply(&Command::DeleteClaim { claim }).unwrap();
     let force = |node| Command::ForceDetach {
         claim,
@@ -423,6 +426,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
         world.claim(claim).unwrap().phase,
         ClaimPhase::Terminating { volume }
     );
+
     let unconfirmed = Event::PodUnconfirmed {
         volume,
         node: b,
@@ -458,7 +462,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
 fn retained_volume_keeps_unconfirmed_pods_after_force_detach() {
     let mut world = world();
     let [a, _, _] = nodes(&world);
-    let (claim, _) = request(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
     let volume = world.volume_ids().next().unwrap();
     world.apply(&Command::Attach { claim, node: a }).unwrap();
     world
@@ -472,6 +476,7 @@ fn retained_volume_keeps_unconfirmed_pods_after_force_detach() {
     world
         .apply(&Command::ForceDetach { claim, node: None })
         .unwrap();
+
     let pv = world.volume(volume).unwrap();
     assert_eq!(pv.phase, VolumePhase::Released { from: claim });
     assert_eq!(pv.unconfirmed.len(), 1);
@@ -488,7 +493,7 @@ fn retained_volume_keeps_unconfirmed_pods_after_force_detach() {
 fn unmount_confirms_an_unconfirmed_pod() {
     let mut world = world();
     let [a, b, _] = nodes(&world);
-    let (claim, _) = request(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
     let volume = world.volume_ids().next().unwrap();
     let pod = name("web-1");
     world.apply(&Command::Attach { claim, node: a }).unwrap();
@@ -502,6 +507,7 @@ fn unmount_confirms_an_unconfirmed_pod() {
     world
         .apply(&Command::ForceDetach { claim, node: None })
         .unwrap();
+
     let unmount = |node| Command::Unmount {
         claim,
         node,
@@ -521,6 +527,7 @@ fn unmount_confirms_an_unconfirmed_pod() {
         1,
         "UnmountAll does not reach an unreachable node"
     );
+
     let expected = [
         Event::PodConfirmed {
             volume,
@@ -545,24 +552,25 @@ fn unmount_confirms_an_unconfirmed_pod() {
 fn remounted_unconfirmed_pod_does_not_conflict_with_itself() {
     let mut world = world();
     let [a, _, _] = nodes(&world);
-    let pod = ClaimSpec {
+    let rwop = ClaimSpec {
         mode: AccessMode::ReadWriteOncePod,
         ..spec("data", "kept", 20, None)
     };
-    let (claim, _) = request(&mut world, pod);
+    let (claim, _) = create_claim(&mut world, rwop);
     let volume = world.volume_ids().next().unwrap();
     let mount = |pod| Command::Mount {
         claim,
         node: a,
         pod: name(pod),
     };
-    let attach_and_mount = [Command::Attach { claim, node: a }, mount("web-1")];
-    world.apply(&attach_and_mount[0]).unwrap();
-    world.apply(&attach_and_mount[1]).unwrap();
+    let attach = Command::Attach { claim, node: a };
+    world.apply(&attach).unwrap();
+    world.apply(&mount("web-1")).unwrap();
     world
         .apply(&Command::ForceDetach { claim, node: None })
         .unwrap();
-    world.apply(&attach_and_mount[0]).unwrap();
+    world.apply(&attach).unwrap();
+
     let mut other = world.clone();
     let conflict = Event::ConcurrentWritersPossible {
         volume,
@@ -573,7 +581,8 @@ fn remounted_unconfirmed_pod_does_not_conflict_with_itself() {
         other.apply(&mount("web-2")).unwrap().contains(&conflict),
         "ReadWriteOncePod counts pods"
     );
-    let events = world.apply(&attach_and_mount[1]).unwrap();
+
+    let events = world.apply(&mount("web-1")).unwrap();
     assert_eq!(
         events[0],
         Event::PodConfirmed {

@@ -16,7 +16,7 @@ mod properties;
 mod state_space;
 
 use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
-use state_space::{Setting, VOLUMES, key, moves};
+use state_space::{Setting, VOLUMES, all_commands, key};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, Command, ReclaimPolicy, World};
@@ -37,11 +37,11 @@ struct Exploration {
 }
 
 impl Exploration {
-    fn pruned(&self) -> usize {
+    fn pruned_count(&self) -> usize {
         self.states
             .values()
             .flatten()
-            .filter(|edge| edge.1.is_none())
+            .filter(|(_, target)| target.is_none())
             .count()
     }
 
@@ -56,14 +56,14 @@ fn explore(
     force: bool,
     next: fn(&mut VecDeque<World>) -> Option<World>,
 ) -> Exploration {
-    let start = setting.start();
+    let start = setting.initial_world();
     let mut result = Exploration {
         states: BTreeMap::from([(key(&start), Vec::new())]),
         covered: BTreeSet::new(),
     };
     let mut queue = VecDeque::from([start]);
     while let Some(world) = next(&mut queue) {
-        let commands = moves(setting, &world);
+        let commands = all_commands(setting, &world);
         properties::check_state(&world, &commands, &mut result.covered);
         let current_key = key(&world);
         let mut edges = Vec::new();
@@ -108,6 +108,7 @@ fn explore(
                 }
             }
         }
+
         result.states.insert(current_key, edges);
         assert!(
             result.states.len() <= MAX_STATES,
@@ -148,11 +149,12 @@ const RWOP_COUNTS: Counts = [
 const SHORT_RUN_MAX_STATES: usize = 10_000;
 
 #[track_caller]
-fn all_settings(mode: AccessMode, counts: Counts) {
+fn explore_all_settings(mode: AccessMode, counts: Counts) {
     let mut reached = Vec::new();
     let mut expected = Vec::new();
     for (setting, count) in Setting::all(mode).into_iter().zip(counts.concat()) {
-        if count.0 > SHORT_RUN_MAX_STATES && !is_full_run() {
+        let (states, _) = count;
+        if states > SHORT_RUN_MAX_STATES && !is_full_run() {
             continue;
         }
         expected.push(count);
@@ -161,17 +163,19 @@ fn all_settings(mode: AccessMode, counts: Counts) {
         for (result, force) in [(&forced, true), (&unforced, false)] {
             assert_eq!(
                 result.covered,
-                setting.expected(force),
+                setting.expected_coverage(force),
                 "{setting:?}, force detach: {force}"
             );
         }
-        let (states, without) = (forced.states.len(), unforced.states.len());
+        let states = forced.states.len();
+        let unforced_states = unforced.states.len();
         println!(
-            "{setting}: {states} states ({without} without force detach), {} transitions, {} beyond {VOLUMES} volumes",
+            "{setting}: {states} states ({unforced_states} without force detach), \
+             {} transitions, {} beyond {VOLUMES} volumes",
             forced.edge_count(),
-            forced.pruned()
+            forced.pruned_count()
         );
-        reached.push((states, without));
+        reached.push((states, unforced_states));
     }
     assert!(!reached.is_empty());
     assert_eq!(reached, expected, "states with and without force detach");
@@ -179,22 +183,22 @@ fn all_settings(mode: AccessMode, counts: Counts) {
 
 #[test]
 fn read_write_once() {
-    all_settings(ReadWriteOnce, RWO_COUNTS);
+    explore_all_settings(ReadWriteOnce, RWO_COUNTS);
 }
 
 #[test]
 fn read_only_many() {
-    all_settings(ReadOnlyMany, MULTI_NODE_COUNTS);
+    explore_all_settings(ReadOnlyMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_many() {
-    all_settings(ReadWriteMany, MULTI_NODE_COUNTS);
+    explore_all_settings(ReadWriteMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_once_pod() {
-    all_settings(ReadWriteOncePod, RWOP_COUNTS);
+    explore_all_settings(ReadWriteOncePod, RWOP_COUNTS);
 }
 
 /// Depth-first search reaches each state through a different and much longer history, with other

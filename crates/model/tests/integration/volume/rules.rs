@@ -16,7 +16,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     };
     let data = "request data late";
     let mounted = [data, "attach data node-a", "mount data node-a web-1"];
-    let pod = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
+    let rwop_mounted = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
     match rule {
         Rule::UnknownStorageClass => scenario(&[], "request data gold", Some(Rule::InvalidSize)),
         Rule::InvalidSize => scenario(
@@ -69,9 +69,11 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             "mount data node-b web-1",
             Some(Rule::ReadWriteOncePodConflict),
         ),
-        Rule::ReadWriteOncePodConflict => {
-            scenario(&pod, "mount data node-a web-2", Some(Rule::StillMounted))
-        }
+        Rule::ReadWriteOncePodConflict => scenario(
+            &rwop_mounted,
+            "mount data node-a web-2",
+            Some(Rule::StillMounted),
+        ),
         Rule::StillMounted => scenario(&mounted, "detach data", Some(Rule::NotReleased)),
         Rule::NotReleased => scenario(&mounted, "clear-claim-ref pv-1", None),
     }
@@ -157,9 +159,12 @@ fn every_rule_has_a_unique_slug_and_a_source() {
 struct Pair {
     earlier: Rule,
     later: Rule,
-    both: (bool, &'static [&'static str], &'static str),
-    later_only: (bool, &'static [&'static str], &'static str),
+    both: Case,
+    later_only: Case,
 }
+
+/// Whether the cluster has zones, the commands that set it up, and the command to reject.
+type Case = (bool, &'static [&'static str], &'static str);
 
 const ZONES: bool = true;
 const NO_ZONES: bool = false;
@@ -185,12 +190,12 @@ const TERMINATING_LATE: &[&str] = &[
     "mount data node-a web-1",
     "delete-claim data",
 ];
-const POD: &[&str] = &[
+const RWOP_USED: &[&str] = &[
     "request data now ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
 ];
-const TERMINATING_POD: &[&str] = &[
+const RWOP_TERMINATING: &[&str] = &[
     "request data now ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
@@ -205,6 +210,7 @@ fn earlier_of_two_violated_rules_is_reported() {
         NotProvisioned, NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume,
         ZoneMismatch,
     };
+
     let pair = |earlier, later, both, later_only| Pair {
         earlier,
         later,
@@ -261,8 +267,8 @@ fn earlier_of_two_violated_rules_is_reported() {
         pair(
             ClaimTerminating,
             ReadWriteOncePodConflict,
-            (NO_ZONES, TERMINATING_POD, "mount data node-a web-2"),
-            (NO_ZONES, POD, "mount data node-a web-2"),
+            (NO_ZONES, RWOP_TERMINATING, "mount data node-a web-2"),
+            (NO_ZONES, RWOP_USED, "mount data node-a web-2"),
         ),
         pair(
             NotProvisioned,
@@ -279,8 +285,8 @@ fn earlier_of_two_violated_rules_is_reported() {
         pair(
             NotAttachedToNode,
             ReadWriteOncePodConflict,
-            (NO_ZONES, POD, "mount data node-b web-2"),
-            (NO_ZONES, POD, "mount data node-a web-2"),
+            (NO_ZONES, RWOP_USED, "mount data node-b web-2"),
+            (NO_ZONES, RWOP_USED, "mount data node-a web-2"),
         ),
     ];
     for Pair {
@@ -300,7 +306,7 @@ fn earlier_of_two_violated_rules_is_reported() {
 }
 
 /// Returns the commands that take both a PVC and a node.
-fn on_claim_and_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
+fn commands_on_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
     let claim = fixture.claim("data");
     [
         Command::Attach { claim, node },
@@ -328,7 +334,7 @@ fn on_claim_and_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
 #[test]
 fn unknown_claim_precedes_unknown_node() {
     let mut fixture = Fixture::after(NO_ZONES, PENDING);
-    let commands = on_claim_and_node(&fixture, unknown_node());
+    let commands = commands_on_node(&fixture, unknown_node());
     for command in &commands {
         assert_rejected(&mut fixture, command, Rule::UnknownNode);
     }
@@ -355,10 +361,10 @@ fn unknown_node_precedes_all_later_rules() {
     ];
     for (setup, rules) in later {
         let mut fixture = Fixture::after(NO_ZONES, setup);
-        for command in &on_claim_and_node(&fixture, unknown_node()) {
+        for command in &commands_on_node(&fixture, unknown_node()) {
             assert_rejected(&mut fixture, command, Rule::UnknownNode);
         }
-        let [attach, mount, _, detach, _] = on_claim_and_node(&fixture, fixture.node("node-b"));
+        let [attach, mount, _, detach, _] = commands_on_node(&fixture, fixture.node("node-b"));
         for (command, rule) in [attach, mount, detach].iter().zip(rules) {
             let actual = fixture
                 .world

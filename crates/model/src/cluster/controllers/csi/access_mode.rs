@@ -59,23 +59,23 @@ impl AccessModes {
     /// ReadWriteOnce, ReadWriteOncePod with any other mode, or no mode at all.
     pub fn to_csi(self, multi_writer: bool) -> Result<CsiAccessMode, Rule> {
         let is_only = |mode| self == AccessModes::from(mode);
+        // Without the capability, both single-node modes fall back to SINGLE_NODE_WRITER.
+        let single_node = |mode| {
+            if multi_writer {
+                mode
+            } else {
+                CsiAccessMode::SingleNodeWriter
+            }
+        };
         if self.contains(AccessMode::ReadWriteMany) && !self.contains(AccessMode::ReadWriteOncePod)
         {
             Ok(CsiAccessMode::MultiNodeMultiWriter)
         } else if is_only(AccessMode::ReadOnlyMany) {
             Ok(CsiAccessMode::MultiNodeReaderOnly)
         } else if is_only(AccessMode::ReadWriteOnce) {
-            Ok(if multi_writer {
-                CsiAccessMode::SingleNodeMultiWriter
-            } else {
-                CsiAccessMode::SingleNodeWriter
-            })
+            Ok(single_node(CsiAccessMode::SingleNodeMultiWriter))
         } else if is_only(AccessMode::ReadWriteOncePod) {
-            Ok(if multi_writer {
-                CsiAccessMode::SingleNodeSingleWriter
-            } else {
-                CsiAccessMode::SingleNodeWriter
-            })
+            Ok(single_node(CsiAccessMode::SingleNodeSingleWriter))
         } else {
             Err(Rule::AccessModesConflict)
         }

@@ -32,25 +32,21 @@ impl World {
     /// not mounted.
     #[must_use]
     pub fn visible_records(&self, pod: PodId, claim: &Name) -> Option<Vec<&Name>> {
-        let (pod_object, volume) = (self.pod(pod)?, self.mounted_volume(pod, claim)?);
+        let pod_object = self.pod(pod)?;
+        let volume = self.mounted_volume(pod, claim)?;
         let node = pod_object
             .node_id()
             .filter(|_| pod_object.mounted_at.is_some())?;
-        let reachable = self.is_disk_reachable(volume, node);
-        let disk = self.disk_contents(volume);
-        let records = disk
-            .filter(|_| reachable)
-            .into_iter()
-            .flat_map(|disk| &disk.records);
-        let cached_writes = disk
-            .into_iter()
-            .flat_map(|disk| &disk.cached)
-            .filter(|cached_write| cached_write.node == node);
-        Some(
-            records
-                .chain(cached_writes.map(|cached_write| &cached_write.record))
-                .collect(),
-        )
+
+        let mut records = Vec::new();
+        if let Some(disk) = self.disk_contents(volume) {
+            if self.is_disk_reachable(volume, node) {
+                records.extend(&disk.records);
+            }
+            let cached = disk.cached.iter().filter(|write| write.node == node);
+            records.extend(cached.map(|write| &write.record));
+        }
+        Some(records)
     }
 
     fn disk_contents(&self, volume: VolumeId) -> Option<&DiskContents> {
@@ -60,41 +56,32 @@ impl World {
             .find(|disk| disk.handle == spec.handle && disk.driver == spec.driver)
     }
 
+    /// Returns the contents of a PV's backing volume, which start out empty.
     fn disk_contents_mut(&mut self, volume: VolumeId) -> &mut DiskContents {
         let spec = &self.volumes[volume.index()].spec;
         let is_match =
             |disk: &DiskContents| disk.handle == spec.handle && disk.driver == spec.driver;
-        let index = self
-            .disks
-            .iter()
-            .position(is_match)
-            .unwrap_or(self.disks.len());
-        if index == self.disks.len() {
-            let (driver, handle) = (spec.driver.clone(), spec.handle.clone());
+        let index = self.disks.iter().position(is_match).unwrap_or_else(|| {
             self.disks.push(DiskContents {
-                driver,
-                handle,
+                driver: spec.driver.clone(),
+                handle: spec.handle.clone(),
                 records: Vec::new(),
                 cached: Vec::new(),
             });
-        }
+            self.disks.len() - 1
+        });
         &mut self.disks[index]
     }
 
     /// Returns the volume that a pod mounts for the PVC with this name.
     fn mounted_volume(&self, pod: PodId, claim: &Name) -> Option<VolumeId> {
         let pod = &self.pods[pod.index()];
-        let claim_id = pod
-            .spec
-            .claims
-            .contains(claim)
-            .then(|| self.claim_named(&pod.spec.namespace, claim));
-        let volume = self.claims[claim_id??.index()].volume?;
-        pod.volumes
-            .iter()
-            .flatten()
-            .any(|&candidate| candidate == volume)
-            .then_some(volume)
+        if !pod.spec.claims.contains(claim) {
+            return None;
+        }
+        let claim_id = self.claim_named(&pod.spec.namespace, claim)?;
+        let volume = self.claims[claim_id.index()].volume?;
+        pod.volumes.as_ref()?.contains(&volume).then_some(volume)
     }
 
     /// Returns `true` if the node's writes to the volume reach the disk.
@@ -108,14 +95,13 @@ impl World {
     /// Writes a record from a pod. With `sync`, the write goes straight to disk.
     pub(crate) fn write(
         &mut self,
-        (pod, claim, record): (PodId, &Name, &Name),
+        pod: PodId,
+        claim: &Name,
+        record: &Name,
         sync: bool,
         log: &mut EventLog,
     ) -> Result<(), Rejection> {
-        let refs = ObjectRefs {
-            name: Some(claim.clone()),
-            ..ObjectRefs::pod(pod)
-        };
+        let refs = ObjectRefs::pod(pod).with_name(claim);
         let Some(pod_object) = self.pod(pod) else {
             return reject(Rule::PodNotFound, refs);
         };
@@ -132,13 +118,11 @@ impl World {
         if sync && !self.is_disk_reachable(volume, node) {
             return reject(Rule::DiskDetached, refs);
         }
+
         let written_at = self.now;
         let disk = self.disk_contents_mut(volume);
         let record = record.clone();
-        let refs = ObjectRefs {
-            name: Some(record.clone()),
-            ..refs
-        };
+        let refs = refs.with_name(&record);
         if sync {
             disk.records.push(record);
             self.record_event(log, Actor::Environment, EventKind::WriteSynced, refs);
@@ -156,39 +140,37 @@ impl World {
 
     /// Returns when the node next writes back expired dirty pages.
     pub(crate) fn write_back_at(&self, id: NodeId) -> Option<Millis> {
-        let cached_writes = self.disks.iter().flat_map(|disk| &disk.cached);
-        let flushable = cached_writes.filter(|cached_write| {
-            cached_write.node == id && self.is_disk_reachable(cached_write.volume, id)
-        });
-        Some(
-            flushable
-                .map(|cached_write| cached_write.written_at)
-                .min()?
-                + self.duration_of(|timings| timings.write_back),
-        )
+        let oldest = self
+            .cached_writes(id)
+            .filter(|write| self.is_disk_reachable(write.volume, id))
+            .map(|write| write.written_at)
+            .min()?;
+        Some(oldest + self.duration_of(|timings| timings.write_back))
     }
 
-    pub(crate) fn write_back(&mut self, id: NodeId, log: &mut EventLog) {
-        let cutoff = self.now - self.duration_of(|timings| timings.write_back);
-        let due = |cached_write: &CachedWrite| {
-            cached_write.node == id && cached_write.written_at <= cutoff
-        };
-        let mut volumes: Vec<VolumeId> = Vec::new();
-        for cached_write in self
-            .disks
+    /// Returns the writes in a node's page cache.
+    fn cached_writes(&self, node: NodeId) -> impl Iterator<Item = &CachedWrite> {
+        self.disks
             .iter()
             .flat_map(|disk| &disk.cached)
-            .filter(|cached_write| due(cached_write))
-        {
-            if !volumes.contains(&cached_write.volume)
-                && self.is_disk_reachable(cached_write.volume, id)
+            .filter(move |write| write.node == node)
+    }
+
+    /// Flushes every volume for which the node has expired dirty pages.
+    pub(crate) fn write_back(&mut self, id: NodeId, log: &mut EventLog) {
+        let cutoff = self.now - self.duration_of(|timings| timings.write_back);
+        let mut volumes = Vec::new();
+        for write in self.cached_writes(id) {
+            if write.written_at <= cutoff
+                && !volumes.contains(&write.volume)
+                && self.is_disk_reachable(write.volume, id)
             {
-                volumes.push(cached_write.volume);
+                volumes.push(write.volume);
             }
         }
-        volumes
-            .into_iter()
-            .for_each(|volume| self.flush_volume(volume, id, log));
+        for volume in volumes {
+            self.flush_volume(volume, id, log);
+        }
     }
 
     /// Flushes a node's cached writes for a volume to disk. This happens on writeback, and when the
@@ -198,13 +180,13 @@ impl World {
             return;
         };
         let disk = self.disk_contents_mut(volume);
-        let (flushed, kept) = core::mem::take(&mut disk.cached)
+        let (flushed, kept): (Vec<_>, _) = core::mem::take(&mut disk.cached)
             .into_iter()
-            .partition(|cached_write| cached_write.node == node);
-        let flushed: Vec<CachedWrite> = flushed;
+            .partition(|write| write.node == node);
+
         disk.cached = kept;
         disk.records
-            .extend(flushed.into_iter().map(|cached_write| cached_write.record));
+            .extend(flushed.into_iter().map(|write| write.record));
         let refs = ObjectRefs::volume(volume)
             .with_node(Some(node))
             .with_count(count);
@@ -218,7 +200,7 @@ impl World {
             .disk_contents(volume)?
             .cached
             .iter()
-            .filter(|cached_write| cached_write.node == node)
+            .filter(|write| write.node == node)
             .count();
         (count > 0).then_some(count)
     }
@@ -235,7 +217,7 @@ impl World {
         };
         self.disk_contents_mut(volume)
             .cached
-            .retain(|cached_write| cached_write.node != node);
+            .retain(|write| write.node != node);
         let refs = ObjectRefs::volume(volume)
             .with_node(Some(node))
             .with_count(count);
@@ -244,17 +226,10 @@ impl World {
 
     /// Discards all unflushed writes of a node.
     pub(crate) fn discard_page_cache(&mut self, node: NodeId, log: &mut EventLog) {
-        let cached_writes = self
-            .disks
-            .iter()
-            .flat_map(|disk| &disk.cached)
-            .filter(|cached_write| cached_write.node == node);
-        let volumes: Vec<VolumeId> = cached_writes
-            .map(|cached_write| cached_write.volume)
-            .collect();
-        volumes
-            .into_iter()
-            .for_each(|volume| self.discard_cached_writes(volume, node, log));
+        let volumes: Vec<_> = self.cached_writes(node).map(|write| write.volume).collect();
+        for volume in volumes {
+            self.discard_cached_writes(volume, node, log);
+        }
     }
 
     /// Deletes the contents of the backing volume.

@@ -47,11 +47,10 @@ impl Volume {
         };
         if (0..self.writes.len()).any(has_conflict) {
             Some(Damage::ConcurrentWriters)
+        } else if self.writes.iter().any(|session| session.interrupted) {
+            Some(Damage::DetachedWhileMounted)
         } else {
-            self.writes
-                .iter()
-                .any(|session| session.interrupted)
-                .then_some(Damage::DetachedWhileMounted)
+            None
         }
     }
 
@@ -102,14 +101,15 @@ impl World {
             let conflict = volume
                 .writes
                 .iter()
-                .find(|other| other.end.is_none() && volume.forbids_sharing(&session, other));
-            let conflict = conflict.map(|other| (other.node, other.pod));
+                .find(|other| other.end.is_none() && volume.forbids_sharing(&session, other))
+                .copied();
             volume.writes.push(session);
-            if let Some((holder, other)) = conflict {
+            if let Some(other) = conflict {
                 let refs = ObjectRefs::pod(id)
                     .with_volume(Some(volume_id))
                     .with_node(Some(node))
-                    .with_holder(Some(holder), Some(other));
+                    .with_other_node(Some(other.node))
+                    .with_other_pod(Some(other.pod));
                 self.record_event(log, Actor::Environment, EventKind::ConcurrentWriters, refs);
             }
         }
@@ -120,21 +120,21 @@ impl World {
     pub(crate) fn is_read_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
         let find_claim = |name: &Name| self.claim_named(&spec.namespace, name);
-        let mut mounted = spec
+        let mut read_only_claims = spec
             .read_only
             .iter()
             .filter_map(find_claim)
             .map(|claim| &self.claims[claim.index()]);
         let volume_spec = &self.volumes[volume.index()].spec;
-        let published_read_only = || {
+        let is_published_read_only = || {
             let supported = self
                 .driver_of(volume)
                 .is_some_and(|driver| driver.publish_read_only);
             supported && volume_spec.access_modes == AccessMode::ReadOnlyMany.into()
         };
         volume_spec.read_only
-            || mounted.any(|claim| claim.volume == Some(volume))
-            || published_read_only()
+            || read_only_claims.any(|claim| claim.volume == Some(volume))
+            || is_published_read_only()
     }
 
     /// Records that a pod stops writing, because it exited and its writes were flushed, or because
@@ -143,10 +143,11 @@ impl World {
         let now = self.now;
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
             let writes = &mut self.volumes[volume.index()].writes;
-            let open = writes
-                .iter_mut()
-                .filter(|session| session.pod == id && session.end.is_none());
-            open.for_each(|session| session.end = Some(now));
+            for session in writes {
+                if session.pod == id && session.end.is_none() {
+                    session.end = Some(now);
+                }
+            }
         }
     }
 

@@ -24,7 +24,7 @@ impl PodSpec {
     /// Returns `true` if the pod tolerates a node's own taints and those that follow from its
     /// state.
     pub(crate) fn tolerates_taints(&self, node: &Node) -> bool {
-        let state = [
+        let state_taints = [
             node.cordoned
                 .then_some((Taint::UNSCHEDULABLE, "", TaintEffect::NoSchedule)),
             node.not_ready_since
@@ -32,9 +32,9 @@ impl PodSpec {
             node.out_of_service
                 .map(|(effect, _)| (Taint::OUT_OF_SERVICE, "nodeshutdown", effect)),
         ];
-        let tolerated =
+        let is_tolerated =
             |(key, value, effect)| self.scheduling.toleration(key, value, effect).is_some();
-        state.into_iter().flatten().all(tolerated)
+        state_taints.into_iter().flatten().all(is_tolerated)
             && node
                 .spec
                 .taints
@@ -56,6 +56,7 @@ impl World {
             .filter(|pod| !pod.is_finished_or_removed())
     }
 
+    /// Runs the filters that depend only on the node itself and the pods on it.
     pub(crate) fn filter_node_local(
         &self,
         pod: &PodSpec,
@@ -75,6 +76,7 @@ impl World {
         {
             return Err(Rule::HostPortConflict);
         }
+
         let insufficient = node.spec.allocatable.as_ref().is_some_and(|allocatable| {
             let free = |name| {
                 allocatable
@@ -94,14 +96,12 @@ impl World {
         Ok(())
     }
 
+    /// Returns how much of a resource the node's pods request, including those not simulated.
     fn requested(&self, node: &Node, resource: &str, excluded: &[PodId]) -> u64 {
-        let amounts = self
-            .pods_on(node, excluded)
-            .map(|pod| pod.spec.scheduling.requests.amount(resource));
-        amounts.fold(
-            node.spec.background.requests.amount(resource),
-            u64::saturating_add,
-        )
+        let background = node.spec.background.requests.amount(resource);
+        self.pods_on(node, excluded)
+            .map(|pod| pod.spec.scheduling.requests.amount(resource))
+            .fold(background, u64::saturating_add)
     }
 
     fn capacity_used(&self, node: &Node, excluded: &[PodId]) -> u32 {
@@ -116,19 +116,21 @@ impl World {
         if let Some(hash) = self.placement_hash(id, node_id.0) {
             return [hash.into(), 0, 0, 0];
         }
-        let (pod, node) = (&self.pods[id.index()], &self.nodes[node_id.index()]);
+        let pod = &self.pods[id.index()];
+        let node = &self.nodes[node_id.index()];
         let scheduling = &pod.spec.scheduling;
         let unmet = scheduling
             .preferred_nodes
             .iter()
             .filter(|(_, term)| !term.matches(&node.labels));
+
         // Default spreading finds the pods of a workload by their labels.
         let workload = |pod: &Pod| {
             pod.owner
                 .filter(|_| !scheduling.labels.is_empty())
                 .map(|owner| owner.workload)
         };
-        let sibling = |other: &&Pod| {
+        let is_sibling = |other: &&Pod| {
             other.is_active() && workload(pod).is_some() && workload(other) == workload(pod)
         };
         let percent_used = |resource| {
@@ -137,14 +139,14 @@ impl World {
                 .saturating_add(scheduling.requests.amount(resource));
             requested.checked_div(node.spec.allocatable.as_ref()?.amount(resource) / 100)
         };
-        [
-            unmet.map(|(weight, _)| u64::from(*weight)).sum(),
-            self.pods_on(node, &[]).filter(sibling).count() as u64,
-            ["cpu", "memory"]
-                .into_iter()
-                .filter_map(percent_used)
-                .fold(0, u64::saturating_add),
-            self.capacity_used(node, &[]).into(),
-        ]
+
+        let unmet_weight = unmet.map(|(weight, _)| u64::from(*weight)).sum();
+        let siblings = self.pods_on(node, &[]).filter(is_sibling).count() as u64;
+        let utilization = ["cpu", "memory"]
+            .into_iter()
+            .filter_map(percent_used)
+            .fold(0, u64::saturating_add);
+        let capacity_used = self.capacity_used(node, &[]).into();
+        [unmet_weight, siblings, utilization, capacity_used]
     }
 }

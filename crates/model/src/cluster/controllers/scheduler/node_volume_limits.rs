@@ -11,8 +11,15 @@ use crate::cluster::state::world::World;
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
-/// Identifies a volume by its driver and handle, or by its PVC if it has not been provisioned yet.
-type VolumeKey<'w> = (&'w Name, Result<&'w str, ClaimId>);
+/// A driver and one of its volumes.
+type VolumeKey<'w> = (&'w Name, VolumeIdentity<'w>);
+
+/// Identifies a volume by its handle, or by its PVC if it has not been provisioned yet.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum VolumeIdentity<'w> {
+    Handle(&'w str),
+    Unprovisioned(ClaimId),
+}
 
 impl World {
     /// Checks whether a node has room for the pod's volumes, ignoring the preemption victims in
@@ -33,52 +40,42 @@ impl World {
         let mut new: Vec<VolumeKey> = Vec::new();
         for claim in self.claims_of(pod) {
             let id = claim.ok_or(Rule::ClaimMissing)?;
-            if let Some(volume_key) = self.claim(id).and_then(|claim| self.volume_key(id, claim)) {
-                insert_sorted(&mut new, volume_key);
+            if let Some(key) = self.volume_key(id, &self.claims[id.index()]) {
+                insert_sorted(&mut new, key);
             }
         }
+
         let node_object = &self.nodes[node.index()];
-        if new.is_empty()
-            || node_object
-                .spec
-                .limits
-                .iter()
-                .all(|limit| limit.advertised.is_none())
-        {
+        let limits = &node_object.spec.limits;
+        if new.is_empty() || limits.iter().all(|limit| limit.advertised.is_none()) {
             return Ok(());
         }
+
         let mut used: Vec<VolumeKey> = Vec::new();
-        for other in node_object
-            .pods
-            .iter()
-            .filter(|pod| !excluded.contains(pod))
-        {
-            let other = &self.pods[other.index()];
-            if !other.is_finished_or_removed() {
-                let claims = self.claims_of(other).flatten();
-                for volume_key in
-                    claims.filter_map(|id| self.volume_key(id, &self.claims[id.index()]))
-                {
-                    insert_sorted(&mut used, volume_key);
+        for other in self.pods_on(node_object, excluded) {
+            for id in self.claims_of(other).flatten() {
+                if let Some(key) = self.volume_key(id, &self.claims[id.index()]) {
+                    insert_sorted(&mut used, key);
                 }
             }
         }
-        new.retain(|volume_key| used.binary_search(volume_key).is_err());
+
+        new.retain(|key| used.binary_search(key).is_err());
         let mut attached: Vec<VolumeKey> = Vec::new();
-        for attachment in self
-            .attachments
-            .iter()
-            .filter(|attachment| attachment.node == node)
-        {
+        for attachment in self.attachments.iter().filter(|a| a.node == node) {
             let spec = &self.volumes[attachment.volume.index()].spec;
-            insert_sorted(&mut attached, (&spec.driver, Ok(&*spec.handle)));
+            insert_sorted(
+                &mut attached,
+                (&spec.driver, VolumeIdentity::Handle(&spec.handle)),
+            );
         }
-        attached.retain(|volume_key| used.binary_search(volume_key).is_err());
-        for limit in &node_object.spec.limits {
+
+        attached.retain(|key| used.binary_search(key).is_err());
+        for limit in limits {
             let count = |volumes: &[VolumeKey]| {
                 volumes
                     .iter()
-                    .filter(|volume_key| *volume_key.0 == limit.driver)
+                    .filter(|(driver, _)| **driver == limit.driver)
                     .count()
             };
             let added = count(&new);
@@ -96,11 +93,11 @@ impl World {
         match self.resolve_volume_name(claim) {
             VolumeLookup::Found(volume) => {
                 let spec = &self.volumes[volume.index()].spec;
-                Some((&spec.driver, Ok(&*spec.handle)))
+                Some((&spec.driver, VolumeIdentity::Handle(&spec.handle)))
             }
-            VolumeLookup::NotFound | VolumeLookup::Unset => {
-                self.class_of(claim).map(|class| (&class.driver, Err(id)))
-            }
+            VolumeLookup::NotFound | VolumeLookup::Unset => self
+                .class_of(claim)
+                .map(|class| (&class.driver, VolumeIdentity::Unprovisioned(id))),
         }
     }
 }

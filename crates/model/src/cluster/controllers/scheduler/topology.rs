@@ -32,6 +32,7 @@ pub(crate) struct Topology<'w> {
     skewed_domains: Vec<Domain<'w>>,
 }
 
+/// Returns the node's domain for a topology key, or `None` if it lacks that label.
 fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
     Some((key, Label::find(&node.labels, key)?))
 }
@@ -56,6 +57,7 @@ impl World {
         }))
     }
 
+    /// Computes the PreFilter state for a pod, ignoring the preemption victims in `excluded`.
     pub(crate) fn topology<'w>(&'w self, pod: &'w PodSpec, excluded: &[PodId]) -> Topology<'w> {
         let scheduling = &pod.scheduling;
         let mut state = Topology {
@@ -65,20 +67,19 @@ impl World {
             skewed_domains: Vec::new(),
         };
         for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
-            self.residents(node, excluded)
-                .for_each(|other| state.add_resident(node, &other));
+            for other in self.residents(node, excluded) {
+                state.add_resident(node, &other);
+            }
         }
         for constraint in &scheduling.spread {
             let counts = self.spread_counts(pod, constraint, excluded);
-            let minimum = counts.iter().map(|(_, count)| *count).min();
-            let minimum = minimum
-                .filter(|_| counts.len() >= constraint.min_domains as usize)
-                .unwrap_or(0);
-            let self_match = usize::from(
-                constraint
-                    .pods
-                    .matches(pod.namespace.as_str(), &scheduling.labels),
-            );
+            let minimum = if counts.len() < constraint.min_domains as usize {
+                0
+            } else {
+                counts.iter().map(|(_, count)| *count).min().unwrap_or(0)
+            };
+            let namespace = pod.namespace.as_str();
+            let self_match = usize::from(constraint.pods.matches(namespace, &scheduling.labels));
             for (domain, count) in counts {
                 if count + self_match - minimum > constraint.max_skew as usize {
                     insert_sorted(&mut state.skewed_domains, domain);
@@ -95,7 +96,7 @@ impl World {
         constraint: &'w SpreadConstraint,
         excluded: &[PodId],
     ) -> Vec<(Domain<'w>, usize)> {
-        let eligible = |node: &&Node| {
+        let is_eligible = |node: &&Node| {
             node.removed_at.is_none()
                 && pod
                     .scheduling
@@ -105,26 +106,27 @@ impl World {
                 && (!constraint.honor_node_affinity || pod.selects(node))
                 && (!constraint.honor_taints || pod.tolerates_taints(node))
         };
+
         // Unlike everywhere else, an empty selector matches nothing here
         // (`countPodsMatchSelector`).
-        let selective = constraint
+        let has_selector = constraint
             .pods
             .labels
             .as_ref()
             .is_some_and(|labels| !labels.is_empty());
-        let counted = |other: &Resident| {
-            selective
+        let is_counted = |other: &Resident| {
+            has_selector
                 && !other.terminating
                 && constraint
                     .pods
                     .matches(other.namespace, &other.scheduling.labels)
         };
         let mut counts: Vec<(Domain, usize)> = Vec::new();
-        for node in self.nodes.iter().filter(eligible) {
+        for node in self.nodes.iter().filter(is_eligible) {
             let Some(domain) = domain(node, &constraint.topology_key) else {
                 continue;
             };
-            let count = self.residents(node, excluded).filter(counted).count();
+            let count = self.residents(node, excluded).filter(is_counted).count();
             match counts.binary_search_by_key(&domain, |(domain, _)| *domain) {
                 Ok(index) => counts[index].1 += count,
                 Err(index) => counts.insert(index, (domain, count)),
@@ -135,8 +137,10 @@ impl World {
 }
 
 impl<'w> Topology<'w> {
+    /// Records the domains that another pod makes eligible or rules out.
     fn add_resident(&mut self, node: &'w Node, other: &Resident<'w>) {
-        let (pod, scheduling) = (self.pod, &self.pod.scheduling);
+        let pod = self.pod;
+        let scheduling = &self.pod.scheduling;
         let selects_other =
             |term: &PodAffinityTerm| term.pods.matches(other.namespace, &other.scheduling.labels);
         let domain_of = |term: &'w PodAffinityTerm| domain(node, &term.topology_key);
@@ -145,6 +149,7 @@ impl<'w> Topology<'w> {
                 insert_sorted(&mut self.affinity_domains, domain);
             }
         }
+
         let ours = scheduling
             .pod_anti_affinity
             .iter()
@@ -162,36 +167,32 @@ impl<'w> Topology<'w> {
     /// Runs both filters on a node.
     pub(crate) fn filter(&self, node: &Node) -> Result<(), Rule> {
         let scheduling = &self.pod.scheduling;
-        let mut spread = scheduling
-            .spread
-            .iter()
-            .map(|constraint| domain(node, &constraint.topology_key));
-        if spread.any(|domain| {
-            domain.is_none_or(|domain| self.skewed_domains.binary_search(&domain).is_ok())
-        }) {
-            return Err(Rule::TopologySpread);
+        for constraint in &scheduling.spread {
+            let domain = domain(node, &constraint.topology_key);
+            if domain.is_none_or(|domain| self.skewed_domains.binary_search(&domain).is_ok()) {
+                return Err(Rule::TopologySpread);
+            }
         }
+
         // The first pod of a group that has affinity to itself may go to any domain.
-        let first = self.affinity_domains.is_empty()
+        let is_first_pod = self.affinity_domains.is_empty()
             && scheduling
                 .pod_affinity
                 .iter()
                 .all(|term| selects(term, self.pod));
         let satisfies_affinity =
-            |domain: Domain| first || self.affinity_domains.binary_search(&domain).is_ok();
-        if !scheduling
-            .pod_affinity
-            .iter()
-            .all(|term| domain(node, &term.topology_key).is_some_and(satisfies_affinity))
-        {
-            return Err(Rule::PodAffinity);
+            |domain: Domain| is_first_pod || self.affinity_domains.binary_search(&domain).is_ok();
+        for term in &scheduling.pod_affinity {
+            if !domain(node, &term.topology_key).is_some_and(satisfies_affinity) {
+                return Err(Rule::PodAffinity);
+            }
         }
-        if node.labels.iter().any(|label| {
-            self.anti_affinity_domains
-                .binary_search(&(&label.key, &label.value))
-                .is_ok()
-        }) {
-            return Err(Rule::PodAntiAffinity);
+
+        for label in &node.labels {
+            let domain: Domain = (&label.key, &label.value);
+            if self.anti_affinity_domains.binary_search(&domain).is_ok() {
+                return Err(Rule::PodAntiAffinity);
+            }
         }
         Ok(())
     }

@@ -13,7 +13,9 @@ use alloc::vec::Vec;
 /// The plugin's PreFilter state for a pod. It is the same for every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VolumeRestrictions<'w> {
+    /// The pod's ReadWriteOncePod PVCs.
     claims: Vec<&'w Name>,
+    /// How many of them are in use. Preemption can make this negative.
     conflicts: i64,
 }
 
@@ -29,12 +31,8 @@ impl World {
             let claim = claim
                 .and_then(|id| self.claim(id))
                 .ok_or(Rule::ClaimMissing)?;
-            if claim
-                .spec
-                .access_modes
-                .contains(AccessMode::ReadWriteOncePod)
-                && !state.claims.contains(&name)
-            {
+            let modes = claim.spec.access_modes;
+            if modes.contains(AccessMode::ReadWriteOncePod) && !state.claims.contains(&name) {
                 state.claims.push(name);
                 state.conflicts += i64::from(self.is_claim_in_use(&pod.spec.namespace, name));
             }

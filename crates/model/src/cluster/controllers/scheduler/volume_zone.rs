@@ -2,6 +2,7 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/volumezone`.
 
+use crate::cluster::api::id::VolumeId;
 use crate::cluster::api::object::{Claim, Pod};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::{Label, ZONE};
@@ -9,19 +10,15 @@ use crate::cluster::state::world::World;
 use crate::volume::VolumeBindingMode;
 use alloc::vec::Vec;
 
+const REGION: &str = "topology.kubernetes.io/region";
+
 /// Each label key, with the key to fall back to on a node. Only the deprecated keys have a
 /// different fallback.
 const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", ZONE),
-    (
-        "failure-domain.beta.kubernetes.io/region",
-        "topology.kubernetes.io/region",
-    ),
+    ("failure-domain.beta.kubernetes.io/region", REGION),
     (ZONE, ZONE),
-    (
-        "topology.kubernetes.io/region",
-        "topology.kubernetes.io/region",
-    ),
+    (REGION, REGION),
 ];
 
 /// The zones that a pod's volumes require, as keys from `TOPOLOGY_LABELS` and their values.
@@ -42,14 +39,12 @@ impl World {
             match self.resolve_volume_name(claim) {
                 VolumeLookup::Found(volume) => {
                     let labels = &self.volumes[volume.index()].spec.labels;
-                    for keys in TOPOLOGY_LABELS {
-                        let value = Label::find(labels, keys.0);
-                        // A label with an empty element is not a valid set of zones.
-                        let is_valid =
-                            |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
-                        zones
-                            .0
-                            .extend(value.filter(is_valid).map(|value| (keys, value)));
+                    for (key, fallback) in TOPOLOGY_LABELS {
+                        if let Some(value) = Label::find(labels, key)
+                            && is_valid_zone_set(value)
+                        {
+                            zones.0.push(((key, fallback), value));
+                        }
                     }
                 }
                 VolumeLookup::NotFound => return Err(Rule::VolumeLost),
@@ -80,9 +75,14 @@ impl World {
     }
 }
 
+/// Returns `true` if a label value is a `__`-separated list without empty elements.
+fn is_valid_zone_set(value: &str) -> bool {
+    value.split("__").all(|zone| !zone.trim().is_empty())
+}
+
 /// The result of looking up a PVC's `spec.volumeName`.
 pub(crate) enum VolumeLookup {
-    Found(crate::cluster::VolumeId),
+    Found(VolumeId),
     NotFound,
     Unset,
 }
@@ -94,17 +94,14 @@ impl VolumeZones<'_> {
     /// # Errors
     /// Fails if the node is in a different zone or region.
     pub fn check(&self, node: &[Label]) -> Result<(), Rule> {
-        if TOPOLOGY_LABELS
-            .iter()
-            .all(|keys| Label::find(node, keys.0).is_none())
-        {
+        let has_label = |&(key, _): &(&str, &str)| Label::find(node, key).is_some();
+        if !TOPOLOGY_LABELS.iter().any(has_label) {
             return Ok(());
         }
         for ((key, fallback), values) in &self.0 {
             let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
-            if !node_value.is_some_and(|node_value| {
-                values.split("__").any(|value| value.trim() == node_value)
-            }) {
+            let mut allowed = values.split("__").map(str::trim);
+            if !allowed.any(|value| Some(value) == node_value) {
                 return Err(Rule::VolumeZoneConflict);
             }
         }

@@ -74,7 +74,8 @@ impl World {
         })
     }
 
-    /// The minimum size of a clone is the source PVC's request, not the capacity of its PV.
+    /// Resolves a PVC to clone. The clone's minimum size is that PVC's request, not the capacity of
+    /// its PV.
     fn resolve_clone_source<'w>(&'w self, claim: &'w Claim) -> Result<ResolvedSource<'w>, Rule> {
         let usable = claim.bound && claim.deletion_timestamp.is_none();
         let volume = claim
@@ -82,12 +83,11 @@ impl World {
             .filter(|_| usable)
             .ok_or(Rule::SourceNotReady)?;
         let volume_spec = &self.volumes[volume.index()].spec;
-        let (driver, topology) = (&volume_spec.driver, volume_spec.node_affinity.as_deref());
         Ok(ResolvedSource {
             size: &claim.spec.size,
             block: volume_spec.block,
-            driver,
-            topology,
+            driver: &volume_spec.driver,
+            topology: volume_spec.node_affinity.as_deref(),
         })
     }
 
@@ -113,9 +113,12 @@ impl World {
         if claim.spec.block != source.block {
             return Some(Rule::SourceVolumeModeMismatch);
         }
-        let target = self.choose_topology(claim);
-        (!target.is_none_or(|label| matches_any_term(source.topology, &[label])))
-            .then_some(Rule::SourceTopologyMismatch)
+        if let Some(target) = self.choose_topology(claim)
+            && !matches_any_term(source.topology, &[target])
+        {
+            return Some(Rule::SourceTopologyMismatch);
+        }
+        None
     }
 
     /// Returns `true` if the PVC is being cloned or snapshotted, which blocks its removal.
@@ -129,8 +132,10 @@ impl World {
                 && snapshot.spec.claim == source.name
         };
         let is_cloning = |claim: &Claim| {
-            let is_clone = matches!(&claim.spec.data_source, Some(DataSource::Claim(name)) if *name == source.name);
-            is_clone
+            let Some(DataSource::Claim(name)) = &claim.spec.data_source else {
+                return false;
+            };
+            *name == source.name
                 && claim.spec.namespace == source.namespace
                 && !claim.removed
                 && !claim.bound

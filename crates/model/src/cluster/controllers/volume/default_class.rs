@@ -11,6 +11,7 @@ use crate::cluster::api::spec::ClaimSpec;
 use crate::cluster::state::world::{EventLog, World};
 
 impl World {
+    /// Creates a PVC, and assigns the default StorageClass to it as admission does.
     pub(crate) fn add_claim(&mut self, spec: ClaimSpec, actor: Actor, log: &mut EventLog) {
         let id = ClaimId(self.claims.len() as u32);
         let class = self.default_class_for(&spec);
@@ -31,8 +32,10 @@ impl World {
 
     /// Returns the default StorageClass to assign to a PVC whose `storageClassName` is unset.
     pub(crate) fn default_class_for(&self, spec: &ClaimSpec) -> Option<ClassId> {
+        if spec.class.is_some() || spec.explicitly_no_class {
+            return None;
+        }
         self.default_class()
-            .filter(|_| spec.class.is_none() && !spec.explicitly_no_class)
     }
 
     pub(crate) fn assign_default_class(
@@ -44,16 +47,13 @@ impl World {
     ) {
         let name = self.classes[class.index()].name.clone();
         let claim = &mut self.claims[id.index()];
-        (claim.class, claim.spec.class) = (Some(class), Some(name.clone()));
-        self.record_event(
-            log,
-            actor,
-            EventKind::DefaultClassAssigned,
-            ObjectRefs {
-                name: Some(name),
-                ..ObjectRefs::claim(id)
-            },
-        );
+        claim.class = Some(class);
+        claim.spec.class = Some(name.clone());
+        let refs = ObjectRefs {
+            name: Some(name),
+            ..ObjectRefs::claim(id)
+        };
+        self.record_event(log, actor, EventKind::DefaultClassAssigned, refs);
         self.bump_generation();
     }
 }

@@ -32,16 +32,15 @@ impl World {
         let Some(class) = self.classes.get_mut(id.index()) else {
             return reject(Rule::StorageClassNotFound, ObjectRefs::default());
         };
-        let kind = match (allow, class.allow_volume_expansion == allow) {
-            (_, true) => EventKind::NothingToDo,
-            (true, _) => EventKind::ExpansionAllowed,
-            (false, _) => EventKind::ExpansionForbidden,
+        let kind = if class.allow_volume_expansion == allow {
+            EventKind::NothingToDo
+        } else if allow {
+            EventKind::ExpansionAllowed
+        } else {
+            EventKind::ExpansionForbidden
         };
         class.allow_volume_expansion = allow;
-        let refs = ObjectRefs {
-            name: Some(class.name.clone()),
-            ..ObjectRefs::default()
-        };
+        let refs = ObjectRefs::default().with_name(&class.name);
         self.record_event(log, Actor::User, kind, refs);
         Ok(())
     }
@@ -53,55 +52,40 @@ impl World {
         size: &Quantity,
         log: &mut EventLog,
     ) -> Result<(), Rejection> {
+        let refs = ObjectRefs::claim(id);
         let Some(claim) = self.claim(id).filter(|claim| !claim.removed) else {
-            return reject(Rule::ClaimNotFound, ObjectRefs::claim(id));
+            return reject(Rule::ClaimNotFound, refs);
         };
-        let old = &claim.spec.size;
-        if size == old {
-            self.record_event(
-                log,
-                Actor::User,
-                EventKind::NothingToDo,
-                ObjectRefs::claim(id),
-            );
+        let old_size = &claim.spec.size;
+        if size == old_size {
+            self.record_event(log, Actor::User, EventKind::NothingToDo, refs);
             return Ok(());
         }
         if !claim.bound {
-            return reject(Rule::ClaimNotBound, ObjectRefs::claim(id));
+            return reject(Rule::ClaimNotBound, refs);
         }
-        if size < old
-            && claim
-                .capacity
-                .as_ref()
-                .is_none_or(|capacity| size <= capacity)
-        {
-            return reject(Rule::ShrinkForbidden, ObjectRefs::claim(id));
+
+        let capacity = claim.capacity.as_ref();
+        if size < old_size && capacity.is_none_or(|capacity| size <= capacity) {
+            return reject(Rule::ShrinkForbidden, refs);
         }
-        if size > old
-            && !self
-                .class_of(claim)
-                .is_some_and(|class| class.allow_volume_expansion)
-        {
-            return reject(Rule::ExpansionNotAllowed, ObjectRefs::claim(id));
+        let class = self.class_of(claim);
+        if size > old_size && !class.is_some_and(|class| class.allow_volume_expansion) {
+            return reject(Rule::ExpansionNotAllowed, refs);
         }
+
         let claim = &mut self.claims[id.index()];
         claim.spec.size = size.clone();
-        (claim.driver_call, claim.last_error) = (None, None);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::ResizeRequested,
-            ObjectRefs::claim(id),
-        );
+        claim.driver_call = None;
+        claim.last_error = None;
+        self.record_event(log, Actor::User, EventKind::ResizeRequested, refs);
         Ok(())
     }
 
     pub(crate) fn enqueue_expansion(&self, id: ClaimId, claim: &Claim, queue: &mut WorkQueue) {
         if claim.needs_expansion() {
-            queue.add(
-                self.controller_expand_at(id),
-                ControllerAction::ControllerExpand(id),
-            );
+            let action = ControllerAction::ControllerExpand(id);
+            queue.add(self.controller_expand_at(id), action);
         }
         if claim.fs_resize_pending_since.is_some() {
             queue.add(self.node_expand_at(id), ControllerAction::NodeExpand(id));
@@ -122,45 +106,48 @@ impl World {
     pub(crate) fn controller_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (_, volume, driver) = self.expansion_target(claim)?;
-        let due = driver.expansion != ExpansionSupport::Never && volume.spec.size < claim.spec.size;
-        match claim.driver_call.filter(|_| due) {
-            None => due.then_some(self.now),
+        if driver.expansion == ExpansionSupport::Never || volume.spec.size >= claim.spec.size {
+            return None;
+        }
+        match claim.driver_call {
+            None => Some(self.now),
             Some(DriverCall::InFlight(time)) => Some(time),
-            // An offline-only expansion is not retried while a pod uses the volume.
-            Some(DriverCall::Backoff(time, _)) => (claim.last_error
-                != Some(Rule::OfflineExpansionOnly)
-                || !self.is_claim_in_use(&claim.spec.namespace, &claim.spec.name))
-            .then_some(time),
+            Some(DriverCall::Backoff(time, _)) => {
+                // An offline-only expansion is not retried while a pod uses the volume.
+                let blocked = claim.last_error == Some(Rule::OfflineExpansionOnly)
+                    && self.is_claim_in_use(&claim.spec.namespace, &claim.spec.name);
+                (!blocked).then_some(time)
+            }
         }
     }
 
+    /// Calls `ControllerExpandVolume`, or handles its response.
     pub(crate) fn controller_expand(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
-        let (size, call) = (claim.spec.size.clone(), claim.driver_call);
+        let size = claim.spec.size.clone();
+        let call = claim.driver_call;
         let Some((volume_id, _, driver)) = self.expansion_target(claim) else {
             return;
         };
+
         let on_node_only = !driver.controller_expand;
         let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
         if on_node_only || matches!(call, Some(DriverCall::InFlight(_))) {
             self.finish_controller_expand(id, volume_id, size, log);
             return;
         }
+
         if let Some(rule) = self.expansion_error(volume_id, &size) {
-            let failures = if let Some(DriverCall::Backoff(_, failures)) = call {
-                failures
-            } else {
-                0
+            let failures = match call {
+                Some(DriverCall::Backoff(_, failures)) => failures,
+                _ => 0,
             };
             let retry = self.schedule_retry(failures);
             let claim = &mut self.claims[id.index()];
-            (claim.driver_call, claim.last_error) = (Some(retry), Some(rule));
-            self.record_event(
-                log,
-                Actor::Resizer,
-                EventKind::VolumeResizeFailed,
-                refs.with_rule(rule),
-            );
+            claim.driver_call = Some(retry);
+            claim.last_error = Some(rule);
+            let refs = refs.with_rule(rule);
+            self.record_event(log, Actor::Resizer, EventKind::VolumeResizeFailed, refs);
             return;
         }
         let end = self.now + self.duration_of(|timings| timings.controller_expand);
@@ -168,12 +155,11 @@ impl World {
         self.record_event(log, Actor::Resizer, EventKind::Resizing, refs);
     }
 
+    /// Returns why the driver rejects expanding the volume to this size, if it does.
     fn expansion_error(&self, volume: VolumeId, size: &Quantity) -> Option<Rule> {
         let driver = self.driver_of(volume)?;
-        if driver
-            .max_size
-            .as_ref()
-            .is_some_and(|max_size| max_size < size)
+        if let Some(max_size) = &driver.max_size
+            && max_size < size
         {
             return Some(Rule::SizeOutOfRange);
         }
@@ -202,23 +188,21 @@ impl World {
         let driver_called = driver.is_some_and(|driver| driver.controller_expand);
         self.volumes[volume_id.index()].spec.size = size.clone();
         let claim = &mut self.claims[id.index()];
-        (claim.driver_call, claim.last_error) = (None, None);
+        claim.driver_call = None;
+        claim.last_error = None;
         if needs_node_expand {
             claim.fs_resize_pending_since.get_or_insert(self.now);
         } else {
             claim.capacity = Some(size);
         }
+
         let kind = if driver_called {
             EventKind::VolumeResized
         } else {
             EventKind::ControllerResizeSkipped
         };
-        self.record_event(
-            log,
-            Actor::Resizer,
-            kind,
-            ObjectRefs::claim(id).with_volume(Some(volume_id)),
-        );
+        let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
+        self.record_event(log, Actor::Resizer, kind, refs);
     }
 
     /// Returns the pods through which a kubelet could expand the filesystem online, each with the
@@ -247,17 +231,14 @@ impl World {
     /// at the next mount.
     pub(crate) fn node_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
-        let (pending, volume) = (claim.fs_resize_pending_since?, claim.volume?);
-        let online = self
-            .driver_of(volume)
-            .is_some_and(|driver| driver.expansion == ExpansionSupport::Online);
-        let since = self
-            .expandable_mounts(claim)
-            .map(|(_, since)| since.max(pending))
-            .min();
-        since
-            .filter(|_| online)
-            .map(|since| since + self.duration_of(|timings| timings.node_expand))
+        let pending_since = claim.fs_resize_pending_since?;
+        let volume = claim.volume?;
+        if self.driver_of(volume)?.expansion != ExpansionSupport::Online {
+            return None;
+        }
+        let mounts = self.expandable_mounts(claim);
+        let mounted_at = mounts.map(|(_, since)| since).min()?;
+        Some(mounted_at.max(pending_since) + self.duration_of(|timings| timings.node_expand))
     }
 
     pub(crate) fn node_expand(&mut self, id: ClaimId, log: &mut EventLog) {
@@ -275,24 +256,18 @@ impl World {
         let Some(volume) = claim.volume else { return };
         claim.capacity = Some(self.volumes[volume.index()].spec.size.clone());
         let node = pod.and_then(|pod| self.pods[pod.index()].node_id());
-        self.record_event(
-            log,
-            Actor::Kubelet,
-            EventKind::FileSystemResized,
-            ObjectRefs::claim(id)
-                .with_volume(Some(volume))
-                .with_node(node),
-        );
+        let refs = ObjectRefs::claim(id)
+            .with_volume(Some(volume))
+            .with_node(node);
+        self.record_event(log, Actor::Kubelet, EventKind::FileSystemResized, refs);
     }
 
     /// Completes pending filesystem expansions while a pod's volumes are being mounted.
     pub(crate) fn expand_at_mount(&mut self, pod: PodId, log: &mut EventLog) {
         for volume_id in self.pods[pod.index()].volumes.clone().unwrap_or_default() {
-            let claim = self.volumes[volume_id.index()].claim;
-            let pending = |id: &ClaimId| self.claims[id.index()].fs_resize_pending_since.is_some();
-            if let Some(id) = claim
-                .filter(pending)
-                .filter(|_| !self.is_read_only(pod, volume_id))
+            if let Some(id) = self.volumes[volume_id.index()].claim
+                && self.claims[id.index()].fs_resize_pending_since.is_some()
+                && !self.is_read_only(pod, volume_id)
             {
                 self.finish_node_expand(id, Some(pod), log);
             }

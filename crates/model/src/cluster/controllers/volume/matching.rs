@@ -43,23 +43,16 @@ impl ClaimMatcher<'_> {
             volumes.filter(|(_, volume)| fits(volume)).collect();
         let mut groups: Vec<(usize, AccessModes)> = Vec::new();
         for (_, volume) in &candidates {
-            insert_sorted(
-                &mut groups,
-                (
-                    volume.spec.access_modes.iter().count(),
-                    volume.spec.access_modes,
-                ),
-            );
+            let modes = volume.spec.access_modes;
+            insert_sorted(&mut groups, (modes.iter().count(), modes));
         }
         groups.into_iter().find_map(|(_, modes)| {
             let group = candidates
                 .iter()
                 .copied()
                 .filter(|(_, volume)| volume.spec.access_modes == modes);
-            self.best_candidate(group, |volume| {
-                !delayed && self.passes_unreserved_checks(volume)
-            })
-            .map(|(id, _)| id)
+            let is_eligible = |volume: &Volume| !delayed && self.passes_unreserved_checks(volume);
+            self.best_candidate(group, is_eligible).map(|(id, _)| id)
         })
     }
 
@@ -73,8 +66,9 @@ impl ClaimMatcher<'_> {
     ) -> Option<VolumeId> {
         let candidates = volumes.filter(|(_, volume)| self.passes_common_checks(volume));
         let fits = |volume: &Volume| {
-            let modes = volume.spec.access_modes.satisfies(self.spec.access_modes);
-            modes && self.passes_unreserved_checks(volume) && volume.spec.is_accessible_from(labels)
+            volume.spec.access_modes.satisfies(self.spec.access_modes)
+                && self.passes_unreserved_checks(volume)
+                && volume.spec.is_accessible_from(labels)
         };
         let (id, volume) = self.best_candidate(candidates, fits)?;
         volume.spec.is_accessible_from(labels).then_some(id)
@@ -98,9 +92,10 @@ impl ClaimMatcher<'_> {
         best
     }
 
-    /// The checks that apply to both reserved and unclaimed PVs.
+    /// Returns `true` if the PV passes the checks that apply whether or not it is reserved.
     pub(crate) fn passes_common_checks(self, volume: &Volume) -> bool {
-        let (spec, requested) = (&volume.spec, self.spec);
+        let spec = &volume.spec;
+        let requested = self.spec;
         (volume.is_unclaimed() || volume.is_reserved_for(self))
             && spec.size >= requested.size
             && spec.block == requested.block
@@ -108,18 +103,17 @@ impl ClaimMatcher<'_> {
             && volume.deletion_timestamp.is_none()
     }
 
-    /// The additional checks for an unclaimed PV.
+    /// Returns `true` if the PV is unclaimed and passes the additional checks for such PVs.
     fn passes_unreserved_checks(self, volume: &Volume) -> bool {
-        let selected = || {
-            self.spec
-                .selector
-                .iter()
-                .all(|requirement| requirement.matches(&volume.spec.labels))
-        };
         volume.is_unclaimed()
             && volume.phase == VolumePhase::Available
             && volume.spec.class == self.spec.class
-            && selected()
+            && self.matches_selector(volume)
+    }
+
+    fn matches_selector(self, volume: &Volume) -> bool {
+        let mut requirements = self.spec.selector.iter();
+        requirements.all(|requirement| requirement.matches(&volume.spec.labels))
     }
 
     /// Checks whether a PVC without a `volumeName` can bind to the PV. With node labels, it applies
@@ -129,39 +123,37 @@ impl ClaimMatcher<'_> {
     /// # Errors
     /// Returns the rule of the first check that fails.
     pub fn check_match(self, volume: &Volume, node: Option<&[Label]>) -> Result<(), Rule> {
-        let (spec, requested) = (&volume.spec, self.spec);
+        let spec = &volume.spec;
+        let requested = self.spec;
         // A PV reserved for the PVC skips some checks, and the scheduler and the PV controller skip
         // different ones.
-        let (reserved, scheduler) = (volume.is_reserved_for(self), node.is_some());
+        let reserved = volume.is_reserved_for(self);
+        let scheduler = node.is_some();
         let available = volume.is_unclaimed() && volume.phase == VolumePhase::Available;
-        let selected = requested
-            .selector
-            .iter()
-            .all(|requirement| requirement.matches(&spec.labels));
-        let checks = [
-            (!reserved && !available, Rule::VolumeAlreadyBound),
-            (volume.deletion_timestamp.is_some(), Rule::VolumeDeleting),
-            (spec.size < requested.size, Rule::VolumeTooSmall),
-            (
-                (!reserved || scheduler) && spec.class != requested.class,
-                Rule::StorageClassMismatch,
-            ),
-            (
-                spec.attributes_class != requested.attributes_class,
-                Rule::AttributesMismatch,
-            ),
-            (spec.block != requested.block, Rule::VolumeModeMismatch),
-            (
-                !(reserved && scheduler || spec.access_modes.satisfies(requested.access_modes)),
-                Rule::AccessModesMismatch,
-            ),
-            (!reserved && !selected, Rule::LabelsMismatch),
-            (
-                node.is_some_and(|labels| !spec.is_accessible_from(labels)),
-                Rule::VolumeNodeAffinityConflict,
-            ),
-        ];
-        first_failure(&checks)
+        let skips_class = reserved && !scheduler;
+        let skips_access_modes = reserved && scheduler;
+
+        if !reserved && !available {
+            Err(Rule::VolumeAlreadyBound)
+        } else if volume.deletion_timestamp.is_some() {
+            Err(Rule::VolumeDeleting)
+        } else if spec.size < requested.size {
+            Err(Rule::VolumeTooSmall)
+        } else if !skips_class && spec.class != requested.class {
+            Err(Rule::StorageClassMismatch)
+        } else if spec.attributes_class != requested.attributes_class {
+            Err(Rule::AttributesMismatch)
+        } else if spec.block != requested.block {
+            Err(Rule::VolumeModeMismatch)
+        } else if !skips_access_modes && !spec.access_modes.satisfies(requested.access_modes) {
+            Err(Rule::AccessModesMismatch)
+        } else if !reserved && !self.matches_selector(volume) {
+            Err(Rule::LabelsMismatch)
+        } else if node.is_some_and(|labels| !spec.is_accessible_from(labels)) {
+            Err(Rule::VolumeNodeAffinityConflict)
+        } else {
+            Ok(())
+        }
     }
 
     /// Checks whether the PVC can bind to the unclaimed PV that it names. The phase, selector and
@@ -170,33 +162,27 @@ impl ClaimMatcher<'_> {
     /// # Errors
     /// Returns the rule of the first check that fails.
     pub fn check_prebound(self, volume: &Volume) -> Result<(), Rule> {
-        let (spec, requested) = (&volume.spec, self.spec);
+        let spec = &volume.spec;
+        let requested = self.spec;
         // Here Kubernetes compares whole bytes.
         let too_small = spec.size.round_to_bytes() < requested.size.round_to_bytes();
-        let checks = [
-            (volume.deletion_timestamp.is_some(), Rule::VolumeDeleting),
-            (too_small, Rule::VolumeTooSmall),
-            (spec.class != requested.class, Rule::StorageClassMismatch),
-            (
-                spec.attributes_class != requested.attributes_class,
-                Rule::AttributesMismatch,
-            ),
-            (spec.block != requested.block, Rule::VolumeModeMismatch),
-            (
-                !spec.access_modes.satisfies(requested.access_modes),
-                Rule::AccessModesMismatch,
-            ),
-        ];
-        first_failure(&checks)
-    }
-}
 
-/// Returns the first rule whose check failed.
-fn first_failure(checks: &[(bool, Rule)]) -> Result<(), Rule> {
-    checks
-        .iter()
-        .find(|(failed, _)| *failed)
-        .map_or(Ok(()), |(_, rule)| Err(*rule))
+        if volume.deletion_timestamp.is_some() {
+            Err(Rule::VolumeDeleting)
+        } else if too_small {
+            Err(Rule::VolumeTooSmall)
+        } else if spec.class != requested.class {
+            Err(Rule::StorageClassMismatch)
+        } else if spec.attributes_class != requested.attributes_class {
+            Err(Rule::AttributesMismatch)
+        } else if spec.block != requested.block {
+            Err(Rule::VolumeModeMismatch)
+        } else if !spec.access_modes.satisfies(requested.access_modes) {
+            Err(Rule::AccessModesMismatch)
+        } else {
+            Ok(())
+        }
+    }
 }
 
 impl Volume {
@@ -212,8 +198,8 @@ impl Volume {
     pub fn is_reserved_for(&self, claim: ClaimMatcher<'_>) -> bool {
         match (self.claim, &self.spec.claim_ref) {
             (Some(uid), _) => uid == claim.id,
-            (None, Some(name)) => {
-                name.namespace == claim.spec.namespace && name.name == claim.spec.name
+            (None, Some(claim_ref)) => {
+                claim_ref.namespace == claim.spec.namespace && claim_ref.name == claim.spec.name
             }
             (None, None) => false,
         }

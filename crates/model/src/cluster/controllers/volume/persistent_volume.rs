@@ -8,7 +8,7 @@
 use super::matching::ClaimMatcher;
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
-use crate::cluster::api::id::{ClaimId, VolumeId};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object::{Claim, DriverCall, Volume, VolumePhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::selector::{matches_any_term, terms_for_any_label};
@@ -18,7 +18,7 @@ use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
 use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
@@ -66,20 +66,23 @@ impl World {
         } else if claim.bound {
             claim.claim_ref_mismatch && (self.volume_to_rebind(id).is_some() || is_unreported())
         } else {
-            let default = || {
+            let needs_default_class = || {
                 claim.spec.volume_name.is_none() && self.default_class_for(&claim.spec).is_some()
             };
-            self.find_matching_volume(id).is_some() || default() || is_unreported()
+            self.find_matching_volume(id).is_some() || needs_default_class() || is_unreported()
         };
         (due && !claim.removed).then_some(claim.next_sync_at.unwrap_or(self.now))
     }
 
+    /// Removes a Terminating PVC, or binds a PVC, assigns its default StorageClass, or reports why
+    /// it is still Pending.
     pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
         if claim.deletion_timestamp.is_some() {
             self.remove_claim(id, log);
             return;
         }
+
         // The controller notices changes to other objects only at its periodic resync, but is
         // notified when the scheduler updates the PVC itself.
         let notified = claim
@@ -95,27 +98,30 @@ impl World {
         {
             sync_at += self.duration_of(|timings| timings.bind_conflict);
         }
+
         if claim.next_sync_at.is_none() && sync_at > self.now {
             self.claims[id.index()].next_sync_at = Some(sync_at);
             return;
         }
         self.claims[id.index()].next_sync_at = None;
+
         let claim = &self.claims[id.index()];
-        if let Some(volume) = if claim.bound {
+        let volume = if claim.bound {
             self.volume_to_rebind(id)
         } else {
             self.find_matching_volume(id)
-        } {
+        };
+        if let Some(volume) = volume {
             self.bind_claim(id, volume, Actor::PvController, log);
             return;
         }
-        if let Some(class) = self
-            .default_class_for(&claim.spec)
-            .filter(|_| claim.spec.volume_name.is_none())
+        if claim.spec.volume_name.is_none()
+            && let Some(class) = self.default_class_for(&claim.spec)
         {
             self.assign_default_class(id, class, Actor::PvController, log);
             return;
         }
+
         let blocker = self.claim_pending_reason(id);
         self.claims[id.index()].last_error = blocker;
         let kind = match blocker {
@@ -124,12 +130,8 @@ impl World {
             _ => EventKind::ClaimPending,
         };
         if let Some(rule) = blocker {
-            self.record_event(
-                log,
-                Actor::PvController,
-                kind,
-                ObjectRefs::claim(id).with_rule(rule),
-            );
+            let refs = ObjectRefs::claim(id).with_rule(rule);
+            self.record_event(log, Actor::PvController, kind, refs);
         }
     }
 
@@ -211,6 +213,7 @@ impl World {
         }
     }
 
+    /// Returns when the external-provisioner next acts on a PVC.
     pub(crate) fn provision_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let needs_provisioning = !claim.bound
@@ -221,8 +224,11 @@ impl World {
                 .class_of(claim)
                 .is_some_and(|class| self.can_provision(class))
             && (claim.selected_node.is_some() || !self.waits_for_consumer(claim));
+        if !needs_provisioning {
+            return None;
+        }
+
         match claim.driver_call {
-            _ if !needs_provisioning => None,
             // Wait until the PV controller has requested provisioning.
             None => (claim.next_sync_at.is_none() && self.find_matching_volume(id).is_none())
                 .then_some(self.now),
@@ -238,22 +244,24 @@ impl World {
 
     /// Calls the driver, or handles its response.
     pub(crate) fn provision(&mut self, id: ClaimId, log: &mut EventLog) {
-        let is_deleted =
-            |selected: crate::place::NodeId| self.nodes[selected.index()].removed_at.is_some();
+        let is_deleted = |selected: NodeId| self.nodes[selected.index()].removed_at.is_some();
         let claim = &self.claims[id.index()];
         if claim.selected_node.is_some_and(is_deleted) {
             let claim = &mut self.claims[id.index()];
             let node = claim.selected_node.take();
-            (claim.driver_call, claim.last_error) = (None, None);
+            claim.driver_call = None;
+            claim.last_error = None;
+            let refs = ObjectRefs::claim(id).with_node(node);
             self.record_event(
                 log,
                 Actor::Provisioner,
                 EventKind::SelectedNodeCleared,
-                ObjectRefs::claim(id).with_node(node),
+                refs,
             );
             self.bump_generation();
             return;
         }
+
         let failures = match claim.driver_call {
             Some(DriverCall::InFlight(_)) => {
                 self.complete_provisioning(id, log);
@@ -262,7 +270,8 @@ impl World {
             Some(DriverCall::Backoff(_, failures))
                 if self.is_provisioning_error_resolved(claim) =>
             {
-                return self.retry_provision(id, failures);
+                self.retry_provision(id, failures);
+                return;
             }
             Some(DriverCall::Backoff(_, failures)) => failures,
             None => 0,
@@ -271,24 +280,17 @@ impl World {
             Some(rule) => {
                 let retry = self.schedule_retry(failures);
                 let claim = &mut self.claims[id.index()];
-                (claim.driver_call, claim.last_error) = (Some(retry), Some(rule));
-                self.record_event(
-                    log,
-                    Actor::Provisioner,
-                    EventKind::ProvisioningFailed,
-                    ObjectRefs::claim(id).with_rule(rule),
-                );
-                self.reschedule(id, rule, log);
+                claim.driver_call = Some(retry);
+                claim.last_error = Some(rule);
+                let refs = ObjectRefs::claim(id).with_rule(rule);
+                self.record_event(log, Actor::Provisioner, EventKind::ProvisioningFailed, refs);
+                self.reschedule_if_exhausted(id, rule, log);
             }
             None => {
                 let end = self.now + self.duration_of(|timings| timings.provision);
                 self.claims[id.index()].driver_call = Some(DriverCall::InFlight(end));
-                self.record_event(
-                    log,
-                    Actor::Provisioner,
-                    EventKind::Provisioning,
-                    ObjectRefs::claim(id),
-                );
+                let refs = ObjectRefs::claim(id);
+                self.record_event(log, Actor::Provisioner, EventKind::Provisioning, refs);
             }
         }
     }
@@ -296,15 +298,16 @@ impl World {
     /// If there is no capacity for the volume, lets the scheduler select another node.
     ///
     /// Source: external-provisioner `pkg/controller/controller.go`, `checkError`.
-    fn reschedule(&mut self, id: ClaimId, rule: Rule, log: &mut EventLog) {
+    fn reschedule_if_exhausted(&mut self, id: ClaimId, rule: Rule, log: &mut EventLog) {
         if rule.code() == Some(Code::ResourceExhausted)
             && let Some(node) = self.claims[id.index()].selected_node.take()
         {
+            let refs = ObjectRefs::claim(id).with_node(Some(node));
             self.record_event(
                 log,
                 Actor::Provisioner,
                 EventKind::SelectedNodeCleared,
-                ObjectRefs::claim(id).with_node(Some(node)),
+                refs,
             );
             self.bump_generation();
         }
@@ -336,7 +339,8 @@ impl World {
             self.next_retry(self.retry_interval(failures))
         };
         let claim = &mut self.claims[id.index()];
-        (claim.driver_call, claim.last_error) = (Some(DriverCall::Backoff(time, failures)), None);
+        claim.driver_call = Some(DriverCall::Backoff(time, failures));
+        claim.last_error = None;
     }
 
     /// Returns `true` if the StorageClass has a provisioner.
@@ -345,6 +349,7 @@ impl World {
             .is_some_and(|driver| driver.has_provisioner)
     }
 
+    /// Returns why a volume cannot be provisioned for the PVC now.
     fn provisioning_error(&self, claim: &Claim) -> Option<Rule> {
         if !claim.spec.selector.is_empty() {
             return Some(Rule::SelectorUnsupported);
@@ -369,7 +374,7 @@ impl World {
     pub(crate) fn choose_topology(&self, claim: &Claim) -> Option<Label> {
         let class = self.class_of(claim)?;
         let key = self.driver_named(&class.driver)?.topology_key.clone()?;
-        let allowed = |value: &&str| {
+        let is_allowed = |value: &&str| {
             let is_match = |label: &Label| label.key == key && *label.value == **value;
             class.allowed_topologies.is_empty() || class.allowed_topologies.iter().any(is_match)
         };
@@ -378,42 +383,29 @@ impl World {
             let eligible = claim
                 .selected_node
                 .map_or(node.removed_at.is_none(), |selected| selected == id);
-            if let Some(value) =
-                Label::find(&node.labels, &key).filter(|value| eligible && allowed(value))
-            {
+            if eligible && let Some(value) = Label::find(&node.labels, &key).filter(is_allowed) {
                 insert_sorted(&mut values, value);
             }
         }
+
         // If the driver is free to choose, it prefers the topology of the data source.
-        let source = self
-            .resolve_data_source(claim)
-            .ok()
-            .flatten()
-            .filter(|_| claim.selected_node.is_none());
-        let source_topology = source.and_then(|source| source.topology);
-        let is_near_source = |value: &&str| {
-            source_topology.is_some()
-                && matches_any_term(
-                    source_topology,
-                    &[Label {
-                        key: key.clone(),
-                        value: (*value).into(),
-                    }],
-                )
-        };
-        if let Some(value) = values.iter().copied().find(is_near_source) {
-            return Some(Label {
-                key: key.clone(),
-                value: value.into(),
-            });
+        if claim.selected_node.is_none()
+            && let Ok(Some(source)) = self.resolve_data_source(claim)
+            && source.topology.is_some()
+        {
+            for value in &values {
+                let label = Label::new(&key, value);
+                if matches_any_term(source.topology, core::slice::from_ref(&label)) {
+                    return Some(label);
+                }
+            }
         }
+
         let index = zone_spread_hash(&claim.spec.name) as usize % values.len().max(1);
-        values.get(index).map(|value| Label {
-            key: key.clone(),
-            value: (*value).into(),
-        })
+        values.get(index).map(|value| Label::new(&key, value))
     }
 
+    /// Creates the PV for a provisioned volume, and binds the PVC to it.
     fn complete_provisioning(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
         let Some(class) = self.class_of(claim) else {
@@ -437,6 +429,7 @@ impl World {
             reclaim_policy: class.reclaim_policy,
             read_only: false,
         };
+
         let volume = VolumeId(self.volumes.len() as u32);
         self.volumes.push(Volume::new(spec));
         self.copy_data_source(id, volume);
@@ -453,17 +446,20 @@ impl World {
         log: &mut EventLog,
     ) {
         let claim = &mut self.claims[id.index()];
-        (claim.volume, claim.bound, claim.claim_ref_mismatch) = (Some(volume), true, false);
-        (claim.driver_call, claim.last_error) = (None, None);
+        claim.volume = Some(volume);
+        claim.bound = true;
+        claim.claim_ref_mismatch = false;
+        claim.driver_call = None;
+        claim.last_error = None;
+
         let pv = &mut self.volumes[volume.index()];
         claim.capacity.get_or_insert_with(|| pv.spec.size.clone());
-        (pv.claim, pv.phase, pv.delete_blocker) = (Some(id), VolumePhase::Bound, None);
-        self.record_event(
-            log,
-            actor,
-            EventKind::Bound,
-            ObjectRefs::claim(id).with_volume(Some(volume)),
-        );
+        pv.claim = Some(id);
+        pv.phase = VolumePhase::Bound;
+        pv.delete_blocker = None;
+
+        let refs = ObjectRefs::claim(id).with_volume(Some(volume));
+        self.record_event(log, actor, EventKind::Bound, refs);
         // Update the pods that were bound to a node before their PVC was bound.
         for pod in self.live_pods.clone() {
             if self.pods[pod.index()].node.is_some() && self.pods[pod.index()].volumes.is_none() {
@@ -474,7 +470,7 @@ impl World {
     }
 
     /// Records the PVs of a scheduled pod once all its PVCs are bound.
-    pub(crate) fn resolve_pod_volumes(&mut self, id: crate::cluster::PodId) {
+    pub(crate) fn resolve_pod_volumes(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         let mut volumes: Vec<VolumeId> = Vec::new();
         for claim in self.claims_of(pod) {
@@ -488,6 +484,7 @@ impl World {
                 volumes.push(volume);
             }
         }
+
         self.pods[id.index()].volumes = Some(volumes);
         self.sync_desired_state(id);
         if let Some(node) = self.pods[id.index()].node_id() {
@@ -515,6 +512,7 @@ fn zone_spread_hash(name: &Name) -> u32 {
         ordinal = number;
         stem = before.rsplit_once('-').map_or(before, |(_, set)| set);
     }
+    // 32-bit FNV-1, as in Go's `fnv.New32`.
     let fnv = |hash: u32, byte: u8| hash.wrapping_mul(16_777_619) ^ u32::from(byte);
     stem.bytes().fold(2_166_136_261, fnv).wrapping_add(ordinal)
 }

@@ -42,6 +42,7 @@ impl World {
             && self.volume_to_rebind(id).is_none()
     }
 
+    /// Returns the PV of a bound PVC if it has lost its `claimRef` and can be bound again.
     pub(crate) fn volume_to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
         let claim = &self.claims[id.index()];
         let volume = claim.volume.filter(|_| claim.claim_ref_mismatch)?;
@@ -54,23 +55,15 @@ impl World {
         let claim = &mut self.claims[id.index()];
         claim.removed = true;
         let volume = claim.volume.filter(|_| claim.bound);
-        self.record_event(
-            log,
-            Actor::PvController,
-            EventKind::ClaimDeleted,
-            ObjectRefs::claim(id),
-        );
+        let refs = ObjectRefs::claim(id);
+        self.record_event(log, Actor::PvController, EventKind::ClaimDeleted, refs);
         self.record_missed_deletion(id);
         if let Some(volume) = volume
             && self.volumes[volume.index()].claim == Some(id)
         {
             self.volumes[volume.index()].phase = VolumePhase::Released;
-            self.record_event(
-                log,
-                Actor::PvController,
-                EventKind::Released,
-                ObjectRefs::volume(volume),
-            );
+            let refs = ObjectRefs::volume(volume);
+            self.record_event(log, Actor::PvController, EventKind::Released, refs);
         }
         self.bump_generation();
     }
@@ -79,11 +72,14 @@ impl World {
     /// blocker once.
     pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
-        let due = volume.exists()
-            && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume());
+        let should_delete =
+            volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume();
+        if !volume.exists() || !should_delete {
+            return None;
+        }
         let blocker = self.volume_delete_blocker(id);
-        (due && (blocker.is_none() || blocker != volume.delete_blocker))
-            .then_some(volume.delete_retry.unwrap_or(self.now))
+        let already_reported = blocker.is_some() && blocker == volume.delete_blocker;
+        (!already_reported).then_some(volume.delete_retry.unwrap_or(self.now))
     }
 
     /// Returns what blocks the deletion of a PV.
@@ -109,15 +105,16 @@ impl World {
         {
             return Some(Rule::HasSnapshots);
         }
-        let local = volume
+
+        let is_local = volume
             .spec
             .requirements()
             .any(|requirement| *requirement.key == *HOSTNAME);
         let mut nodes = self.nodes.iter().filter(|node| node.removed_at.is_none());
-        let missing = local
+        let node_missing = is_local
             && volume.should_delete_backing_volume()
             && !nodes.any(|node| volume.spec.is_accessible_from(&node.labels));
-        missing.then_some(Rule::NodeMissing)
+        node_missing.then_some(Rule::NodeMissing)
     }
 
     /// Returns `true` if the volume's driver has a provisioner that creates and deletes volumes.
@@ -126,6 +123,7 @@ impl World {
             .is_some_and(|driver| driver.has_provisioner)
     }
 
+    /// Deletes a PV, and its backing volume if the reclaim policy says so, or reports the blocker.
     pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut EventLog) {
         let blocker = self.volume_delete_blocker(id);
         let deletes_disk =
@@ -133,15 +131,18 @@ impl World {
         let failing_since = self.volumes[id.index()]
             .delete_failing_since
             .filter(|_| deletes_disk);
+
         // With exponential backoff, the current interval is about as long as all earlier ones
         // together.
-        let retry = failing_since
+        let retry_at = failing_since
             .filter(|_| blocker.is_none())
             .map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
-        (volume.delete_blocker, volume.delete_retry) = (blocker, retry);
+        volume.delete_blocker = blocker;
+        volume.delete_retry = retry_at;
         volume.delete_failing_since =
             (deletes_disk && blocker.is_some()).then(|| failing_since.unwrap_or(self.now));
+
         let actor = if deletes_disk {
             Actor::Provisioner
         } else {
@@ -153,20 +154,14 @@ impl World {
                 if rule == Rule::NoDeleter {
                     volume.phase = VolumePhase::Failed;
                 }
-                self.record_event(
-                    log,
-                    actor,
-                    EventKind::VolumeNotDeleted,
-                    refs.with_rule(rule),
-                );
+                let refs = refs.with_rule(rule);
+                self.record_event(log, actor, EventKind::VolumeNotDeleted, refs);
             }
-            None if retry.is_some_and(|time| time > self.now) => {}
+            None if retry_at.is_some_and(|time| time > self.now) => {}
             None => {
                 volume.phase = VolumePhase::Deleted;
-                if deletes_disk {
-                    self.erase_disk(id);
-                }
                 let kind = if deletes_disk {
+                    self.erase_disk(id);
                     EventKind::VolumeDeleted
                 } else {
                     EventKind::VolumeObjectDeleted

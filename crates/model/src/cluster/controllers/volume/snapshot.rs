@@ -25,13 +25,8 @@ impl World {
         log: &mut EventLog,
     ) -> Result<(), Rejection> {
         if let Some(old) = self.snapshot_named(&spec.namespace, &spec.name) {
-            return reject(
-                Rule::AlreadyExists,
-                ObjectRefs {
-                    name: Some(spec.name.clone()),
-                    ..ObjectRefs::snapshot(old)
-                },
-            );
+            let refs = ObjectRefs::snapshot(old).with_name(&spec.name);
+            return reject(Rule::AlreadyExists, refs);
         }
         let id = SnapshotId(self.snapshots.len() as u32);
         self.snapshots.push(Snapshot {
@@ -44,12 +39,8 @@ impl World {
             removed: false,
             content_deleted: false,
         });
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::SnapshotCreated,
-            ObjectRefs::snapshot(id),
-        );
+        let refs = ObjectRefs::snapshot(id);
+        self.record_event(log, Actor::User, EventKind::SnapshotCreated, refs);
         Ok(())
     }
 
@@ -67,12 +58,8 @@ impl World {
             return reject(Rule::SnapshotNotFound, ObjectRefs::snapshot(id));
         };
         snapshot.deletion_timestamp.get_or_insert(now);
-        self.record_event(
-            log,
-            Actor::User,
-            EventKind::SnapshotTerminating,
-            ObjectRefs::snapshot(id),
-        );
+        let refs = ObjectRefs::snapshot(id);
+        self.record_event(log, Actor::User, EventKind::SnapshotTerminating, refs);
         Ok(())
     }
 
@@ -80,10 +67,8 @@ impl World {
         for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.removed) {
             let is_steady = snapshot.ready && snapshot.deletion_timestamp.is_none();
             if !is_steady {
-                queue.add(
-                    self.snapshot_sync_at(id),
-                    ControllerAction::SyncSnapshot(id),
-                );
+                let action = ControllerAction::SyncSnapshot(id);
+                queue.add(self.snapshot_sync_at(id), action);
             }
         }
     }
@@ -110,17 +95,13 @@ impl World {
 
     pub(crate) fn sync_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &self.snapshots[id.index()];
-        let (driver_call, has_content) = (snapshot.driver_call, snapshot.content.is_some());
-        let refs = ObjectRefs::snapshot(id).with_volume(
-            snapshot
-                .content
-                .as_ref()
-                .map(|has_content| has_content.volume),
-        );
-        match driver_call {
-            Some(_) if has_content => {
+        let volume = snapshot.content.as_ref().map(|content| content.volume);
+        let refs = ObjectRefs::snapshot(id).with_volume(volume);
+        match snapshot.driver_call {
+            Some(_) if snapshot.content.is_some() => {
                 let snapshot = &mut self.snapshots[id.index()];
-                (snapshot.driver_call, snapshot.ready) = (None, true);
+                snapshot.driver_call = None;
+                snapshot.ready = true;
                 self.record_event(log, Actor::Snapshotter, EventKind::SnapshotReady, refs);
             }
             Some(_) => self.take_snapshot(id, log),
@@ -130,25 +111,14 @@ impl World {
                 let end = self.now + self.duration_of(|timings| timings.snapshot);
                 let snapshot = &mut self.snapshots[id.index()];
                 snapshot.last_error = blocker;
-                match blocker {
-                    Some(rule) => {
-                        self.record_event(
-                            log,
-                            Actor::Snapshotter,
-                            EventKind::SnapshotPending,
-                            refs.with_rule(rule),
-                        );
-                    }
+                let (kind, refs) = match blocker {
+                    Some(rule) => (EventKind::SnapshotPending, refs.with_rule(rule)),
                     None => {
                         snapshot.driver_call = Some(DriverCall::InFlight(end));
-                        self.record_event(
-                            log,
-                            Actor::Snapshotter,
-                            EventKind::CreatingSnapshot,
-                            refs,
-                        );
+                        (EventKind::CreatingSnapshot, refs)
                     }
-                }
+                };
+                self.record_event(log, Actor::Snapshotter, kind, refs);
             }
         }
     }
@@ -172,7 +142,10 @@ impl World {
             return classes.find(|class| class.name == *name);
         }
         let mut defaults = classes.filter(|class| class.is_default && class.driver == *driver);
-        defaults.next().filter(|_| defaults.next().is_none())
+        match (defaults.next(), defaults.next()) {
+            (Some(class), None) => Some(class),
+            _ => None,
+        }
     }
 
     /// Returns why a snapshot cannot be taken.
@@ -192,6 +165,7 @@ impl World {
         (!driver.snapshots).then_some(Rule::SnapshotUnsupported)
     }
 
+    /// Cuts a snapshot from what is on disk now, and starts uploading it.
     fn take_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let spec = &self.snapshots[id.index()].spec;
         let Ok(volume_id) = self.snapshot_source_volume(spec) else {
@@ -211,20 +185,19 @@ impl World {
             deletion_policy: policy.unwrap_or(ReclaimPolicy::Delete),
             records: self.contents(volume_id).to_vec(),
         };
+
         let end = self.now + self.duration_of(|timings| timings.snapshot_ready);
         let snapshot = &mut self.snapshots[id.index()];
-        (snapshot.content, snapshot.driver_call) = (Some(content), Some(DriverCall::InFlight(end)));
-        self.record_event(
-            log,
-            Actor::Snapshotter,
-            EventKind::SnapshotTaken,
-            ObjectRefs::snapshot(id).with_volume(Some(volume_id)),
-        );
+        snapshot.content = Some(content);
+        snapshot.driver_call = Some(DriverCall::InFlight(end));
+        let refs = ObjectRefs::snapshot(id).with_volume(Some(volume_id));
+        self.record_event(log, Actor::Snapshotter, EventKind::SnapshotTaken, refs);
     }
 
     fn remove_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &mut self.snapshots[id.index()];
-        (snapshot.removed, snapshot.ready) = (true, false);
+        snapshot.removed = true;
+        snapshot.ready = false;
         let policy = snapshot
             .content
             .as_ref()
@@ -241,15 +214,11 @@ impl World {
     /// Returns a PVC that is still waiting to be restored from the snapshot.
     pub(crate) fn claim_restoring_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
-        let uses_snapshot = |claim: &ClaimSpec| {
-            let is_source = matches!(&claim.data_source, Some(DataSource::Snapshot(name)) if *name == spec.name);
-            is_source && claim.namespace == spec.namespace
-        };
-        let mut waiting = self
-            .claims()
-            .filter(|(_, claim)| !claim.removed && !claim.bound);
-        waiting
-            .find(|(_, claim)| uses_snapshot(&claim.spec))
+        let source = Some(DataSource::Snapshot(spec.name.clone()));
+        let uses_snapshot =
+            |claim: &ClaimSpec| claim.data_source == source && claim.namespace == spec.namespace;
+        self.claims()
+            .find(|(_, claim)| !claim.removed && !claim.bound && uses_snapshot(&claim.spec))
             .map(|(id, _)| id)
     }
 

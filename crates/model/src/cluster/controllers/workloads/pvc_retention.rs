@@ -11,13 +11,13 @@
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
-use crate::cluster::api::object::{MissedDeletion, Owner, SyncTriggers, Workload};
+use crate::cluster::api::object::{MissedDeletion, Owner, ReplicaStatus, SyncTriggers, Workload};
 use crate::cluster::api::spec::ClaimSpec;
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::volume::ReclaimPolicy;
-use alloc::string::String;
+
 use alloc::vec::Vec;
 
 impl World {
@@ -40,9 +40,9 @@ impl World {
             let claims: Vec<ClaimId> = self
                 .template_claims(workload, &self.pods[pod.index()].name)
                 .collect();
-            claims
-                .into_iter()
-                .for_each(|claim| self.claims[claim.index()].owning_pod = Some(pod));
+            for claim in claims {
+                self.claims[claim.index()].owning_pod = Some(pod);
+            }
         }
     }
 
@@ -57,12 +57,17 @@ impl World {
     /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
     pub(crate) fn record_missed_deletion(&mut self, id: ClaimId) {
         let claim = &self.claims[id.index()];
-        let outlived = claim
+        let outlived_pod = claim.deletion_timestamp.is_some_and(|time| time < self.now);
+        if !outlived_pod {
+            return;
+        }
+        let Some(owner) = claim
             .owning_pod
-            .filter(|_| claim.deletion_timestamp.is_some_and(|time| time < self.now));
-        let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else {
+            .and_then(|pod| self.pods[pod.index()].owner)
+        else {
             return;
         };
+
         let workload = &self.workloads[owner.workload.index()];
         if owner.ordinal < workload.spec.replicas {
             let missed = MissedDeletion {
@@ -83,12 +88,10 @@ impl World {
     }
 
     fn sync_triggers(&self, workload: &Workload) -> SyncTriggers {
-        let status = |&id: &PodId| {
-            (
-                id,
-                self.pods[id.index()].ready,
-                self.pods[id.index()].is_active(),
-            )
+        let status = |&id: &PodId| ReplicaStatus {
+            pod: id,
+            ready: self.pods[id.index()].ready,
+            active: self.pods[id.index()].is_active(),
         };
         SyncTriggers {
             controller_start: self.leader_since,
@@ -119,14 +122,16 @@ impl World {
         workload.removed = true;
         let pods = core::mem::take(&mut workload.pods);
         if orphan {
-            let stateful = workload.spec.kind == WorkloadKind::StatefulSet;
-            let name = Some(workload.name().clone()).filter(|_| stateful);
+            let is_stateful_set = workload.spec.kind == WorkloadKind::StatefulSet;
+            let name = is_stateful_set.then(|| workload.name().clone());
             for pod in pods {
                 let pod = &mut self.pods[pod.index()];
-                (pod.owner, pod.orphaned_by) = (None, name.clone());
+                pod.owner = None;
+                pod.orphaned_by = name.clone();
             }
             return;
         }
+
         for pod in pods {
             if self.pods[pod.index()].is_active() {
                 self.terminate_pod(pod, Actor::WorkloadController, log);
@@ -137,44 +142,23 @@ impl World {
                 self.delete_owned_claim(ClaimId(index as u32), log);
             }
         }
+
         let workload = &self.workloads[id.index()];
         if workload.spec.when_deleted == ReclaimPolicy::Delete {
-            let is_owned = |claim: ClaimId| {
-                let spec = &self.claims[claim.index()].spec;
-                let ordinal_of = |template: &Name| {
-                    let rest = spec
-                        .name
-                        .as_str()
-                        .strip_prefix(template.as_str())?
-                        .strip_prefix('-')?;
-                    let number = rest
-                        .strip_prefix(workload.name().as_str())?
-                        .strip_prefix('-')?;
-                    number.parse::<u32>().ok()
-                };
-                let from_template = workload
-                    .spec
-                    .claim_templates
-                    .iter()
-                    .any(|template| ordinal_of(&template.name).is_some());
-                from_template && spec.namespace == workload.spec.template.namespace
-            };
-            let claims = self
+            let claims: Vec<ClaimId> = self
                 .claims()
-                .filter(|(id, claim)| !claim.removed && is_owned(*id));
-            let claims: Vec<ClaimId> = claims.map(|(id, _)| id).collect();
-            claims
-                .into_iter()
-                .for_each(|claim| self.delete_owned_claim(claim, log));
+                .filter(|(_, claim)| !claim.removed && is_from_template(workload, &claim.spec))
+                .map(|(id, _)| id)
+                .collect();
+            for claim in claims {
+                self.delete_owned_claim(claim, log);
+            }
         }
     }
 
     /// Returns the pod with this ordinal that an earlier StatefulSet with the same name orphaned.
     pub(crate) fn find_orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
-        let name = Name::numbered(
-            &(String::from(workload.name().as_str()) + "-"),
-            ordinal as usize,
-        );
+        let name = workload.replica_name(ordinal);
         let pod = self.pod_named(&workload.spec.template.namespace, &name)?;
         let pod_object = &self.pods[pod.index()];
         let orphaned_by_workload = pod_object.orphaned_by.as_ref() == Some(workload.name());
@@ -200,15 +184,11 @@ impl World {
         });
         pod_object.orphaned_by = None;
         self.add_to_workload(id, pod, ordinal);
-        self.record_event(
-            log,
-            Actor::WorkloadController,
-            EventKind::Adopted,
-            ObjectRefs {
-                workload: Some(id),
-                ..ObjectRefs::pod(pod)
-            },
-        );
+        let refs = ObjectRefs {
+            workload: Some(id),
+            ..ObjectRefs::pod(pod)
+        };
+        self.record_event(log, Actor::WorkloadController, EventKind::Adopted, refs);
     }
 
     fn delete_owned_claim(&mut self, id: ClaimId, log: &mut EventLog) {
@@ -220,18 +200,35 @@ impl World {
             let user_count = self
                 .pods_protecting_claim(&spec.namespace, &spec.name)
                 .count();
+            let refs = ObjectRefs::claim(id).with_count(user_count);
             self.record_event(
                 log,
                 Actor::WorkloadController,
                 EventKind::ClaimTerminating,
-                ObjectRefs::claim(id).with_count(user_count),
+                refs,
             );
             self.bump_generation();
         }
     }
 }
 
+/// Returns `true` if a PVC is named after one of the workload's templates and any ordinal.
+fn is_from_template(workload: &Workload, claim: &ClaimSpec) -> bool {
+    let pod_prefix = workload.pod_name_prefix();
+    let ordinal = |template: &ClaimSpec| {
+        let rest = claim.name.as_str().strip_prefix(template.name.as_str())?;
+        let pod_name = rest.strip_prefix('-')?;
+        pod_name
+            .strip_prefix(pod_prefix.as_str())?
+            .parse::<u32>()
+            .ok()
+    };
+    let mut templates = workload.spec.claim_templates.iter();
+    claim.namespace == workload.spec.template.namespace
+        && templates.any(|template| ordinal(template).is_some())
+}
+
 /// Returns the name of a pod's PVC from a template, such as `data-web-0`.
 pub(crate) fn template_claim_name(template: &ClaimSpec, pod: &Name) -> Name {
-    Name::new_unchecked(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
+    Name::new_unchecked(&[template.name.as_str(), "-", pod.as_str()].concat())
 }

@@ -19,6 +19,7 @@ const FAILURES_TO_MAX_BACKOFF: u32 = 9;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct PendingOperations(Vec<Operation>);
 
+/// An operation that is in flight or has failed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Operation {
     volume: VolumeId,
@@ -85,6 +86,7 @@ impl PendingOperations {
         true
     }
 
+    /// Removes an operation that succeeded, or doubles the backoff of one that failed.
     pub(crate) fn complete(
         &mut self,
         now: Millis,
@@ -113,7 +115,7 @@ impl PendingOperations {
         volume: VolumeId,
         node: Option<NodeId>,
         kind: OperationKind,
-        is_pending: bool,
+        pending: bool,
         last_failure: Option<(Millis, u32)>,
     ) {
         let (failed_at, count) = last_failure.unwrap_or_default();
@@ -132,7 +134,7 @@ impl PendingOperations {
                     volume,
                     node,
                     kind,
-                    pending: is_pending,
+                    pending,
                     failed_at,
                     delay,
                 },
@@ -150,12 +152,11 @@ impl PendingOperations {
 
     /// Returns the times at which the current backoffs expire.
     pub(crate) fn backoff_deadlines(&self, now: Millis) -> impl Iterator<Item = Millis> {
-        let deadlines = self
-            .0
+        self.0
             .iter()
             .filter(|operation| !operation.pending)
-            .map(Operation::backoff_until);
-        deadlines.filter(move |&until| until >= now)
+            .map(Operation::backoff_until)
+            .filter(move |&until| until >= now)
     }
 
     fn find(&self, volume: VolumeId, node: Option<NodeId>) -> Result<usize, usize> {

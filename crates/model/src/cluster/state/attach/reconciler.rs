@@ -1,6 +1,9 @@
 //! One iteration of the attach/detach reconciler.
 
-use super::{AttachDetachController, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD, operation_key};
+use super::{
+    AttachDetachController, AttachedVolume, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD,
+    VolumeToAttach, operation_key,
+};
 use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::sorted_set::{insert_sorted, remove_sorted};
@@ -62,6 +65,7 @@ impl AttachDetachController {
         for index in 0..self.actual.len() {
             self.detach_if_undesired(now, index, &mut result);
         }
+
         for node in order {
             let start = self
                 .desired
@@ -73,17 +77,16 @@ impl AttachDetachController {
                 self.attach_if_needed(now, index, &mut result);
             }
         }
-        for (index, state) in self
-            .nodes
-            .iter_mut()
-            .enumerate()
-            .filter(|(_, state)| state.status_update_needed)
-        {
-            state.status_update_needed = false;
-            result
-                .status_updates
-                .push((NodeId(index as u32), state.volumes_attached.clone()));
+
+        for (index, state) in self.nodes.iter_mut().enumerate() {
+            if state.status_update_needed {
+                state.status_update_needed = false;
+                let update = (NodeId(index as u32), state.volumes_attached.clone());
+                result.status_updates.push(update);
+            }
         }
+
+        // Wake up when the first backoff or force detach timer expires.
         let retries = self
             .operations
             .backoff_deadlines(now)
@@ -93,11 +96,15 @@ impl AttachDetachController {
         result
     }
 
+    /// Starts detaching `self.actual[index]` if no pod needs it, and it is either unmounted or due
+    /// to be force detached.
     fn detach_if_undesired(&mut self, now: Millis, index: usize, result: &mut ReconcileResult) {
-        let (volume, node, multi_attach_allowed) = {
-            let entry = &self.actual[index];
-            (entry.volume, entry.node, entry.multi_attach_allowed)
-        };
+        let AttachedVolume {
+            volume,
+            node,
+            multi_attach_allowed,
+            ..
+        } = self.actual[index];
         let key = operation_key(multi_attach_allowed, node);
         if self.desired_index(node, volume).is_ok()
             || !self
@@ -106,11 +113,13 @@ impl AttachDetachController {
         {
             return;
         }
+
         let since = *self.actual[index].detach_requested_at.get_or_insert(now);
         let timed_out = !self.disable_force_detach && now - since > MAX_WAIT_FOR_UNMOUNT;
         let disable_force_detach = self.disable_force_detach;
         let state = self.node_state_mut(node);
-        let (ready, out_of_service) = (state.ready, state.out_of_service);
+        let ready = state.ready;
+        let out_of_service = state.out_of_service;
         let in_use = state.in_use.binary_search(&volume).is_ok();
         if in_use && !out_of_service && (ready || !timed_out) {
             if !ready && !disable_force_detach {
@@ -119,16 +128,17 @@ impl AttachDetachController {
             }
             return;
         }
+
         // First update the node's status, so that the kubelet no longer mounts the volume.
         state.status_update_needed |= remove_sorted(&mut state.volumes_attached, &volume);
         if self
             .operations
             .start(now, volume, key, OperationKind::Detach)
         {
-            let forced = match in_use {
-                true if out_of_service => Some(ForceDetachReason::OutOfService),
-                true => Some(ForceDetachReason::Timeout),
-                false => None,
+            let forced = match (in_use, out_of_service) {
+                (true, true) => Some(ForceDetachReason::OutOfService),
+                (true, false) => Some(ForceDetachReason::Timeout),
+                (false, _) => None,
             };
             let verify_safe_to_detach = !timed_out && !out_of_service;
             result.calls.push(AttachOperation {
@@ -142,15 +152,15 @@ impl AttachDetachController {
         }
     }
 
+    /// Starts attaching `self.desired[index]`, or reports a Multi-Attach error if another node has
+    /// the volume.
     fn attach_if_needed(&mut self, now: Millis, index: usize, result: &mut ReconcileResult) {
-        let (volume, node, multi_attach_allowed) = {
-            let to_attach = &self.desired[index];
-            (
-                to_attach.volume,
-                to_attach.node,
-                to_attach.multi_attach_allowed,
-            )
-        };
+        let VolumeToAttach {
+            volume,
+            node,
+            multi_attach_allowed,
+            ..
+        } = self.desired[index];
         let key = operation_key(multi_attach_allowed, node);
         if self.operations.is_pending(volume, key) {
             return;
@@ -161,6 +171,7 @@ impl AttachDetachController {
             self.actual[index].detach_requested_at = None;
             return;
         }
+
         // An uncertain attachment does not block other nodes, so the storage backend has to reject
         // the attach.
         let attached_elsewhere =
@@ -172,6 +183,7 @@ impl AttachDetachController {
             }
             return;
         }
+
         if self
             .operations
             .start(now, volume, key, OperationKind::Attach)
@@ -199,7 +211,8 @@ impl AttachDetachController {
             .flat_map(|entry| self.scheduled_pods(entry.node, volume))
             .collect();
         for scheduled_pod in &waiting.scheduled_pods {
-            let (mut same_namespace, mut other_namespaces) = (Vec::new(), 0);
+            let mut same_namespace = Vec::new();
+            let mut other_namespaces = 0;
             for user in &users {
                 if user.namespace == scheduled_pod.namespace {
                     insert_sorted(&mut same_namespace, user.pod);

@@ -1,6 +1,6 @@
 //! Independent checks of the invariants of every state and every transition.
 
-use super::state_space::existing;
+use super::state_space::existing_volumes;
 use std::collections::BTreeSet;
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
@@ -10,6 +10,7 @@ use tsunagu_model::volume::{
     VolumePhase, World,
 };
 
+/// Checks a state and its candidate commands, and records the conditions that it covers.
 pub(crate) fn check_state(
     world: &World,
     commands: &[Command],
@@ -23,24 +24,28 @@ pub(crate) fn check_state(
         );
         // A candidate mount uses the next pod name on its node, while this search has its own pod
         // names.
-        let mount = matches!(candidate, Command::Mount { .. });
-        let known = |rejection: Rejection| {
+        let is_mount = matches!(candidate, Command::Mount { .. });
+        let is_about_known_object = |rejection: Rejection| {
             !matches!(rejection.rule(), Rule::UnknownClaim | Rule::UnknownNode)
         };
         assert!(
-            world.decide(candidate).err().is_none_or(known),
+            world
+                .decide(candidate)
+                .err()
+                .is_none_or(is_about_known_object),
             "candidate {candidate:?} refers to an unknown object"
         );
         assert!(
-            mount || commands.contains(candidate),
+            is_mount || commands.contains(candidate),
             "candidate {candidate:?} was not explored"
         );
     }
-    for (_, volume) in existing(world) {
+
+    for (_, volume) in existing_volumes(world) {
         let nodes = volume.attachments.len();
-        let single = !volume.mode.is_multi_attach_allowed();
+        let single_node = !volume.mode.is_multi_attach_allowed();
         assert!(
-            nodes <= 1 || !single,
+            nodes <= 1 || !single_node,
             "attached to more than one node: {volume:?}"
         );
         for attachment in &volume.attachments {
@@ -56,6 +61,7 @@ pub(crate) fn check_state(
             );
             cover(covered, pods > 1, "two pods share a volume on one node");
         }
+
         cover(covered, nodes > 1, "a volume is attached to two nodes");
         let released = matches!(volume.phase, VolumePhase::Released { .. });
         cover(
@@ -63,10 +69,11 @@ pub(crate) fn check_state(
             released && nodes > 0,
             "a Released volume is still attached",
         );
-        let free = matches!(volume.phase, VolumePhase::Available { .. });
+
+        let available = matches!(volume.phase, VolumePhase::Available { .. });
         cover(
             covered,
-            free && nodes > 0,
+            available && nodes > 0,
             "an Available volume is still attached",
         );
         cover(
@@ -82,6 +89,7 @@ pub(crate) fn check_state(
     }
 }
 
+/// Checks an accepted command, and records the conditions that it covers.
 pub(crate) fn check_transition(
     before: &World,
     command: &Command,
@@ -100,7 +108,7 @@ pub(crate) fn check_transition(
         "{command:?} led to {after:?}"
     );
     for event in events {
-        let (claim, volume, node) = ids(event);
+        let (claim, volume, node) = referenced_ids(event);
         assert!(
             claim.is_none_or(|id| after.claim(id).is_some()),
             "{event:?}"
@@ -111,15 +119,19 @@ pub(crate) fn check_transition(
         );
         assert!(node.is_none_or(|id| after.node(id).is_some()), "{event:?}");
     }
+
     for id in before.volume_ids() {
-        let (old, new) = (before.volume(id).unwrap(), after.volume(id).unwrap());
+        let old = before.volume(id).unwrap();
+        let new = after.volume(id).unwrap();
         assert_eq!(
             old.zone, new.zone,
             "{command:?} changed the zone of a volume"
         );
-        let lost = new.phase == VolumePhase::Deleted && new.reclaim == ReclaimPolicy::Retain;
-        assert!(!lost, "{command:?} deleted a Retain volume");
+        let retained_but_deleted =
+            new.phase == VolumePhase::Deleted && new.reclaim == ReclaimPolicy::Retain;
+        assert!(!retained_but_deleted, "{command:?} deleted a Retain volume");
     }
+
     let is_noop = |event: &Event| {
         matches!(
             event,
@@ -136,6 +148,7 @@ pub(crate) fn check_transition(
             "{command:?} was a no-op but changed the state"
         );
     }
+
     if let Command::Mount { claim, node, .. } = command {
         let attached = |world: &World| {
             world
@@ -158,25 +171,44 @@ pub(crate) fn check_transition(
             "{command:?}: two writers reported: {reported}, actual: {actual}"
         );
     }
-    let any = |wanted: fn(&Event) -> bool| events.iter().any(wanted);
+
+    for id in after.claim_ids() {
+        if let (Some(old), Some(new)) = (before.claim(id), after.claim(id)) {
+            let is_deleted = |phase| matches!(phase, ClaimPhase::Deleted { .. });
+            assert!(
+                !is_deleted(old.phase) || is_deleted(new.phase),
+                "{command:?} restored a deleted PVC"
+            );
+        }
+    }
+    record_transition_coverage(command, events, after, covered);
+}
+
+fn record_transition_coverage(
+    command: &Command,
+    events: &[Event],
+    after: &World,
+    covered: &mut BTreeSet<&'static str>,
+) {
+    let any = |predicate: fn(&Event) -> bool| events.iter().any(predicate);
     let claim_deleted = any(|event| matches!(event, Event::ClaimDeleted { .. }));
-    let by_pod = any(|event| matches!(event, Event::Unmounted { .. }));
-    let by_force = any(|event| matches!(event, Event::ForceDetached { .. }));
-    let by_node = any(|event| matches!(event, Event::Detached { .. }));
-    let volume_gone = any(|event| matches!(event, Event::VolumeDeleted { .. }));
+    let unmounted = any(|event| matches!(event, Event::Unmounted { .. }));
+    let force_detached = any(|event| matches!(event, Event::ForceDetached { .. }));
+    let detached = any(|event| matches!(event, Event::Detached { .. }));
+    let volume_deleted = any(|event| matches!(event, Event::VolumeDeleted { .. }));
     cover(
         covered,
-        claim_deleted && by_pod,
+        claim_deleted && unmounted,
         "a PVC is deleted after its last unmount",
     );
     cover(
         covered,
-        claim_deleted && by_force,
+        claim_deleted && force_detached,
         "a PVC is deleted after a force detach",
     );
     cover(
         covered,
-        volume_gone && by_node,
+        volume_deleted && detached,
         "a volume is deleted after its last detach",
     );
     cover(
@@ -190,7 +222,7 @@ pub(crate) fn check_transition(
         "a node confirms termination late",
     );
     if let Command::CreateClaim(spec) = command {
-        let name_reused = existing(after).any(|(_, volume)| match volume.phase {
+        let name_reused = existing_volumes(after).any(|(_, volume)| match volume.phase {
             VolumePhase::Released { from } => after.claim(from).unwrap().spec.name == spec.name,
             _ => false,
         });
@@ -200,17 +232,9 @@ pub(crate) fn check_transition(
             "a PVC reuses the name of a Released volume's PVC",
         );
     }
-    for id in after.claim_ids() {
-        if let (Some(old), Some(new)) = (before.claim(id), after.claim(id)) {
-            let gone = |phase| matches!(phase, ClaimPhase::Deleted { .. });
-            assert!(
-                !gone(old.phase) || gone(new.phase),
-                "{command:?} restored a deleted PVC"
-            );
-        }
-    }
 }
 
+/// Records `label` as covered if its condition occurred.
 fn cover(covered: &mut BTreeSet<&'static str>, occurred: bool, label: &'static str) {
     if occurred {
         covered.insert(label);
@@ -219,7 +243,7 @@ fn cover(covered: &mut BTreeSet<&'static str>, occurred: bool, label: &'static s
 
 /// Returns the IDs that an event refers to. There is no wildcard arm, so every new event must be
 /// listed.
-fn ids(event: &Event) -> (Option<ClaimId>, Option<VolumeId>, Option<NodeId>) {
+fn referenced_ids(event: &Event) -> (Option<ClaimId>, Option<VolumeId>, Option<NodeId>) {
     match *event {
         Event::ClaimCreated { claim, .. }
         | Event::WaitForFirstConsumer { claim }

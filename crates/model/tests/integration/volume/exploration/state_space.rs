@@ -15,6 +15,7 @@ const CLAIMS: [&str; 2] = ["data", "logs"];
 /// The pods, each with the index of its node. Any pod may use either or both PVCs.
 const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
 
+/// The configuration of one search.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Setting {
     pub(crate) mode: AccessMode,
@@ -39,7 +40,7 @@ impl Setting {
         all
     }
 
-    pub(crate) fn start(self) -> World {
+    pub(crate) fn initial_world(self) -> World {
         let zone = |text| self.zones.then(|| Zone::new(text).unwrap());
         let node = |text, zone| Node {
             name: name(text),
@@ -60,8 +61,8 @@ impl Setting {
         .unwrap()
     }
 
-    /// `data` requests a zone and `logs` does not. For `logs`, an `Immediate` StorageClass
-    /// provisions a volume without a zone, which every node can attach.
+    /// Returns the spec of a PVC. `data` requests a zone and `logs` does not. For `logs`, an
+    /// `Immediate` StorageClass provisions a volume without a zone, which every node can attach.
     fn spec(self, text: &str) -> ClaimSpec {
         let zone = (self.zones && text == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
         ClaimSpec {
@@ -71,12 +72,12 @@ impl Setting {
     }
 
     /// Returns whether a volume can exist that both nodes can attach.
-    fn reaches_both(self) -> bool {
+    fn can_reach_both_nodes(self) -> bool {
         !self.zones || self.binding == VolumeBindingMode::Immediate
     }
 
     /// Returns exactly the conditions that the search must cover; no others may occur.
-    pub(crate) fn expected(self, force: bool) -> BTreeSet<&'static str> {
+    pub(crate) fn expected_coverage(self, force: bool) -> BTreeSet<&'static str> {
         let multi_attach = self.mode.is_multi_attach_allowed();
         let single_pod = self.mode == AccessMode::ReadWriteOncePod;
         let retain = self.reclaim == ReclaimPolicy::Retain;
@@ -90,7 +91,10 @@ impl Setting {
                 self.binding == VolumeBindingMode::WaitForFirstConsumer,
             ),
             ("zone-mismatch", self.zones),
-            ("attached-elsewhere", !multi_attach && self.reaches_both()),
+            (
+                "attached-elsewhere",
+                !multi_attach && self.can_reach_both_nodes(),
+            ),
             ("not-attached-here", true),
             ("single-pod-only", single_pod),
             ("still-mounted", true),
@@ -99,14 +103,14 @@ impl Setting {
             ("two pods share a volume on one node", !single_pod),
             (
                 "a volume is attached to two nodes",
-                multi_attach && self.reaches_both(),
+                multi_attach && self.can_reach_both_nodes(),
             ),
             ("a Released volume is still attached", true),
             ("an Available volume is still attached", retain),
             ("a pod's termination is unconfirmed", force),
             (
                 "two pods may be writing",
-                force && !multi_attach && (single_pod || self.reaches_both()),
+                force && !multi_attach && (single_pod || self.can_reach_both_nodes()),
             ),
             // Transitions.
             ("a PVC is deleted after its last unmount", true),
@@ -118,19 +122,17 @@ impl Setting {
             ("a command is a no-op", true),
         ];
         rows.into_iter()
-            .filter(|row| row.1)
-            .map(|row| row.0)
+            .filter(|&(_, expected)| expected)
+            .map(|(label, _)| label)
             .collect()
     }
 }
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (mode, binding, reclaim) = (
-            self.mode.as_str(),
-            self.binding.as_str(),
-            self.reclaim.as_str(),
-        );
+        let mode = self.mode.as_str();
+        let binding = self.binding.as_str();
+        let reclaim = self.reclaim.as_str();
         write!(
             f,
             "{mode}, {binding}, {reclaim}, zones {}",
@@ -144,54 +146,55 @@ pub(crate) fn name(text: &str) -> Name {
 }
 
 /// Returns every command, in an order that does not depend on deleted objects.
-pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
+pub(crate) fn all_commands(setting: Setting, world: &World) -> Vec<Command> {
     let nodes: Vec<NodeId> = world.node_ids().collect();
     let targets = || [None, Some(nodes[0]), Some(nodes[1])];
-    let mut moves = Vec::new();
+    let mut commands = Vec::new();
     for text in CLAIMS {
-        moves.push(Command::CreateClaim(setting.spec(text)));
+        commands.push(Command::CreateClaim(setting.spec(text)));
         let Ok(claim) = world.claim_named(&name(text)) else {
             continue;
         };
-        moves.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
+        commands.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
         for (node, pod) in PODS {
-            moves.push(Command::Mount {
+            commands.push(Command::Mount {
                 claim,
                 node: nodes[node],
                 pod: name(pod),
             });
-            moves.push(Command::Unmount {
+            commands.push(Command::Unmount {
                 claim,
                 node: nodes[node],
                 pod: name(pod),
             });
         }
-        moves.extend([
+        commands.extend([
             Command::UnmountAll { claim },
             Command::DeleteClaim { claim },
         ]);
-        moves.extend(targets().map(|node| Command::Detach { claim, node }));
-        moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
+        commands.extend(targets().map(|node| Command::Detach { claim, node }));
+        commands.extend(targets().map(|node| Command::ForceDetach { claim, node }));
     }
-    for (id, volume) in existing(world) {
-        moves.push(Command::ClearClaimRef { volume: id });
+
+    for (id, volume) in existing_volumes(world) {
+        commands.push(Command::ClearClaimRef { volume: id });
         if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } =
             volume.phase
         {
-            moves.extend(targets().map(|node| Command::Detach { claim, node }));
-            moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
+            commands.extend(targets().map(|node| Command::Detach { claim, node }));
+            commands.extend(targets().map(|node| Command::ForceDetach { claim, node }));
         }
     }
-    moves
+    commands
 }
 
 /// Encodes the live objects of a state as one number. Deleted PVCs and volumes are omitted, and the
 /// rest are renumbered in creation order.
 pub(crate) fn key(world: &World) -> u64 {
-    let volumes: Vec<(VolumeId, &Volume)> = existing(world).collect();
-    let slot = |id| volumes.iter().position(|volume| volume.0 == id).unwrap() as u64;
+    let volumes: Vec<(VolumeId, &Volume)> = existing_volumes(world).collect();
+    let slot = |id| volumes.iter().position(|&(other, _)| other == id).unwrap() as u64;
     let mut key = 0;
-    let mut digit = |value: u64, base: u64| {
+    let mut push_digit = |value: u64, base: u64| {
         assert!(value < base);
         key = key * base + value;
     };
@@ -207,30 +210,29 @@ pub(crate) fn key(world: &World) -> u64 {
             Some(ClaimPhase::Bound { volume }) => 2 + slot(volume),
             Some(ClaimPhase::Terminating { volume }) => 2 + VOLUMES as u64 + slot(volume),
         };
-        digit(value, 2 + 2 * VOLUMES as u64);
+        push_digit(value, 2 + 2 * VOLUMES as u64);
     }
-    digit(volumes.len() as u64, 1 + VOLUMES as u64);
+
+    push_digit(volumes.len() as u64, 1 + VOLUMES as u64);
     for (_, volume) in &volumes {
-        digit(
-            match volume.phase {
-                VolumePhase::Available { .. } => 0,
-                VolumePhase::Bound { .. } => 1,
-                VolumePhase::Released { .. } => 2,
-                VolumePhase::Deleted => unreachable!("deleted volumes are filtered out"),
-            },
-            3,
-        );
-        let zone = volume.zone.as_ref().map(Zone::as_str);
-        digit(
-            [None, Some("zone-a"), Some("zone-b")]
-                .iter()
-                .position(|candidate| *candidate == zone)
-                .unwrap() as u64,
-            3,
-        );
+        let phase = match volume.phase {
+            VolumePhase::Available { .. } => 0,
+            VolumePhase::Bound { .. } => 1,
+            VolumePhase::Released { .. } => 2,
+            VolumePhase::Deleted => unreachable!("deleted volumes are filtered out"),
+        };
+        push_digit(phase, 3);
+
+        let zone = match volume.zone.as_ref().map(Zone::as_str) {
+            None => 0,
+            Some("zone-a") => 1,
+            Some("zone-b") => 2,
+            Some(other) => unreachable!("unknown zone {other}"),
+        };
+        push_digit(zone, 3);
         for node in world.node_ids() {
-            digit(u64::from(volume.attachment_on(node).is_some()), 2);
-            for (_, pod) in PODS.iter().filter(|pod| pod.0 == node.index()) {
+            push_digit(u64::from(volume.attachment_on(node).is_some()), 2);
+            for (_, pod) in PODS.iter().filter(|(index, _)| *index == node.index()) {
                 let mounted = volume.attachment_on(node).is_some_and(|attachment| {
                     attachment.pods.iter().any(|other| other.as_str() == *pod)
                 });
@@ -238,14 +240,14 @@ pub(crate) fn key(world: &World) -> u64 {
                     .unconfirmed
                     .iter()
                     .any(|writer| writer.node == node && writer.pod.as_str() == *pod);
-                digit(u64::from(mounted) + 2 * u64::from(unconfirmed), 3);
+                push_digit(u64::from(mounted) + 2 * u64::from(unconfirmed), 3);
             }
         }
     }
     key
 }
 
-pub(crate) fn existing(world: &World) -> impl Iterator<Item = (VolumeId, &Volume)> {
+pub(crate) fn existing_volumes(world: &World) -> impl Iterator<Item = (VolumeId, &Volume)> {
     let all = world.volume_ids().map(|id| (id, world.volume(id).unwrap()));
     all.filter(|(_, volume)| volume.phase != VolumePhase::Deleted)
 }
