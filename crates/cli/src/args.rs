@@ -20,17 +20,17 @@ pub(crate) enum Command {
     /// Explain why a pod is stuck, whether it will recover, and how to fix it
     ///
     /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs) from files or
-    /// standard input. Text copied from a chat works too. Given an object name, it queries the
+    /// standard input. The output may be mixed with other text. Given an object name, it queries the
     /// cluster instead, read-only.
     ///
     /// Exit codes: 0 diagnosed, 1 nothing in the input could be diagnosed, 2 usage or input error.
-    #[command(after_help = WHY)]
+    #[command(after_help = WHY_EXAMPLES)]
     Why(Why),
     /// Show a live view of a cluster's volumes and stuck workloads in the browser
     ///
     /// The cluster is never modified. Changes are recorded, so you can inspect earlier states and
     /// simulate each fix. Press Ctrl-C to stop.
-    #[command(after_help = WATCH)]
+    #[command(after_help = WATCH_EXAMPLES)]
     Watch(Watch),
     /// Predict whether a drain, deletion, scaling or node failure is safe
     ///
@@ -38,10 +38,10 @@ pub(crate) enum Command {
     ///
     /// Exit codes: 0 safe, 1 unsafe (it fails, loses data or leaves a pod stuck), 2 usage or input
     /// error, 3 inconclusive.
-    #[command(after_help = WHAT_IF)]
+    #[command(after_help = WHAT_IF_EXAMPLES)]
     WhatIf(WhatIf),
     /// Print a shell completion script
-    #[command(after_help = COMPLETIONS)]
+    #[command(after_help = COMPLETIONS_EXAMPLES)]
     Completions {
         /// The shell to generate completions for
         shell: Shell,
@@ -164,7 +164,7 @@ pub(crate) enum Verb {
 #[derive(Args, Debug)]
 pub(crate) struct ClusterArgs {
     /// The namespace; defaults to the namespace of the current context
-    #[arg(short, long, global = true, value_parser = namespace)]
+    #[arg(short, long, global = true, value_parser = parse_namespace)]
     pub(crate) namespace: Option<String>,
     /// The kubeconfig context to use
     #[arg(long, global = true)]
@@ -174,7 +174,7 @@ pub(crate) struct ClusterArgs {
     pub(crate) kubeconfig: Option<PathBuf>,
 }
 
-fn namespace(value: &str) -> Result<String, &'static str> {
+fn parse_namespace(value: &str) -> Result<String, &'static str> {
     Name::new(value)
         .map(|_| value.into())
         .map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
@@ -184,23 +184,29 @@ fn namespace(value: &str) -> Result<String, &'static str> {
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct LangArgs {
     /// The output language; defaults to Japanese if LANG starts with ja, otherwise English
-    #[arg(long, global = true, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
+    #[arg(long, global = true, value_parser = lang_parser())]
     lang: Option<Lang>,
+}
+
+fn lang_parser() -> impl TypedValueParser<Value = Lang> {
+    PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag))
 }
 
 impl LangArgs {
     /// Returns the language from `--lang`, or else from the locale. As in POSIX, the first
     /// non-empty variable among `LC_ALL`, `LC_MESSAGES` and `LANG` takes precedence.
     pub(crate) fn lang(self) -> Lang {
-        let env_var = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let locale = || {
-            ["LC_ALL", "LC_MESSAGES", "LANG"]
-                .into_iter()
-                .find_map(env_var)
-        };
-        let japanese = || locale().is_some_and(|locale| locale.starts_with("ja"));
-        self.lang
-            .unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
+        if let Some(lang) = self.lang {
+            return lang;
+        }
+        let locale = ["LC_ALL", "LC_MESSAGES", "LANG"]
+            .into_iter()
+            .filter_map(|name| std::env::var(name).ok())
+            .find(|value| !value.is_empty());
+        match locale {
+            Some(locale) if locale.starts_with("ja") => Lang::Ja,
+            _ => Lang::En,
+        }
     }
 }
 
@@ -211,20 +217,20 @@ Examples:
   tsunagu watch -n shop
   tsunagu help why";
 
-const WHY: &str = "\
+const WHY_EXAMPLES: &str = "\
 Examples:
   tsunagu why < pasted.txt
   tsunagu why pod.txt events.txt --lang ja
   tsunagu why cluster.yaml --json
   tsunagu why pod/web-0 --namespace shop";
 
-const WATCH: &str = "\
+const WATCH_EXAMPLES: &str = "\
 Examples:
   tsunagu watch -n shop
   tsunagu watch -A --plain --save night.jsonl
   tsunagu watch night.jsonl";
 
-const WHAT_IF: &str = "\
+const WHAT_IF_EXAMPLES: &str = "\
 Examples:
   tsunagu what-if drain node-a
   tsunagu what-if delete pod/web-0 -n shop
@@ -235,7 +241,7 @@ From a dump:
   kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits -A -o yaml > dump.yaml
   tsunagu what-if drain node-a --from dump.yaml";
 
-const COMPLETIONS: &str = "\
+const COMPLETIONS_EXAMPLES: &str = "\
 Examples:
   tsunagu completions bash > ~/.local/share/bash-completion/completions/tsunagu
   tsunagu completions zsh > ~/.zfunc/_tsunagu

@@ -8,14 +8,15 @@ use std::path::Path;
 /// An input that could not be read.
 #[derive(Debug)]
 pub(crate) struct InputError {
-    pub(crate) file: String,
+    /// The file, argument or other source that the error is about.
+    pub(crate) source: String,
     pub(crate) message: String,
 }
 
 impl InputError {
-    pub(crate) fn new(file: impl Into<String>, message: impl fmt::Display) -> InputError {
+    pub(crate) fn new(source: impl Into<String>, message: impl fmt::Display) -> InputError {
         InputError {
-            file: file.into(),
+            source: source.into(),
             message: message.to_string(),
         }
     }
@@ -23,7 +24,7 @@ impl InputError {
 
 impl fmt::Display for InputError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.file, self.message)
+        write!(f, "{}: {}", self.source, self.message)
     }
 }
 
@@ -33,11 +34,13 @@ const STDIN: &str = "-";
 /// Reads a file, or standard input for `-`, as text. Invalid UTF-8 is replaced.
 pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
     let mut bytes = Vec::new();
-    let read = match path.as_os_str() == STDIN {
-        true => io::stdin().lock().read_to_end(&mut bytes),
-        false => File::open(path).and_then(|mut file| file.read_to_end(&mut bytes)),
+    let result = if path.as_os_str() == STDIN {
+        io::stdin().lock().read_to_end(&mut bytes)
+    } else {
+        File::open(path).and_then(|mut file| file.read_to_end(&mut bytes))
     };
-    read.map_err(|error| InputError::new(path.display().to_string(), error))?;
+    result.map_err(|error| InputError::new(path.display().to_string(), error))?;
+
     // Windows PowerShell writes redirected output as UTF-16.
     if let Some(utf16) = bytes.strip_prefix(b"\xff\xfe") {
         let units: Vec<u16> = utf16

@@ -48,5 +48,5 @@ fn command_line() -> Vec<OsString> {
 fn completions(shell: clap_complete::Shell) -> Output {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Cli::command(), "tsunagu", &mut script);
-    Output::out(String::from_utf8_lossy(&script))
+    Output::from_stdout(String::from_utf8_lossy(&script))
 }

@@ -11,9 +11,9 @@ use std::process::ExitCode;
 #[derive(Debug, Default)]
 pub(crate) struct Output {
     /// The text for standard output.
-    pub(crate) out: String,
+    pub(crate) stdout: String,
     /// The text for standard error.
-    pub(crate) err: String,
+    pub(crate) stderr: String,
     /// The exit code.
     pub(crate) code: u8,
 }
@@ -26,9 +26,9 @@ pub(crate) const INPUT_ERROR: u8 = 2;
 pub(crate) const INCONCLUSIVE: u8 = 3;
 
 impl Output {
-    pub(crate) fn out(text: impl Into<String>) -> Output {
+    pub(crate) fn from_stdout(text: impl Into<String>) -> Output {
         Output {
-            out: text.into(),
+            stdout: text.into(),
             ..Output::default()
         }
     }
@@ -37,7 +37,7 @@ impl Output {
     pub(crate) fn from_errors(errors: &[InputError]) -> Output {
         let mut output = Output::default();
         for error in errors {
-            let _ = writeln!(output.err, "{BAD}error:{BAD:#} {error}");
+            let _ = writeln!(output.stderr, "{BAD}error:{BAD:#} {error}");
             output.code = INPUT_ERROR;
         }
         output
@@ -47,10 +47,10 @@ impl Output {
     /// does not change the exit code.
     pub(crate) fn print(self) -> ExitCode {
         // A failure to write to standard error cannot be reported anywhere.
-        let _ = anstream::stderr().write_all(self.err.as_bytes());
+        let _ = anstream::stderr().write_all(self.stderr.as_bytes());
         let mut out = anstream::stdout().lock();
         match out
-            .write_all(self.out.as_bytes())
+            .write_all(self.stdout.as_bytes())
             .and_then(|()| out.flush())
         {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {

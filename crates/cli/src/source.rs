@@ -49,7 +49,8 @@ pub(crate) fn forbidden_notice(recording: &Recording, lang: Lang) -> String {
     }
 }
 
-pub(crate) fn recording(file: &Path, text: &str) -> Result<Recording, InputError> {
+/// Parses a recording. `file` is used only in the error message.
+pub(crate) fn parse_recording(file: &Path, text: &str) -> Result<Recording, InputError> {
     Recording::parse(text)
         .map_err(|error| InputError::new(file.display().to_string(), format!("{error:#}")))
 }
@@ -62,15 +63,14 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(ObservedState, Vec<u32>),
         .map(|path| files::read_text(path))
         .collect::<Result<Vec<_>, _>>()?;
     let state = match &texts[..] {
-        [text] if Recording::is_recording(text) => recording(&paths[0], text)?.latest(),
+        [text] if Recording::is_recording(text) => parse_recording(&paths[0], text)?.latest(),
         [text] => tsunagu_kubectl::read(text),
         _ => tsunagu_kubectl::read(&texts.join("\n\n")),
     };
-    Ok((
-        state,
-        texts
-            .iter()
-            .map(|text| text.matches('\n').count() as u32 + 2)
-            .collect(),
-    ))
+    // The separator adds two lines to each file.
+    let line_counts = texts
+        .iter()
+        .map(|text| text.matches('\n').count() as u32 + 2)
+        .collect();
+    Ok((state, line_counts))
 }

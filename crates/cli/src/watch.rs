@@ -15,6 +15,7 @@ use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
 use tsunagu_watch::{Server, format_time};
 
+/// Serves the page, or prints each change, until the process is interrupted.
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let lang = args.language.lang();
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
@@ -24,30 +25,33 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         ));
     }
     let (cluster, recording) = match &args.file {
-        Some(file) => (None, source::recording(file, &files::read_text(file)?)?),
+        Some(file) => (
+            None,
+            source::parse_recording(file, &files::read_text(file)?)?,
+        ),
         None => {
             let (cluster, recording) = source::read(&args.cluster, args.all_namespaces).await?;
             (Some(cluster), recording)
         }
     };
     if args.plain && cluster.is_none() {
-        return Ok(Output::out(
-            recording
-                .transitions()
-                .iter()
-                .map(|transition| format_transition(transition, lang))
-                .collect::<String>(),
-        ));
+        let text: String = recording
+            .transitions()
+            .iter()
+            .map(|transition| format_transition(transition, lang))
+            .collect();
+        return Ok(Output::from_stdout(text));
     }
+
     anstream::eprint!("{}", source::forbidden_notice(&recording, lang));
     let session = Session::new(recording, lang);
     let stdout_closed = tokio::sync::Notify::new();
     let print = |transition: &Transition| {
-        if args.plain
-            && anstream::stdout()
-                .write_all(format_transition(transition, lang).as_bytes())
-                .is_err()
-        {
+        if !args.plain {
+            return;
+        }
+        let line = format_transition(transition, lang);
+        if anstream::stdout().write_all(line.as_bytes()).is_err() {
             stdout_closed.notify_one();
         }
     };
@@ -78,19 +82,22 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
             tokio::time::sleep(Duration::from_secs(60)).await;
         }
     };
+    let port_error = |error| InputError::new(format!("port {}", args.port), error);
+
     tokio::select! {
         biased;
         () = interrupted() => {}
         () = stdout_closed.notified() => {}
         () = follow => {}
         () = report_connection(&session) => {}
-        result = serve => result.map_err(|error| InputError::new(format!("port {}", args.port), error))?,
+        result = serve => result.map_err(port_error)?,
         error = keep_saving => return Err(error),
     }
     save(args, &session.recording())?;
     Ok(Output::default())
 }
 
+/// Saves the recording if `--save` was given.
 fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
     let Some(file) = &args.save else {
         return Ok(());
@@ -122,16 +129,22 @@ async fn interrupted() {
     if let Ok(mut terminated) =
         tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())
     {
-        return tokio::select! { _ = terminated.recv() => {}, _ = tokio::signal::ctrl_c() => {} };
+        tokio::select! {
+            _ = terminated.recv() => {}
+            _ = tokio::signal::ctrl_c() => {}
+        }
+        return;
     }
     let _ = tokio::signal::ctrl_c().await;
 }
 
+/// Prints a line whenever the connection to the cluster is lost or restored.
 async fn report_connection(session: &Session) {
-    let (mut status, mut lost) = (session.status(), false);
+    let mut status = session.status();
+    let mut is_disconnected = false;
     while status.changed().await.is_ok() {
         let current = status.borrow_and_update();
-        match (&current.connection, lost) {
+        match (&current.connection, is_disconnected) {
             (Connection::Lost(reason), false) => {
                 anstream::eprintln!(
                     "{}",
@@ -143,7 +156,7 @@ async fn report_connection(session: &Session) {
             }
             _ => continue,
         }
-        lost = !lost;
+        is_disconnected = !is_disconnected;
     }
 }
 

@@ -11,11 +11,12 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{Label, namespaces_in_input};
 use tsunagu_kubectl::observed::Kind;
 
+/// Runs the command. The exit code reflects the verdict.
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.language.lang();
     // Report usage errors before contacting the cluster.
-    action(&args.verb, "")?;
-    let (state, namespace, err) = match &args.from {
+    parse_action(&args.verb, "")?;
+    let (state, namespace, stderr) = match &args.from {
         Some(file) => (
             source::from_files(std::slice::from_ref(file))?.0,
             String::new(),
@@ -31,20 +32,15 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
             )
         }
     };
-    let action = action(
+
+    let action = parse_action(
         &args.verb,
         args.cluster.namespace.as_ref().unwrap_or(&namespace),
     )?;
-    let prediction = match tsunagu_diagnose::what_if(&state, &action, lang) {
-        Ok(prediction) => prediction,
-        Err(error) => {
-            return Err(InputError::new(
-                "what-if",
-                format!("{error}\n{err}").trim_end(),
-            ));
-        }
-    };
-    let out = if args.json {
+    let prediction = tsunagu_diagnose::what_if(&state, &action, lang)
+        .map_err(|error| InputError::new("what-if", format!("{error}\n{stderr}").trim_end()))?;
+
+    let stdout = if args.json {
         format!("{:#}\n", serde_json::json!(prediction))
     } else {
         render(&prediction, args.from.is_some(), lang)
@@ -54,11 +50,15 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         Verdict::Unsafe => FAILED,
         Verdict::Unknown => INCONCLUSIVE,
     };
-    Ok(Output { out, err, code })
+    Ok(Output {
+        stdout,
+        stderr,
+        code,
+    })
 }
 
 /// Parses the action. As in kubectl, an object is given as `kind/name` or `kind name`.
-fn action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
+fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let (Verb::Drain { node: operands, .. }
     | Verb::Cordon { node: operands }
     | Verb::Delete { pod: operands }
@@ -68,11 +68,10 @@ fn action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     | Verb::Lose { target: operands }) = verb;
     let target = operands.join("/");
     let (kind_name, name) = target.split_once('/').unwrap_or(("", &target));
-    let (kind, name, namespace) = (
-        Kind::from_name(kind_name),
-        name.to_owned(),
-        namespace.to_owned(),
-    );
+    let kind = Kind::from_name(kind_name);
+    let name = name.to_owned();
+    let namespace = namespace.to_owned();
+
     let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     let expected = match verb {
         &Verb::Drain {
@@ -131,7 +130,7 @@ fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) ->
     for problem in prediction.data_loss.iter().chain(&prediction.blockers) {
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
-    pods(&mut out, &prediction.pods, lang);
+    render_pods(&mut out, &prediction.pods, lang);
     render_section(&mut out, Label::Protect.text(lang), &prediction.protect);
     out.extend(prediction.rebind.iter().map(|hint| format!("{hint}\n")));
     render_section(&mut out, Label::NotChecked.text(lang), &prediction.unknown);
@@ -140,7 +139,7 @@ fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) ->
     }
     if !prediction.stranded.is_empty() {
         let _ = writeln!(out, "{BOLD}{}{BOLD:#}", Label::Stranded.text(lang));
-        pods(&mut out, &prediction.stranded, lang);
+        render_pods(&mut out, &prediction.stranded, lang);
     }
     if !prediction.assumes.is_empty() {
         let _ = writeln!(
@@ -162,7 +161,7 @@ fn render_section(out: &mut String, heading: &str, lines: &[String]) {
     }
 }
 
-fn pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
+fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
     let name = |pod: &PodOutcome| format!("{}/{}", pod.namespace, pod.pod);
     let width = pods
         .iter()

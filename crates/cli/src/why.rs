@@ -7,7 +7,7 @@ use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use tsunagu_diagnose::{
     Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects,
 };
@@ -16,6 +16,7 @@ use tsunagu_i18n::why::{Label, within};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{Lines, ObservedState};
 
+/// Runs the command on the given files or, if there are none, on the cluster.
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     let lang = args.language.lang();
     let (objects, mut files): (Vec<_>, Vec<_>) = match &args.targets[..] {
@@ -25,9 +26,15 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
         {
             (vec![kind.join(name)], Vec::new())
         }
-        all => all.iter().cloned().partition(|item| is_object(item)),
+        targets => targets
+            .iter()
+            .cloned()
+            .partition(|target| is_object(target)),
     };
-    let objects: Vec<&str> = objects.iter().filter_map(|item| item.to_str()).collect();
+    let objects: Vec<&str> = objects
+        .iter()
+        .filter_map(|object| object.to_str())
+        .collect();
     let cluster = &args.cluster;
     let cluster_selected = args.all_namespaces
         || cluster.namespace.is_some()
@@ -36,54 +43,87 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     if args.targets.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
         files.push("-".into());
     }
-    let mut inputs = Vec::new();
-    let (diagnoses, err) = if files.is_empty() {
-        let (_, recording) = source::block_on(source::read(cluster, args.all_namespaces))?;
-        let namespace = recording.source().namespace.as_deref();
-        let mut err = source::forbidden_notice(&recording, lang);
-        let scope = format!("namespace {}\n{err}", namespace.unwrap_or_default());
-        let mut diagnoses = diagnose(&recording.latest(), &objects, scope.trim_end(), lang)?;
-        // If every diagnosis is conclusive, only logs can add to what was read from the API server.
-        if err.is_empty()
-            && diagnoses
-                .items
-                .iter()
-                .all(|item| item.resolution != Resolution::Unknown)
-        {
-            diagnoses
-                .next_steps
-                .retain(|next_step| next_step.command.starts_with("kubectl logs"));
-        }
-        if diagnoses.items.is_empty() && !args.json {
-            err += &tsunagu_i18n::watch::empty(namespace, lang);
-            return Ok(Output {
-                out: String::new(),
-                err: err + "\n",
-                code: 0,
-            });
-        }
-        (diagnoses, err)
+
+    if files.is_empty() {
+        diagnose_cluster(args, &objects, lang)
     } else {
-        let (state, lengths) = source::from_files(&files)?;
-        inputs.extend(files.iter().map(|file| file.as_path()).zip(lengths));
-        (
-            diagnose(&state, &objects, "the input", lang)?,
-            String::new(),
-        )
-    };
-    let code = if diagnoses.items.is_empty() && !files.is_empty() {
-        FAILED
+        diagnose_files(args, &files, &objects, lang)
+    }
+}
+
+/// Diagnoses the current state of the cluster.
+fn diagnose_cluster(args: &Why, objects: &[&str], lang: Lang) -> Result<Output, InputError> {
+    let (_, recording) = source::block_on(source::read(&args.cluster, args.all_namespaces))?;
+    let namespace = recording.source().namespace.as_deref();
+    let mut stderr = source::forbidden_notice(&recording, lang);
+    let scope = format!("namespace {}\n{stderr}", namespace.unwrap_or_default());
+    let mut diagnoses = diagnose(&recording.latest(), objects, scope.trim_end(), lang)?;
+
+    // If every diagnosis is conclusive, only logs can add to what was read from the API server.
+    if stderr.is_empty() && is_conclusive(&diagnoses) {
+        diagnoses
+            .next_steps
+            .retain(|step| step.command.starts_with("kubectl logs"));
+    }
+
+    let stdout = if diagnoses.items.is_empty() && !args.json {
+        let _ = writeln!(stderr, "{}", tsunagu_i18n::watch::empty(namespace, lang));
+        String::new()
     } else {
-        0
+        format_output(args, &diagnoses, &[], lang)?
     };
-    let out = if args.json {
-        serde_json::to_string_pretty(&diagnoses)
-            .map_err(|error| InputError::new("JSON output", error))?
-            + "\n"
-    } else {
-        render(&diagnoses, &inputs, lang)
-    };
-    Ok(Output { out, err, code })
+    Ok(Output {
+        stdout,
+        stderr,
+        code: 0,
+    })
+}
+
+/// Diagnoses the combined contents of `files`.
+fn diagnose_files(
+    args: &Why,
+    files: &[PathBuf],
+    objects: &[&str],
+    lang: Lang,
+) -> Result<Output, InputError> {
+    let (state, line_counts) = source::from_files(files)?;
+    let inputs: Vec<_> = files
+        .iter()
+        .map(PathBuf::as_path)
+        .zip(line_counts)
+        .collect();
+    let diagnoses = diagnose(&state, objects, "the input", lang)?;
+    Ok(Output {
+        stdout: format_output(args, &diagnoses, &inputs, lang)?,
+        stderr: String::new(),
+        code: if diagnoses.items.is_empty() {
+            FAILED
+        } else {
+            0
+        },
+    })
+}
+
+fn is_conclusive(diagnoses: &Diagnostics) -> bool {
+    diagnoses
+        .items
+        .iter()
+        .all(|diagnosis| diagnosis.resolution != Resolution::Unknown)
+}
+
+/// Formats the result as JSON or as text, depending on `--json`.
+fn format_output(
+    args: &Why,
+    diagnoses: &Diagnostics,
+    inputs: &[(&Path, u32)],
+    lang: Lang,
+) -> Result<String, InputError> {
+    if !args.json {
+        return Ok(render(diagnoses, inputs, lang));
+    }
+    let json = serde_json::to_string_pretty(diagnoses)
+        .map_err(|error| InputError::new("JSON output", error))?;
+    Ok(json + "\n")
 }
 
 /// Diagnoses `objects`, or everything that is stuck if `objects` is empty.
@@ -141,12 +181,11 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
     for diagnosis in &diagnoses.items {
-        if diagnoses
+        let spans_namespaces = diagnoses
             .items
             .iter()
-            .any(|other| other.namespace != diagnosis.namespace)
-            && !diagnosis.namespace.is_empty()
-        {
+            .any(|other| other.namespace != diagnosis.namespace);
+        if spans_namespaces && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
         render_diagnosis(&mut text, diagnosis, inputs, lang);
@@ -157,12 +196,7 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
             let _ = writeln!(text, "  {}", next_step.instruction(lang));
             let _ = writeln!(text, "    {}", next_step.command);
         }
-        if !inputs.is_empty()
-            && diagnoses
-                .items
-                .iter()
-                .any(|diagnosis| diagnosis.resolution == Resolution::Unknown)
-        {
+        if !inputs.is_empty() && !is_conclusive(diagnoses) {
             let hint = pick(
                 "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
                 "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
@@ -214,6 +248,7 @@ fn render_diagnosis(
         }
         text.push('\n');
     }
+
     if !diagnosis.fixes.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
     }

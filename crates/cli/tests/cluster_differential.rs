@@ -17,7 +17,7 @@ const DEAD_NODE: u32 = 228;
 const SAFE_SCALE: u32 = 16;
 
 /// A fake binary that calls every action safe and fixes every pod by deleting all data.
-const RECKLESS: &str = r#"#!/bin/sh
+const FAKE_BINARY: &str = r#"#!/bin/sh
 echo '{"answers": [{"object": "deployment/queue", "ends": "never", "cause": "class-unknown",
   "ways": [{"commands": ["kubectl delete deployments,pods,pvc --all -A --wait=false"]}]}]}'
 "#;
@@ -30,7 +30,11 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
         artifacts: Path::new(env!("CARGO_TARGET_TMPDIR")).join(name),
         keep: false,
     };
-    differential::run(&Binaries::find().expect("Kubernetes"), &options).expect("the binary exists")
+    differential::run(
+        &Binaries::find().expect("the Kubernetes binaries should be installed"),
+        &options,
+    )
+    .expect("the binary should exist")
 }
 
 #[test]
@@ -49,9 +53,9 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn slow_wrong_predictions_are_caught() {
     let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
-    fs::write(&binary, RECKLESS).expect("write the script");
+    fs::write(&binary, FAKE_BINARY).expect("the script should be written");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
-        .expect("make the script executable");
+        .expect("the script should be made executable");
     let report = run(binary, "differential-reckless", &[UNSAFE_DRAIN, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
     assert_eq!(

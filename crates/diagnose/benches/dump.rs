@@ -18,28 +18,31 @@ fn main() {
     ]
     .into_iter()
     .map(support::case);
-    for (name, (form, text, _)) in cases.flat_map(|case| {
-        case.forms()
-            .into_iter()
-            .map(move |form| (case.name.clone(), form))
-    }) {
-        let copy = |index| {
-            text.replace("roll", &format!("roll{index}"))
-                .replace("web", &format!("web{index}"))
-                .replace("shop", &format!("shop{index}"))
-                .replace("pvc-", &format!("pvc-{index}-"))
-                .replace("csi-", &format!("csi-{index}-"))
-        };
-        let dump = (0..10_000_000 / text.len())
-            .map(copy)
-            .collect::<Vec<_>>()
-            .join("---\n\n");
-        let start = Instant::now();
-        let count = diagnose_all(&read(&dump), Lang::En).items.len();
-        println!(
-            "{name:32}{form:8} {:.1} MB: {count} diagnostics in {:.2?}",
-            dump.len() as f64 / 1e6,
-            start.elapsed()
-        );
+    for case in cases {
+        for input in case.inputs() {
+            measure(&case.name, input.format, &input.text);
+        }
     }
+}
+
+fn measure(name: &str, format: &str, text: &str) {
+    let copy = |index| {
+        text.replace("roll", &format!("roll{index}"))
+            .replace("web", &format!("web{index}"))
+            .replace("shop", &format!("shop{index}"))
+            .replace("pvc-", &format!("pvc-{index}-"))
+            .replace("csi-", &format!("csi-{index}-"))
+    };
+    let dump = (0..10_000_000 / text.len())
+        .map(copy)
+        .collect::<Vec<_>>()
+        .join("---\n\n");
+
+    let start = Instant::now();
+    let count = diagnose_all(&read(&dump), Lang::En).items.len();
+    println!(
+        "{name:32}{format:8} {:.1} MB: {count} diagnostics in {:.2?}",
+        dump.len() as f64 / 1e6,
+        start.elapsed()
+    );
 }

@@ -1,10 +1,11 @@
 //! The diagnostics that are reported to the user.
 
 pub(crate) mod action;
+mod builder;
 
 use crate::shell::is_safe;
 use crate::simulation::Resolution;
-use crate::text::{Text, format_time_range, localized};
+use crate::text::{Text, localized};
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::Lang;
@@ -71,7 +72,7 @@ pub(crate) struct Fix {
     pub(crate) sentence: Text,
     /// The commands to run. Empty if the fix cannot be expressed as commands.
     pub(crate) commands: Vec<String>,
-    /// The earliest and latest time until the pod runs, in seconds.
+    /// The earliest and latest time until recovery, in seconds.
     pub(crate) after: Option<[u64; 2]>,
     /// The side effects of the fix, and when it must not be applied.
     pub(crate) risk: Option<Text>,
@@ -92,20 +93,20 @@ pub(crate) struct Fix {
 pub(crate) struct NextStep {
     /// The command to run.
     pub(crate) command: String,
-    /// What its output shows.
-    pub(crate) shows: Text,
+    /// What the command checks, as a phrase that completes "To check …".
+    pub(crate) topic: Text,
 }
 
 impl NextStep {
     /// Returns `None` if the command is not safe to run.
-    pub(crate) fn new(command: &str, shows: Text) -> Option<NextStep> {
+    pub(crate) fn new(command: &str, topic: Text) -> Option<NextStep> {
         // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command
             .split(' ')
             .filter(|word| !placeholder::is_placeholder(word))
             .collect::<Vec<_>>()
             .join(" ");
-        is_safe(&command).then_some(NextStep { command, shows })
+        is_safe(&command).then_some(NextStep { command, topic })
     }
 }
 
@@ -154,29 +155,43 @@ pub struct Diagnostics {
 
 /// A diagnostic in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs)]
 pub struct LocalizedDiagnostic {
+    /// The object as `kind/name`, or `pod/?` if the input does not name it.
     pub object: String,
+    /// The namespace of the object. Empty if it is cluster-scoped or the namespace is unknown.
     pub namespace: String,
+    /// Whether the problem resolves if no action is taken.
     #[serde(rename = "ends")]
     pub resolution: Resolution,
+    /// The earliest and latest time at which it resolves on its own, in seconds.
+    #[serde(rename = "within")]
     pub within: Option<[u64; 2]>,
+    /// The root cause.
     pub cause: Cause,
+    /// What is blocked, and by what.
+    #[serde(rename = "sentence")]
     pub sentence: String,
+    /// A sentence that says whether and when the problem resolves.
     pub outlook: String,
+    /// The causal chain, from the object to the root cause.
+    #[serde(rename = "because")]
     pub because: Vec<LocalizedReason>,
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
+    /// The suggested fixes, least harmful first.
     #[serde(rename = "ways")]
     pub fixes: Vec<LocalizedFix>,
 }
 
 /// One step of the causal chain, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs)]
 pub struct LocalizedReason {
+    /// The explanation of this step.
+    #[serde(rename = "sentence")]
     pub sentence: String,
+    /// The objects involved, as `kind/name`.
     pub objects: Vec<String>,
+    /// The input lines that support it.
     pub lines: Vec<Lines>,
 }
 
@@ -184,25 +199,27 @@ pub struct LocalizedReason {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LocalizedFix {
     /// What to do.
+    #[serde(rename = "sentence")]
     pub sentence: String,
     /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry,
     /// joined with `&&`.
     pub commands: Vec<String>,
-    /// Earliest and latest recovery, in seconds. `None` if it depends on human work or cannot be
+    /// Earliest and latest recovery, in seconds. `None` if it depends on manual steps or cannot be
     /// predicted.
+    #[serde(rename = "after")]
     pub after: Option<[u64; 2]>,
     /// Data loss, preconditions and side effects. Must be shown above the commands.
     pub risk: Option<String>,
     /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
     /// name one).
     pub deletes: Vec<String>,
-    /// Whether recovery needs human work beyond the commands.
+    /// Whether recovery needs manual steps in addition to the commands.
     pub manual: bool,
-    /// That work, in order, as far as it is known.
+    /// The manual steps, in order, as far as it is known.
     pub manual_steps: Vec<ManualStep>,
 }
 
-/// A kind of human work in a fix.
+/// A step of a fix that the user has to perform manually.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ManualStep {
@@ -229,29 +246,30 @@ impl ManualStep {
 
 /// A next step and its command, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs)]
 pub struct LocalizedNextStep {
+    /// The command to run.
     pub command: String,
     /// What the command checks, as a phrase such as "whether node-a is currently Ready".
     #[serde(rename = "settles")]
-    pub shows: String,
+    pub topic: String,
 }
 
 impl LocalizedNextStep {
     /// Returns the sentence that introduces the command. `lang` must be the language of the step.
     #[must_use]
     pub fn instruction(&self, lang: Lang) -> String {
-        let shows = &self.shows;
+        let topic = &self.topic;
         match lang {
-            Lang::Ja => format!("{shows}を確認するには、次を実行します:"),
-            Lang::En => format!("To check {shows}, run:"),
+            Lang::Ja => format!("{topic}を確認するには、次を実行します:"),
+            Lang::En => format!("To check {topic}, run:"),
         }
     }
 }
 
 impl Diagnostic {
+    /// Returns the diagnostic in one language.
     pub(crate) fn localized(&self, lang: Lang) -> LocalizedDiagnostic {
-        let because = self.because.iter().map(|reason| LocalizedReason {
+        let reasons = self.because.iter().map(|reason| LocalizedReason {
             sentence: reason.sentence.get(lang).into(),
             objects: reason.objects.clone(),
             lines: reason
@@ -278,7 +296,7 @@ impl Diagnostic {
             cause: self.cause,
             sentence: self.sentence.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
-            because: because.collect(),
+            because: reasons.collect(),
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
         }
@@ -289,7 +307,7 @@ impl Diagnostic {
         object: String,
         resolution: Resolution,
         cause: Cause,
-        sentence: Text,
+        headline: Text,
     ) -> Diagnostic {
         let outlook = Diagnostic::default_outlook(resolution);
         Diagnostic {
@@ -298,7 +316,7 @@ impl Diagnostic {
             resolution,
             within: None,
             cause,
-            sentence,
+            sentence: headline,
             outlook,
             because: Vec::new(),
             deletes: Vec::new(),
@@ -307,6 +325,7 @@ impl Diagnostic {
         }
     }
 
+    /// Returns the outlook to use when nothing more specific is known.
     pub(crate) fn default_outlook(resolution: Resolution) -> Text {
         match resolution {
             Resolution::Never => localized!(
@@ -325,64 +344,5 @@ impl Diagnostic {
                 )
             }
         }
-    }
-
-    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
-        self.within = Some([earliest, latest]);
-        let (ja, en) = (
-            format_time_range(earliest, latest, Lang::Ja),
-            format_time_range(earliest, latest, Lang::En),
-        );
-        self.outlook = localized!(
-            "待てば{ja}自動的に解消します。",
-            "This will resolve on its own {en}."
-        );
-        self
-    }
-
-    pub(crate) fn outlook(mut self, outlook: Text) -> Diagnostic {
-        self.outlook = outlook;
-        self
-    }
-
-    pub(crate) fn because(
-        mut self,
-        sentence: Text,
-        objects: &[String],
-        lines: &[Lines],
-    ) -> Diagnostic {
-        self.because.push(Reason {
-            sentence,
-            objects: objects.to_vec(),
-            lines: lines.to_vec(),
-        });
-        self
-    }
-
-    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
-    pub(crate) fn advice(
-        mut self,
-        sentence: Text,
-        commands: &[String],
-        risk: Option<Text>,
-    ) -> Diagnostic {
-        let commands = if commands.iter().all(|command| is_safe(command)) {
-            commands.into()
-        } else {
-            Vec::new()
-        };
-        self.fixes.push(Fix {
-            sentence,
-            commands,
-            risk,
-            manual: true,
-            ..Fix::default()
-        });
-        self
-    }
-
-    pub(crate) fn next_steps(mut self, command: String, shows: Text) -> Diagnostic {
-        self.next_steps.extend(NextStep::new(&command, shows));
-        self
     }
 }

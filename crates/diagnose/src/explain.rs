@@ -7,11 +7,12 @@ mod failure;
 mod question;
 mod scheduling;
 
-use crate::diagnostic::{Cause, Diagnostic, Reason};
+use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
 use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
-use crate::simulation::{Diagnosis, Outcome, Resolution, consensus};
+use crate::shell::in_namespace;
+use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
 use crate::text::{Text, format_object, format_time_range, localized};
 use question::next_step;
 use std::fmt::Display;
@@ -27,101 +28,17 @@ use tsunagu_model::time::Millis;
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     let diagnosis = Diagnosis::new(evidence, subject);
     let blocked = Question::Blocked(subject.kind(), name(subject).into());
-    let build = |outcome: &Outcome, chain: &[Blocker], resolution| {
-        DiagnosticBuilder::build(evidence, subject, outcome, chain, resolution)
-    };
-    let (mut diagnostic, questions) = match (
-        diagnosis.outcomes.first(),
-        consensus(&diagnosis.outcomes),
-    ) {
-        (None, _) => (
+    let (mut diagnostic, questions) = match diagnosis.outcomes.first() {
+        None => (
             unexplained(evidence, subject, Resolution::Unknown),
             vec![&blocked],
         ),
-        (Some(first), (Resolution::Unknown, _)) => {
-            let mut diagnostic = build(first, diagnosis.common_prefix(), Resolution::Unknown);
-            let worst_case = diagnosis.outcomes.iter().find(|candidate| {
-                candidate.resolution == Resolution::Never
-                    && !candidate
-                        .chain
-                        .iter()
-                        .any(|blocker| candidate.is_unobserved(blocker))
-            });
-            // Never guess that storage is not the problem.
-            if let Some(worst_case) = worst_case
-                .map(|candidate| build(candidate, &candidate.chain, Resolution::Never))
-                .filter(|candidate| candidate.cause != Cause::NotStorage)
-            {
-                if diagnostic.cause == Cause::Unknown {
-                    let Text { ja, en } = worst_case.sentence;
-                    diagnostic = diagnostic.because(
-                        localized!("考えられる原因: {ja}", "Possible cause: {en}"),
-                        &[],
-                        &[],
-                    );
-                }
-                diagnostic.cause = worst_case.cause;
-            }
-            let waited = evidence.blocked_since(subject);
-            if diagnostic.cause == Cause::SlowButNormal
-                && waited.and_then(|since| since.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
-            {
-                diagnostic.cause = Cause::Unknown;
-            }
-            let mut questions = diagnosis.deciding_questions(|candidate| candidate.resolution);
-            match questions.first() {
-                Some(question) => {
-                    diagnostic.outlook = conditional_outlook(&diagnosis, question, waited)
-                }
-                None => {
-                    if first.resolution == Resolution::Unknown {
-                        diagnostic.outlook = localized!(
-                            "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
-                            "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
-                        );
-                    }
-                    questions.push(first.hypothesis.unexplored.as_ref().unwrap_or(&blocked));
-                }
-            }
-            (diagnostic, questions)
+        Some(most_likely) if consensus(&diagnosis.outcomes).0 == Resolution::Unknown => {
+            explain_inconclusive(evidence, subject, &diagnosis, most_likely, &blocked)
         }
-        (Some(first), (resolution, within)) => {
-            let mut diagnostic = build(first, &first.chain, resolution);
-            if let Some([from, to]) =
-                within.filter(|_| diagnostic.outlook == Diagnostic::default_outlook(resolution))
-            {
-                diagnostic = diagnostic.within(from, to);
-            }
-            diagnostic.fixes = fix::fixes(&evidence.index, first);
-            // The resolution is certain, but the right fix may not be.
-            let headline = |candidate: &Outcome| match candidate
-                .chain
-                .iter()
-                .any(|blocker| candidate.is_unobserved(blocker))
-            {
-                true => diagnostic.sentence.clone(),
-                false => build(candidate, &candidate.chain, resolution).sentence,
-            };
-            let mut questions = diagnosis.deciding_questions(headline);
-            if !questions.is_empty() {
-                let Text { ja, en } = &diagnostic.sentence;
-                diagnostic.sentence =
-                    localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
-            }
-            questions.extend(&first.hypothesis.inferred);
-            if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
-                diagnostic = diagnostic.because(
-                    localized!(
-                        "{ja}は、入力からは分かりません。対処する前に確認してください。",
-                        "The input does not show {en}. Check this before you apply a fix."
-                    ),
-                    &[],
-                    &[],
-                );
-            }
-            (diagnostic, questions)
-        }
+        Some(most_likely) => explain_conclusive(evidence, subject, &diagnosis, most_likely),
     };
+
     if let Some(most_likely) = diagnosis.outcomes.first() {
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
         fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
@@ -133,13 +50,127 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
     diagnostic
 }
 
+/// Builds the diagnostic if the hypotheses do not agree on whether the problem resolves. Also
+/// returns the questions that would decide it, or `fallback` if there are none.
+fn explain_inconclusive<'d>(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    diagnosis: &'d Diagnosis,
+    most_likely: &'d Outcome,
+    fallback: &'d Question,
+) -> (Diagnostic, Vec<&'d Question>) {
+    let build = |outcome: &Outcome, chain: &[Blocker], resolution| {
+        DiagnosticBuilder::build(evidence, subject, outcome, chain, resolution)
+    };
+    let mut diagnostic = build(most_likely, diagnosis.common_prefix(), Resolution::Unknown);
+
+    let worst_case = diagnosis
+        .outcomes
+        .iter()
+        .find(|outcome| outcome.resolution == Resolution::Never && is_fully_observed(outcome))
+        .map(|outcome| build(outcome, &outcome.chain, Resolution::Never));
+    // Never guess that storage is not the problem.
+    if let Some(worst_case) = worst_case
+        && worst_case.cause != Cause::NotStorage
+    {
+        if diagnostic.cause == Cause::Unknown {
+            let Text { ja, en } = worst_case.sentence;
+            let reason = localized!("考えられる原因: {ja}", "Possible cause: {en}");
+            diagnostic = diagnostic.because(reason, &[], &[]);
+        }
+        diagnostic.cause = worst_case.cause;
+    }
+
+    let waited = evidence.blocked_since(subject);
+    if diagnostic.cause == Cause::SlowButNormal
+        && waited.and_then(|since| since.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
+    {
+        diagnostic.cause = Cause::Unknown;
+    }
+
+    let mut questions = diagnosis.deciding_questions(|outcome| outcome.resolution);
+    if let Some(question) = questions.first() {
+        diagnostic.outlook = conditional_outlook(diagnosis, question, waited);
+    } else {
+        if most_likely.resolution == Resolution::Unknown {
+            diagnostic.outlook = localized!(
+                "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
+                "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
+            );
+        }
+        questions.push(
+            most_likely
+                .hypothesis
+                .unexplored
+                .as_ref()
+                .unwrap_or(fallback),
+        );
+    }
+    (diagnostic, questions)
+}
+
+/// Builds the diagnostic if all hypotheses agree on whether the problem resolves. Also returns the
+/// questions that could still change its cause.
+fn explain_conclusive<'d>(
+    evidence: &Evidence<'_>,
+    subject: Subject<'_>,
+    diagnosis: &'d Diagnosis,
+    most_likely: &'d Outcome,
+) -> (Diagnostic, Vec<&'d Question>) {
+    let (resolution, within) = consensus(&diagnosis.outcomes);
+    let build = |outcome: &Outcome| {
+        DiagnosticBuilder::build(evidence, subject, outcome, &outcome.chain, resolution)
+    };
+    let mut diagnostic = build(most_likely);
+    if let Some([earliest, latest]) = within
+        && diagnostic.outlook == Diagnostic::default_outlook(resolution)
+    {
+        diagnostic = diagnostic.within(earliest, latest);
+    }
+    diagnostic.fixes = fix::fixes(&evidence.index, most_likely);
+
+    // The resolution is certain, but the right fix may not be.
+    let headline = |outcome: &Outcome| {
+        if is_fully_observed(outcome) {
+            build(outcome).sentence
+        } else {
+            diagnostic.sentence.clone()
+        }
+    };
+    let mut questions = diagnosis.deciding_questions(headline);
+    if !questions.is_empty() {
+        let Text { ja, en } = &diagnostic.sentence;
+        diagnostic.sentence = localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
+    }
+
+    questions.extend(&most_likely.hypothesis.inferred);
+    if let Some(question) = questions.first() {
+        let Text { ja, en } = question.whether();
+        let caveat = localized!(
+            "{ja}は、入力からは分かりません。対処する前に確認してください。",
+            "The input does not show {en}. Check this before you apply a fix."
+        );
+        diagnostic = diagnostic.because(caveat, &[], &[]);
+    }
+    (diagnostic, questions)
+}
+
+/// Returns whether the input has evidence for every blocker of an outcome.
+fn is_fully_observed(outcome: &Outcome) -> bool {
+    !outcome
+        .chain
+        .iter()
+        .any(|blocker| outcome.is_unobserved(blocker))
+}
+
 /// Describes the outlook for each answer to a question.
 fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) -> Text {
-    if let (Question::Blocked(..), (_, Some([_, to]))) = (question, consensus(&diagnosis.outcomes))
+    if let (Question::Blocked(..), (_, Some([_, latest]))) =
+        (question, consensus(&diagnosis.outcomes))
     {
-        let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(0, to, lang));
+        let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(0, latest, lang));
         return match waited.and_then(|waited| waited.min_age_secs) {
-            Some(waited) if waited > to => {
+            Some(waited) if waited > latest => {
                 let age = age(Millis::secs(waited));
                 localized!(
                     "すでに {age} 待っています。入力からは理由が分かりません。",
@@ -156,46 +187,9 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
             ),
         };
     }
-    let [yes, no] =
-        [true, false].map(
-            |assumption| match consensus(diagnosis.assuming(question, assumption)) {
-                (Resolution::Never, _) => localized!(
-                    "対処しない限り復旧しません",
-                    "it will not recover without action"
-                ),
-                _ if diagnosis
-                    .assuming(question, assumption)
-                    .next()
-                    .is_some_and(|most_likely| most_likely.resolution == Resolution::Never) =>
-                {
-                    localized!(
-                        "おそらく対処しない限り復旧しません",
-                        "it will probably not recover without action"
-                    )
-                }
-                (Resolution::Automatic, Some([_, 0])) => {
-                    localized!("ブロックされているものはありません", "nothing is blocked")
-                }
-                (resolution, Some([from, to])) => {
-                    let [ja, en] =
-                        [Lang::Ja, Lang::En].map(|lang| format_time_range(from, to, lang));
-                    let ja = ja.trim_start();
-                    match (resolution, question) {
-                        (_, Question::PodFinishes(_) | Question::NodeJoins) => {
-                            localized!("その後 {ja}解消します", "it will resolve {en} after that")
-                        }
-                        (Resolution::Automatic, _) => {
-                            localized!("{ja}解消します", "it will resolve {en}")
-                        }
-                        _ => localized!(
-                            "ほかに問題がない限り {ja}解消します",
-                            "it will resolve {en}, unless something else is wrong"
-                        ),
-                    }
-                }
-                (_, None) => localized!("まだ判断できません", "the outcome is still unknown"),
-            },
-        );
+
+    let yes = outlook_assuming(diagnosis, question, true);
+    let no = outlook_assuming(diagnosis, question, false);
     let whether = question.whether();
     Text {
         ja: format!(
@@ -209,6 +203,48 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
     }
 }
 
+/// Returns a clause that describes the outlook if `question` has the given answer.
+fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) -> Text {
+    let is_probably_stuck = diagnosis
+        .assuming(question, answer)
+        .next()
+        .is_some_and(|most_likely| most_likely.resolution == Resolution::Never);
+    match consensus(diagnosis.assuming(question, answer)) {
+        (Resolution::Never, _) => localized!(
+            "対処しない限り復旧しません",
+            "it will not recover without action"
+        ),
+        _ if is_probably_stuck => {
+            localized!(
+                "おそらく対処しない限り復旧しません",
+                "it will probably not recover without action"
+            )
+        }
+        (Resolution::Automatic, Some([_, 0])) => {
+            localized!("ブロックされているものはありません", "nothing is blocked")
+        }
+        (resolution, Some([earliest, latest])) => {
+            let [ja, en] =
+                [Lang::Ja, Lang::En].map(|lang| format_time_range(earliest, latest, lang));
+            let ja = ja.trim_start();
+            match (resolution, question) {
+                (_, Question::PodFinishes(_) | Question::NodeJoins) => {
+                    localized!("その後 {ja}解消します", "it will resolve {en} after that")
+                }
+                (Resolution::Automatic, _) => {
+                    localized!("{ja}解消します", "it will resolve {en}")
+                }
+                _ => localized!(
+                    "ほかに問題がない限り {ja}解消します",
+                    "it will resolve {en}, unless something else is wrong"
+                ),
+            }
+        }
+        (_, None) => localized!("まだ判断できません", "the outcome is still unknown"),
+    }
+}
+
+/// Returns the name of the blocked object, or a placeholder if the input does not name it.
 fn name(subject: Subject<'_>) -> &str {
     match subject {
         Subject::Pod(pod) => pod.name(),
@@ -232,9 +268,9 @@ fn unexplained(
 ) -> Diagnostic {
     let name = name(subject);
     let object = format_object(subject.kind(), name);
-    let (sentence, status) = match subject {
+    let (headline, status) = match subject {
         Subject::Pod(pod) => {
-            let sentence = match evidence.lifecycle(pod) {
+            let headline = match evidence.lifecycle(pod) {
                 PodLifecycle::Unscheduled => localized!(
                     "{name} はまだスケジュールされていません。",
                     "{object} has not been scheduled yet."
@@ -255,10 +291,10 @@ fn unexplained(
                     "{object} has not started yet."
                 ),
             };
-            (sentence, displayed(&pod.status))
+            (headline, displayed(&pod.status))
         }
         Subject::Claim(claim) => {
-            let sentence = match evidence.claim_state(claim) {
+            let headline = match evidence.claim_state(claim) {
                 ClaimState::Terminating => {
                     localized!(
                         "{name} は Terminating のままです。",
@@ -275,7 +311,7 @@ fn unexplained(
                     )
                 }
             };
-            (sentence, displayed(&claim.status))
+            (headline, displayed(&claim.status))
         }
         Subject::Volume(volume) => (
             localized!(
@@ -290,7 +326,7 @@ fn unexplained(
     } else {
         Cause::Unknown
     };
-    let diagnostic = Diagnostic::new(subject.kind().object(name), resolution, cause, sentence);
+    let diagnostic = Diagnostic::new(subject.kind().object(name), resolution, cause, headline);
     match status {
         Some(Fact {
             value: status,
@@ -324,6 +360,7 @@ struct DiagnosticBuilder<'a> {
 }
 
 impl DiagnosticBuilder<'_> {
+    /// Explains each blocker in `chain`, up to the first one for which the input has no evidence.
     fn build(
         evidence: &Evidence<'_>,
         subject: Subject<'_>,
@@ -332,8 +369,8 @@ impl DiagnosticBuilder<'_> {
         resolution: Resolution,
     ) -> Diagnostic {
         let mut diagnostic = unexplained(evidence, subject, resolution);
-        let state = std::mem::take(&mut diagnostic.because);
-        let namespace_flag = crate::shell::in_namespace(&subject.meta().namespace);
+        let status_reasons = std::mem::take(&mut diagnostic.because);
+        let namespace_flag = in_namespace(&subject.meta().namespace);
         let mut builder = DiagnosticBuilder {
             evidence,
             outcome,
@@ -342,23 +379,24 @@ impl DiagnosticBuilder<'_> {
             namespace_flag,
             diagnostic,
         };
-        for blocker in chain
+
+        let observed_blockers = chain
             .iter()
-            .take_while(|blocker| !outcome.is_unobserved(blocker))
-        {
+            .take_while(|blocker| !outcome.is_unobserved(blocker));
+        for blocker in observed_blockers {
             let objects = outcome.objects(&blocker.refs);
             let explainers = [
-                DiagnosticBuilder::failure,
-                DiagnosticBuilder::unavailable_node,
-                DiagnosticBuilder::attachment,
-                DiagnosticBuilder::scheduling,
-                DiagnosticBuilder::claim,
-                DiagnosticBuilder::quota,
+                DiagnosticBuilder::explain_failure,
+                DiagnosticBuilder::explain_unavailable_node,
+                DiagnosticBuilder::explain_attachment,
+                DiagnosticBuilder::explain_scheduling,
+                DiagnosticBuilder::explain_claim,
+                DiagnosticBuilder::explain_quota,
             ];
-            if !explainers
+            let is_explained = explainers
                 .into_iter()
-                .any(|explain| explain(&mut builder, blocker, &objects))
-            {
+                .any(|explain| explain(&mut builder, blocker, &objects));
+            if !is_explained {
                 let [ja, en] =
                     [Lang::Ja, Lang::En].map(|lang| messages::rule(blocker.rule, lang).into());
                 builder.add_reason(
@@ -368,17 +406,20 @@ impl DiagnosticBuilder<'_> {
                 );
             }
         }
+
         if builder.diagnostic.because.is_empty() {
-            builder.last_message();
+            builder.add_latest_message();
         }
         if builder.diagnostic.because.is_empty() {
-            builder.diagnostic.because = state;
+            builder.diagnostic.because = status_reasons;
         }
-        // The chain belongs to a replacement pod that has not been created yet.
-        if chain.first().is_some_and(|blocker| {
+
+        // The chain may belong to a replacement pod that has not been created yet.
+        let blocks_replacement = chain.first().is_some_and(|blocker| {
             blocker.refs.pod.is_some()
                 && outcome.objects(&blocker.refs).pod.name() == placeholder::NEXT_POD
-        }) {
+        });
+        if blocks_replacement {
             let name = builder.name;
             let subject = builder.subject();
             builder.diagnostic.sentence = localized!(
@@ -392,7 +433,7 @@ impl DiagnosticBuilder<'_> {
 
     /// Explains a pod that a ResourceQuota prevents from being created. Returns `false` for any
     /// other blocker.
-    fn quota(&mut self, blocker: &Blocker, _: &crate::simulation::Objects) -> bool {
+    fn explain_quota(&mut self, blocker: &Blocker, _: &Objects) -> bool {
         let (Rule::QuotaExceeded, Some(quota)) = (blocker.rule, &blocker.refs.name) else {
             return false;
         };
@@ -423,7 +464,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Adds the object's latest message as a reason. Used when no blocker provided one.
-    fn last_message(&mut self) {
+    fn add_latest_message(&mut self) {
         let Some((message, source_lines)) = self.outcome.hypothesis.message(self.kind, self.name)
         else {
             return;
@@ -462,45 +503,48 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Sets the root cause and the headline.
-    fn set_cause(&mut self, cause: Cause, sentence: Text) {
-        (self.diagnostic.cause, self.diagnostic.sentence) = (cause, sentence);
+    fn set_cause(&mut self, cause: Cause, headline: Text) {
+        self.diagnostic.cause = cause;
+        self.diagnostic.sentence = headline;
     }
 
     /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
     /// waiting for storage.
-    fn set_claim_cause(&mut self, cause: Cause, sentence: Text) {
-        let (name, Text { ja, en }) = (self.name, &sentence);
-        let sentence = if self.kind == Kind::Pod {
+    fn set_claim_cause(&mut self, cause: Cause, headline: Text) {
+        let name = self.name;
+        let Text { ja, en } = &headline;
+        let headline = if self.kind == Kind::Pod {
             localized!(
                 "{name} はストレージを待っています。{ja}",
                 "Pod {name} is waiting for storage. {en}"
             )
         } else {
-            sentence
+            headline
         };
-        self.set_cause(cause, sentence);
+        self.set_cause(cause, headline);
     }
 
-    fn add_reason(&mut self, sentence: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
-        if self
-            .diagnostic
-            .because
-            .iter()
-            .all(|existing| existing.sentence != sentence)
-        {
-            let named = objects
-                .iter()
-                .filter(|(_, name)| !placeholder::observed_name(name).is_empty());
-            let objects = named.map(|(kind, name)| kind.object(name)).collect();
-            let mut lines = lines.to_vec();
-            lines.sort_unstable();
-            lines.dedup();
-            self.diagnostic.because.push(Reason {
-                sentence,
-                objects,
-                lines,
-            });
+    /// Appends a step to the causal chain, unless it is already there. Objects that the input does
+    /// not name are omitted.
+    fn add_reason(&mut self, message: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
+        let reasons = &mut self.diagnostic.because;
+        if reasons.iter().any(|reason| reason.sentence == message) {
+            return;
         }
+
+        let objects = objects
+            .iter()
+            .filter(|(_, name)| !placeholder::observed_name(name).is_empty())
+            .map(|(kind, name)| kind.object(name))
+            .collect();
+        let mut lines = lines.to_vec();
+        lines.sort_unstable();
+        lines.dedup();
+        reasons.push(Reason {
+            sentence: message,
+            objects,
+            lines,
+        });
     }
 
     /// Replaces the default outlook if the problem will not recover without action.
@@ -511,9 +555,8 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Sets a command that shows more detail about a known cause.
-    fn set_next_step(&mut self, command: String, shows: Text) {
-        self.diagnostic.next_steps =
-            Vec::from_iter(crate::diagnostic::NextStep::new(&command, shows));
+    fn set_next_step(&mut self, command: String, topic: Text) {
+        self.diagnostic.next_steps = NextStep::new(&command, topic).into_iter().collect();
     }
 
     /// Returns the lines of the message from which the state of an object was derived.

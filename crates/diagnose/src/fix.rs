@@ -27,7 +27,9 @@ use context::Context;
 use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, lines,
+};
 use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.
@@ -50,9 +52,9 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
         .filter(|context| !context.proposals().is_empty())
         .unwrap_or(assumed);
     let mut fixes = context.fixes();
-    fixes
-        .iter_mut()
-        .for_each(|fix| estimate::qualify_fix(index, context.outcome, fix));
+    for fix in &mut fixes {
+        estimate::qualify_fix(index, context.outcome, fix);
+    }
     fixes
 }
 
@@ -63,25 +65,24 @@ pub(crate) fn announce_data_loss(
     outcome: &Outcome,
     diagnostic: &mut Diagnostic,
 ) {
-    let (context, before) = (
-        Context {
-            input: index.observed,
-            outcome,
-        },
-        outcome.forecast.world(),
-    );
-    if context
+    let context = Context {
+        input: index.observed,
+        outcome,
+    };
+    let before = outcome.forecast.world();
+    let may_be_deleted = context
         .cluster()
         .claims
         .iter()
-        .all(|claim| claim.meta.deleted.is_none() && claim.owner.is_none())
-    {
+        .any(|claim| claim.meta.deleted.is_some() || claim.owner.is_some());
+    if !may_be_deleted {
         return;
     }
+
     let Some(idle) = Simulation::run(before, &[]) else {
         return;
     };
-    let mut volumes = context.deleted_volumes(&idle.settled());
+    let mut volumes = context.deleted_volumes(&idle.settle());
     volumes.retain(|(id, loss)| match outcome.goal {
         Goal::Pod(pod) => context.pod(pod).is_some_and(|pod| pod.mounts(&loss.claim)),
         Goal::Claim(claim) => before
@@ -92,6 +93,7 @@ pub(crate) fn announce_data_loss(
     let Some(mut retain) = context.retain_volumes(&volumes) else {
         return;
     };
+
     let headlines = volumes.iter().map(|(_, loss)| loss.headline());
     diagnostic.sentence = join(headlines.chain([diagnostic.sentence.clone()])).unwrap_or_default();
     diagnostic.deletes = volumes
@@ -100,13 +102,11 @@ pub(crate) fn announce_data_loss(
         .collect();
     if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
         retain.warn(rebinding());
-        diagnostic.fixes.insert(
-            0,
-            Fix {
-                manual: true,
-                ..context.build_fix(retain)
-            },
-        );
+        let fix = Fix {
+            manual: true,
+            ..context.build_fix(retain)
+        };
+        diagnostic.fixes.insert(0, fix);
     }
 }
 
@@ -130,18 +130,17 @@ pub(crate) fn note_released_volume(
         let Some(volume) = volume.filter(|volume| volume.status.is(VolumeStatus::Released)) else {
             continue;
         };
-        let (name, claim, object) = (
-            &volume.meta.name,
-            claim.name(),
-            Kind::Pv.object(&volume.meta.name),
-        );
-        if diagnostic
+        let name = &volume.meta.name;
+        let claim = claim.name();
+        let object = Kind::Pv.object(&volume.meta.name);
+        let is_mentioned = diagnostic
             .because
             .iter()
-            .any(|reason| reason.objects.contains(&object))
-        {
+            .any(|reason| reason.objects.contains(&object));
+        if is_mentioned {
             continue;
         }
+
         let note = localized!(
             "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
             "PV {name} still holds the data from an earlier PVC named {claim}. The current PVC will get an empty volume unless you first remove spec.claimRef.uid from that PV."
@@ -157,11 +156,8 @@ pub(crate) fn note_released_volume(
 
 /// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
 /// kind.
-pub(crate) fn retain_command(
-    input: &tsunagu_kubectl::observed::ObservedState,
-    loss: &Loss,
-) -> Option<String> {
-    let claim = ObjectRef::from_object(&tsunagu_kubectl::observed::Claim::default());
+pub(crate) fn retain_command(input: &ObservedState, loss: &Loss) -> Option<String> {
+    let claim = ObjectRef::from_object(&Claim::default());
     let retain = Action::RetainVolume(VolumeRef {
         name: loss.volume.clone(),
         claim,
@@ -171,6 +167,7 @@ pub(crate) fn retain_command(
         .filter(|_| loss.kind.is_deletion())
 }
 
+/// Returns the instructions for using a retained PV again.
 pub(crate) fn rebinding() -> Text {
     localized!(
         "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
@@ -212,9 +209,9 @@ struct Plan {
 }
 
 impl Plan {
-    fn new(sentence: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
+    fn new(description: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
-            sentence,
+            sentence: description,
             actions: actions.into_iter().collect(),
             warnings: Vec::new(),
             intent: Intent::KeepData,
@@ -227,17 +224,19 @@ impl Plan {
         self
     }
 
+    /// Combines two plans into one that runs `next` afterwards.
     fn then(mut self, next: Plan) -> Plan {
         // Commands cannot wait for a repair, and a template change does not need to.
-        let repairs = |action: &Action| matches!(action, Action::Manual(effect) if matches!(**effect, Command::Repair(_)));
-        if self.actions.iter().all(repairs)
-            && next
-                .actions
-                .first()
-                .is_some_and(|first| first.rolls_out().is_some())
-        {
+        let is_repair =
+            |action: &Action| matches!(action.manual_effect(), Some(Command::Repair(_)));
+        let starts_with_rollout = next
+            .actions
+            .first()
+            .is_some_and(|first| first.rolls_out().is_some());
+        if self.actions.iter().all(is_repair) && starts_with_rollout {
             return next.then(self);
         }
+
         self.sentence = self.sentence.then(&next.sentence);
         self.actions.extend(next.actions);
         self.warnings.extend(next.warnings);
@@ -247,6 +246,7 @@ impl Plan {
         }
     }
 
+    /// Returns whether this plan does everything that `other` does.
     fn includes(&self, other: &Plan) -> bool {
         // Which stuck pods a template change has to delete depends on the steps before it.
         let essential = other
@@ -257,18 +257,21 @@ impl Plan {
             .actions
             .iter()
             .filter(|action| !matches!(action, Action::DeletePod(_)));
-        self.intent >= other.intent
-            && essential
-                .into_iter()
-                .flatten()
-                .chain(rest)
-                .all(|action| self.actions.contains(action))
+        let mut required = essential.into_iter().flatten().chain(rest);
+        self.intent >= other.intent && required.all(|action| self.actions.contains(action))
     }
 
+    /// Returns whether the plan reserves a PV for the next PVC of the same name.
     fn reserves(&self, volume: &str) -> bool {
         self.actions
             .iter()
             .any(|action| matches!(action, Action::ReserveVolume(pv) if pv.name == volume))
+    }
+
+    /// Makes every step a manual one.
+    fn omit_commands(&mut self) {
+        let actions = std::mem::take(&mut self.actions);
+        self.actions = actions.into_iter().map(Action::without_command).collect();
     }
 
     fn needs_fencing(&self) -> bool {
@@ -319,15 +322,16 @@ impl Context<'_> {
         let mut plans = Vec::new();
         match self.outcome.root_blocker() {
             Some(blocker) => {
-                self.for_failure(blocker, &mut plans);
-                self.for_pod(blocker, &mut plans);
-                self.for_claim(blocker, &mut plans);
+                self.propose_for_failure(blocker, &mut plans);
+                self.propose_for_pod(blocker, &mut plans);
+                self.propose_for_claim(blocker, &mut plans);
             }
             None => plans.extend(self.recreate_when_gone()),
         }
         plans
     }
 
+    /// Simulates every proposal and returns the useful ones, least harmful first.
     fn fixes(&self) -> Vec<Fix> {
         let mut candidates: Vec<_> = self
             .proposals()
@@ -337,8 +341,8 @@ impl Context<'_> {
         if self.outcome.resolution == Resolution::Never {
             let sufficient: Vec<Plan> = candidates
                 .iter()
-                .filter(|item| item.recovers())
-                .map(|item| item.proposed.clone())
+                .filter(|candidate| candidate.recovers())
+                .map(|candidate| candidate.proposed.clone())
                 .collect();
             for candidate in &mut candidates {
                 if let Some(longer) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
@@ -347,28 +351,27 @@ impl Context<'_> {
             }
         }
         candidates.sort_by_key(Candidate::harm);
+
         // If no harmless fix is complete, the least harmful first step is still worth showing.
-        let keeps_data = |item: &Candidate| item.proposed.intent == Intent::KeepData;
+        let keeps_data = |candidate: &Candidate| candidate.proposed.intent == Intent::KeepData;
         let needs_first_step = self.outcome.resolution == Resolution::Never
             && !candidates
                 .iter()
-                .any(|item| self.helps(item) && keeps_data(item));
+                .any(|candidate| self.speeds_up_recovery(candidate) && keeps_data(candidate));
         let mut shown: Vec<Candidate> = Vec::new();
         for (rank, candidate) in candidates.into_iter().enumerate() {
             let redundant = shown.iter().any(|better| {
                 better.proposed.intent == candidate.proposed.intent
                     && candidate.proposed.includes(&better.proposed)
             });
-            if !redundant
-                && (self.helps(&candidate)
-                    || rank == 0 && needs_first_step && keeps_data(&candidate))
-            {
+            let is_first_step = rank == 0 && needs_first_step && keeps_data(&candidate);
+            if !redundant && (self.speeds_up_recovery(&candidate) || is_first_step) {
                 shown.push(candidate);
             }
         }
         shown
             .into_iter()
-            .map(|candidate| self.report(candidate))
+            .map(|candidate| self.describe_candidate(candidate))
             .collect()
     }
 
@@ -385,39 +388,35 @@ impl Context<'_> {
         raised.filter(Candidate::recovers).or(plain)
     }
 
+    /// Adds the protective steps to a plan and simulates it. Returns `None` if a step fails.
     fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
         let protected = self.protect(proposed.clone())?;
         let mut trial = Trial::run(self.outcome, &protected.actions)?;
         let script = Script::new(self.input, &protected.actions);
         if !script.deferred.is_empty() {
             // The user does the manual work without the commands that are left out.
-            let shown = Vec::from_iter(
-                protected
-                    .actions
-                    .iter()
-                    .filter(|item| !script.deferred.contains(item))
-                    .cloned(),
-            );
-            trial.losses.extend(
-                Trial::run(self.outcome, &shown)
-                    .into_iter()
-                    .flat_map(|partial| partial.losses),
-            );
+            let shown: Vec<_> = protected
+                .actions
+                .iter()
+                .filter(|action| !script.deferred.contains(action))
+                .cloned()
+                .collect();
+            if let Some(partial) = Trial::run(self.outcome, &shown) {
+                trial.losses.extend(partial.losses);
+            }
         }
+
         let losses: Vec<Loss> = trial
             .losses
             .iter()
             .filter_map(|loss| self.loss(*loss))
             .collect();
-        if let Some(loss) = losses
+        let failed_rebind = losses
             .iter()
-            .find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume))
-        {
-            let cannot_rebind = [
-                &proposed.cannot_rebind[..],
-                std::slice::from_ref(&loss.volume),
-            ]
-            .concat();
+            .find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume));
+        if let Some(loss) = failed_rebind {
+            let mut cannot_rebind = proposed.cannot_rebind.clone();
+            cannot_rebind.push(loss.volume.clone());
             return self.simulate_as_is(Plan {
                 intent: Intent::AbandonVolume,
                 cannot_rebind,
@@ -435,7 +434,7 @@ impl Context<'_> {
     }
 
     /// Returns whether the goal is reached sooner than it would be without action.
-    fn helps(&self, candidate: &Candidate) -> bool {
+    fn speeds_up_recovery(&self, candidate: &Candidate) -> bool {
         let (Eta::Within(_, latest) | Eta::Uncertain(_, latest)) = candidate.trial.ready else {
             return false;
         };
@@ -447,16 +446,12 @@ impl Context<'_> {
     /// Adds up to `steps` plans for the remaining causes, until the workload recovers. Plans that
     /// are `sufficient` on their own are not used.
     fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
-        let (world, goal) = start
-            .trial
-            .stuck
-            .as_ref()
-            .filter(|_| steps > 0 && start.proposed.intent != Intent::FinishDeletion)?;
-        let mut next = Context {
-            outcome: &self.outcome.with_state(world.clone(), *goal),
-            ..*self
+        if steps == 0 || start.proposed.intent == Intent::FinishDeletion {
+            return None;
         }
-        .proposals();
+        let (world, goal) = start.trial.stuck.as_ref()?;
+        let outcome = &self.outcome.with_state(world.clone(), *goal);
+        let mut next = Context { outcome, ..*self }.proposals();
         next.retain(|plan| {
             plan.intent <= start.proposed.intent
                 && !sufficient
@@ -464,6 +459,7 @@ impl Context<'_> {
                     .chain([&start.proposed])
                     .any(|known| known.includes(plan))
         });
+
         // The first step may only have revealed a cause whose fix is enough. A repair is never
         // skipped: the simulator ties a failure to one pod, whereas it would hit the replacement
         // too.
@@ -472,38 +468,41 @@ impl Context<'_> {
                 .outcome
                 .root_blocker()
                 .is_none_or(|blocker| blocker.refs.operation.is_none());
-        let mut alone = next
-            .iter()
-            .filter(|_| skippable)
-            .filter_map(|plan| self.simulate(plan.clone()));
-        if let Some(enough) = alone.find(|item| item.recovers() && item.harm() <= start.harm()) {
-            return Some(enough);
+        if skippable {
+            let standalone = next
+                .iter()
+                .filter_map(|plan| self.simulate(plan.clone()))
+                .find(|candidate| candidate.recovers() && candidate.harm() <= start.harm());
+            if standalone.is_some() {
+                return standalone;
+            }
         }
+
         let mut longer: Vec<_> = next
             .into_iter()
             .filter_map(|plan| self.simulate(start.proposed.clone().then(plan)))
             .collect();
-        longer.sort_by_key(|item| (!item.recovers(), item.harm()));
+        longer.sort_by_key(|candidate| (!candidate.recovers(), candidate.harm()));
         let best = longer.into_iter().next()?;
-        let progress = best.recovers() || self.helps(&best) && !self.helps(start);
+        let progress =
+            best.recovers() || self.speeds_up_recovery(&best) && !self.speeds_up_recovery(start);
         self.extend(&best, sufficient, steps - 1)
             .or(progress.then_some(best))
     }
 
-    fn report(
-        &self,
-        Candidate {
+    /// Turns a simulated plan into a fix, with its data loss, side effects and recovery time.
+    fn describe_candidate(&self, candidate: Candidate) -> Fix {
+        let Candidate {
             protected: mut plan,
             trial,
             losses,
             ..
-        }: Candidate,
-    ) -> Fix {
-        let (writers, lost): (Vec<_>, Vec<_>) = losses
+        } = candidate;
+        let (writers, other_losses): (Vec<_>, Vec<_>) = losses
             .iter()
             .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
         plan.warnings
-            .splice(..0, lost.into_iter().map(Loss::sentence));
+            .splice(..0, other_losses.into_iter().map(Loss::sentence));
         plan.warnings
             .extend(writers.into_iter().map(Loss::sentence));
         plan.warnings.extend(self.side_effects(&trial));
@@ -522,22 +521,20 @@ impl Context<'_> {
                 .iter()
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
         fix.manual |= trial.stuck.is_some();
-        if let (Eta::Within(earliest, latest), false) = (trial.ready, fix.manual) {
+        if !fix.manual
+            && let Eta::Within(earliest, latest) = trial.ready
+        {
             fix.after = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
         }
         fix
     }
 
+    /// Returns warnings about the pods that a fix stops or restarts, and about an incomplete
+    /// recovery.
     fn side_effects(&self, trial: &Trial) -> impl Iterator<Item = Text> {
         let names = |pods: &BTreeSet<PodId>| {
-            (!pods.is_empty()).then(|| {
-                format_list(
-                    &pods
-                        .iter()
-                        .map(|id| self.outcome.pod_name(*id))
-                        .collect::<Vec<_>>(),
-                )
-            })
+            let names: Vec<_> = pods.iter().map(|id| self.outcome.pod_name(*id)).collect();
+            (!names.is_empty()).then(|| format_list(&names))
         };
         let stopped = names(&trial.stopped)
             .map(|pods| localized!("{pods} は停止します。", "This stops {pods}."));
@@ -568,6 +565,7 @@ impl Context<'_> {
             .flatten()
     }
 
+    /// Renders the commands of a plan and adds the warnings that they need.
     fn build_fix(&self, mut plan: Plan) -> Fix {
         let script = Script::new(self.input, &plan.actions);
         if script.waits_for_node {
@@ -590,7 +588,7 @@ impl Context<'_> {
         }
         Fix {
             sentence: plan.sentence,
-            commands: Vec::from_iter(script.text),
+            commands: script.text.into_iter().collect(),
             risk: join(plan.warnings),
             manual: !script.manual_steps.is_empty(),
             manual_steps: script.manual_steps,

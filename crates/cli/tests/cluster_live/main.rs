@@ -23,7 +23,7 @@ static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Binaries::find().unwrap
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// The namespace of one test and its nodes `a` and `b`.
+/// The namespace of one test and its two nodes.
 struct TestEnv {
     name: String,
     a: String,
@@ -40,9 +40,9 @@ impl TestEnv {
         };
         LAB.kubectl(&format!("create namespace {}", env.name))
             .unwrap();
-        [&env.a, &env.b]
-            .into_iter()
-            .for_each(|node| LAB.add_node(node, &env.name).unwrap());
+        for node in [&env.a, &env.b] {
+            LAB.add_node(node, &env.name).unwrap();
+        }
         env.wait_for("get serviceaccount", "default");
         env
     }
@@ -62,11 +62,9 @@ impl TestEnv {
 
     fn apply(&self, version: &str, kind: &str, name: &str, spec: Value) {
         let metadata = json!({"name": name, "namespace": self.name});
-        LAB.apply(
-            &json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec})
-                .to_string(),
-        )
-        .unwrap();
+        let manifest =
+            json!({"apiVersion": version, "kind": kind, "metadata": metadata, "spec": spec});
+        LAB.apply(&manifest.to_string()).unwrap();
     }
 
     fn claim(&self, name: &str, overrides: Value) {
@@ -81,10 +79,10 @@ impl TestEnv {
     /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
     /// waits five minutes.
     fn pod_spec(&self, claim: Option<&str>, overrides: Value) -> Value {
-        let volumes =
-            Vec::from_iter(claim.map(
-                |claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}),
-            ));
+        let volumes: Vec<_> = claim
+            .iter()
+            .map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}))
+            .collect();
         let spec = json!({
             "nodeSelector": {ZONE: self.name},
             "tolerations": [{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}],
@@ -121,13 +119,14 @@ impl TestEnv {
         self.wait_for(&format!("get {kind} {name}"), "1/1");
     }
 
-    /// Runs `create` with `b` cordoned, so that new pods are scheduled on `a`.
+    /// Runs `create` with `node_b` cordoned, so that new pods are scheduled on `node_a`.
     fn on_a(&self, create: impl FnOnce()) {
         self.kubectl(&format!("cordon {}", self.b));
         create();
         self.kubectl(&format!("uncordon {}", self.b));
     }
 
+    /// Runs the binary with `--json` in the namespace of the test, and parses its output.
     fn tsunagu(&self, kubeconfig: &Path, args: &str) -> (Value, Output) {
         let argv: Vec<&str> = args
             .split_whitespace()
@@ -137,11 +136,9 @@ impl TestEnv {
             .env("KUBECONFIG", kubeconfig)
             .output()
             .unwrap();
-        (
-            serde_json::from_slice(&output.stdout)
-                .unwrap_or_else(|_| panic!("{args}: {}", support::err(&output))),
-            output,
-        )
+        let json = serde_json::from_slice(&output.stdout)
+            .unwrap_or_else(|_| panic!("{args}: {}", support::err(&output)));
+        (json, output)
     }
 }
 
@@ -149,6 +146,7 @@ fn claim_spec() -> Value {
     json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}})
 }
 
+/// Returns the overrides for a ReadWriteMany PVC.
 fn shared() -> Value {
     json!({"storageClassName": "share", "accessModes": ["ReadWriteMany"]})
 }
@@ -157,6 +155,7 @@ fn on_node(node: &str) -> Value {
     json!({"nodeSelector": {"kubernetes.io/hostname": node}})
 }
 
+/// Returns `base` with its top-level fields replaced by those of `overrides`.
 fn merged(mut base: Value, overrides: Value) -> Value {
     base.as_object_mut()
         .unwrap()

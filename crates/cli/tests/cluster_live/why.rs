@@ -9,45 +9,43 @@ use tsunagu_lab::{Call, Power};
 impl TestEnv {
     /// Diagnoses `object`, or the first stuck object if it is empty. `expected` is the resolution
     /// followed by the cause.
-    fn expect(&self, object: &str, expected: &str) {
+    fn assert_diagnosis(&self, object: &str, expected: &str) {
         let summary = |json: &Value| {
             ["ends", "cause"]
                 .map(|key| json["answers"][0][key].as_str().unwrap_or("none"))
                 .join(" ")
         };
-        let (line, developer) = (
-            format!("why {object}"),
-            LAB.namespaced_kubeconfig(&self.name).unwrap(),
-        );
+        let command = format!("why {object}");
+        let namespaced_kubeconfig = LAB.namespaced_kubeconfig(&self.name).unwrap();
         let admin = eventually(|| {
-            let (json, _) = self.tsunagu(LAB.kubeconfig(), &line);
+            let (json, _) = self.tsunagu(LAB.kubeconfig(), &command);
             if summary(&json) == expected {
                 Ok(json)
             } else {
-                Err(format!("{line}: expected {expected}, got {json:#}"))
+                Err(format!("{command}: expected {expected}, got {json:#}"))
             }
         });
         // With fewer permissions the result may be unknown, with a suggested next step, but it must
         // never be different.
-        let (json, output) = self.tsunagu(&developer, &line);
+        let (json, output) = self.tsunagu(&namespaced_kubeconfig, &command);
         let resolution = &json["answers"][0]["ends"];
         assert!(
             *resolution == admin["answers"][0]["ends"]
                 || resolution == "unknown" && json["ask"][0].is_object(),
-            "{line}: {expected}, not {json:#}"
+            "{command}: {expected}, not {json:#}"
         );
         assert!(support::err(&output).contains(
             "You do not have permission to list: nodes, persistentvolumes, volumeattachments"
         ));
         println!(
-            "{}: {line}: {expected}; in the namespace: {}",
+            "{}: {command}: {expected}; in the namespace: {}",
             self.name,
             summary(&json)
         );
     }
 
     /// Creates a pod and a PVC with the same name.
-    fn pod_with_claim(&self, name: &str, claim: Value, pod: Value) {
+    fn create_pod_with_claim(&self, name: &str, claim: Value, pod: Value) {
         self.claim(name, claim);
         self.pod(name, name, pod);
     }
@@ -56,7 +54,7 @@ impl TestEnv {
         self.wait_for(&format!("get pod {pod}"), "Running");
     }
 
-    fn fail(&self, call: Call, claim: &str, error: &str) {
+    fn inject_failure(&self, call: Call, claim: &str, error: &str) {
         LAB.fail(call, &format!("pvc/{claim} -n {}", self.name), error)
             .unwrap();
     }
@@ -67,13 +65,13 @@ impl TestEnv {
 fn volume_held_by_another_pod() {
     let env = TestEnv::new("held");
     env.workload("Deployment", "web", Null, Null);
-    env.expect("", "healthy healthy");
+    env.assert_diagnosis("", "healthy healthy");
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
-    env.expect("", "never held-by-running-pod");
+    env.assert_diagnosis("", "never held-by-running-pod");
     // Simulate the expiry of events after an hour.
     env.kubectl("delete events --all");
-    env.expect("", "never held-by-running-pod");
+    env.assert_diagnosis("", "never held-by-running-pod");
     // The suggested fix must work exactly as printed.
     let (json, _) = env.tsunagu(LAB.kubeconfig(), "why");
     let command = json["answers"][0]["ways"][1]["commands"][0]
@@ -82,7 +80,7 @@ fn volume_held_by_another_pod() {
     LAB.kubectl(&command.replace("kubectl ", "").replace('\'', ""))
         .unwrap();
     env.kubectl("rollout status deployment/web --timeout 200s");
-    env.expect("", "healthy healthy");
+    env.assert_diagnosis("", "healthy healthy");
 }
 
 #[test]
@@ -95,13 +93,13 @@ fn access_modes() {
         ("many", shared(), &env.b, "healthy healthy"),
         ("single", single, &env.a, "never rwop"),
     ];
-    cases
-        .iter()
-        .for_each(|(name, claim, ..)| env.pod_with_claim(name, claim.clone(), on_node(&env.a)));
+    for (name, claim, ..) in &cases {
+        env.create_pod_with_claim(name, claim.clone(), on_node(&env.a));
+    }
     for (name, _, node, expected) in cases {
         env.wait_until_running(name);
         env.pod(&format!("{name}-too"), name, on_node(node));
-        env.expect(&format!("pod/{name}-too"), expected);
+        env.assert_diagnosis(&format!("pod/{name}-too"), expected);
     }
 }
 
@@ -112,15 +110,15 @@ fn slow_node_shutdown() {
     env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
     LAB.set_power(&env.a, Power::Off).unwrap();
     env.wait_for("get pod db-0", "Terminating");
-    env.expect("pod/db-0", "never node-dead");
+    env.assert_diagnosis("pod/db-0", "never node-dead");
     env.kubectl("delete pod db-0 --force --grace-period=0");
     env.wait_for_event("Multi-Attach");
-    env.expect("pod/db-0", "itself force-detach-wait");
+    env.assert_diagnosis("pod/db-0", "itself force-detach-wait");
     env.kubectl(&format!(
         "taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
         env.a
     ));
-    env.expect("pod/db-0", "healthy healthy");
+    env.assert_diagnosis("pod/db-0", "healthy healthy");
 }
 
 #[test]
@@ -131,7 +129,7 @@ fn slow_node_deletion() {
     LAB.set_power(&env.a, Power::Off).unwrap();
     env.kubectl(&format!("delete node {}", env.a));
     env.wait_for_event("Multi-Attach");
-    env.expect("", "itself force-detach-wait");
+    env.assert_diagnosis("", "itself force-detach-wait");
 }
 
 #[test]
@@ -168,16 +166,16 @@ fn unbound_claims() {
             "never provisioner-silent",
         ),
     ];
-    cases
-        .iter()
-        .for_each(|(name, claim, pod, _)| env.pod_with_claim(name, claim.clone(), pod.clone()));
+    for (name, claim, pod, _) in &cases {
+        env.create_pod_with_claim(name, claim.clone(), pod.clone());
+    }
     env.pod("missing", "nothing", Null);
     env.claim("idle", Null);
-    env.expect("pod/missing", "never claim-missing");
-    env.expect("pvc/idle", "healthy waits-for-first-consumer");
-    cases
-        .iter()
-        .for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
+    env.assert_diagnosis("pod/missing", "never claim-missing");
+    env.assert_diagnosis("pvc/idle", "healthy waits-for-first-consumer");
+    for (name, .., expected) in &cases {
+        env.assert_diagnosis(&format!("pod/{name}"), expected);
+    }
 
     let static_claim = |size: &str| {
         merged(
@@ -189,15 +187,15 @@ fn unbound_claims() {
     let volume = json!({"capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "manual", "csi": csi});
     env.apply("v1", "PersistentVolume", "archive", volume);
     env.claim("large", static_claim("10Gi"));
-    env.expect("pvc/large", "never no-matching-volume");
+    env.assert_diagnosis("pvc/large", "never no-matching-volume");
     env.claim("small", static_claim("1Gi"));
-    env.expect("pvc/small", "healthy healthy");
+    env.assert_diagnosis("pvc/small", "healthy healthy");
     env.kubectl("delete pvc small");
     env.claim(
         "small",
         merged(static_claim("1Gi"), json!({"volumeName": "archive"})),
     );
-    env.expect("pvc/small", "never released-pv");
+    env.assert_diagnosis("pvc/small", "never released-pv");
 }
 
 #[test]
@@ -232,12 +230,12 @@ fn driver_errors() {
     ];
     for (name, call, error, _) in cases {
         env.claim(name, Null);
-        env.fail(call, name, error);
+        env.inject_failure(call, name, error);
         env.pod(name, name, Null);
     }
-    cases
-        .iter()
-        .for_each(|(name, .., expected)| env.expect(&format!("pod/{name}"), expected));
+    for (name, .., expected) in &cases {
+        env.assert_diagnosis(&format!("pod/{name}"), expected);
+    }
 }
 
 #[test]
@@ -245,18 +243,18 @@ fn driver_errors() {
 fn slow_detach_and_unmount_failures() {
     let env = TestEnv::new("kept");
     let cases = [("detach", Call::Detach), ("unmount", Call::Unmount)];
-    cases
-        .iter()
-        .for_each(|(name, _)| env.pod_with_claim(name, Null, on_node(&env.a)));
+    for (name, _) in &cases {
+        env.create_pod_with_claim(name, Null, on_node(&env.a));
+    }
     for (name, call) in cases {
         env.wait_until_running(name);
-        env.fail(call, name, "Internal: the device is busy");
+        env.inject_failure(call, name, "Internal: the device is busy");
         env.kubectl(&format!("delete pod {name} --wait=false"));
         env.pod(&format!("{name}-next"), name, on_node(&env.b));
     }
-    cases
-        .iter()
-        .for_each(|(name, _)| env.expect(&format!("pod/{name}-next"), "never detach-failed"));
+    for (name, _) in &cases {
+        env.assert_diagnosis(&format!("pod/{name}-next"), "never detach-failed");
+    }
 }
 
 #[test]
@@ -264,35 +262,35 @@ fn slow_detach_and_unmount_failures() {
 fn limits_zones_expansion_and_deletion() {
     let env = TestEnv::new("bound");
     let few = || json!({"storageClassName": "disk-few"});
-    ["one", "two"]
-        .iter()
-        .for_each(|name| env.pod_with_claim(name, few(), on_node(&env.a)));
-    ["three", "four"]
-        .iter()
-        .for_each(|name| env.pod_with_claim(name, Null, Null));
-    ["one", "two", "three", "four"]
-        .iter()
-        .for_each(|name| env.wait_until_running(name));
-    env.pod_with_claim("more", few(), on_node(&env.a));
-    env.expect("pod/more", "never too-many-volumes");
+    for name in ["one", "two"] {
+        env.create_pod_with_claim(name, few(), on_node(&env.a));
+    }
+    for name in ["three", "four"] {
+        env.create_pod_with_claim(name, Null, Null);
+    }
+    for name in ["one", "two", "three", "four"] {
+        env.wait_until_running(name);
+    }
+    env.create_pod_with_claim("more", few(), on_node(&env.a));
+    env.assert_diagnosis("pod/more", "never too-many-volumes");
     env.pod("far", "two", on_node("node-c"));
-    env.expect("pod/far", "never zone-conflict");
+    env.assert_diagnosis("pod/far", "never zone-conflict");
     env.kubectl("delete pvc one --wait=false");
-    env.expect("pvc/one", "never in-use-protection");
+    env.assert_diagnosis("pvc/one", "never in-use-protection");
 
     env.kubectl("delete pod three four");
     env.claim(
         "three",
         json!({"resources": {"requests": {"storage": "20Gi"}}}),
     );
-    env.expect("pvc/three", "never resize");
+    env.assert_diagnosis("pvc/three", "never resize");
     let volume = env.kubectl("get pvc four -o jsonpath={.spec.volumeName}");
     env.kubectl(&format!("delete pv {volume} --wait=false"));
     env.kubectl(&format!(
         r#"patch pv {volume} -p {{"metadata":{{"finalizers":null}}}}"#
     ));
-    env.expect("pvc/four", "never claim-lost");
+    env.assert_diagnosis("pvc/four", "never claim-lost");
     env.kubectl(r#"patch pvc four -p {"metadata":{"finalizers":["example.com/backup"]}}"#);
     env.kubectl("delete pvc four --wait=false");
-    env.expect("pvc/four", "never finalizer");
+    env.assert_diagnosis("pvc/four", "never finalizer");
 }

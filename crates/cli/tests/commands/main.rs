@@ -82,8 +82,8 @@ fn color_needs_a_terminal_and_honors_no_color() {
 /// Standard output is closed before the input is sent, so the first write always fails.
 #[test]
 fn broken_pipe_is_not_an_error() {
-    for (command, input, exit_code) in [("why", MISSING_PVC, 0), ("why", "good morning\n", 1)] {
-        let mut child = cli(&[command, "-"])
+    for (input, expected_code) in [(MISSING_PVC, 0), ("good morning\n", 1)] {
+        let mut child = cli(&["why", "-"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
@@ -97,7 +97,11 @@ fn broken_pipe_is_not_an_error() {
             .write_all(input.as_bytes())
             .unwrap();
         let output = child.wait_with_output().unwrap();
-        assert_eq!((code(&output), err(&output)), (exit_code, ""), "{command}");
+        assert_eq!(
+            (code(&output), err(&output)),
+            (expected_code, ""),
+            "{input}"
+        );
     }
 }
 

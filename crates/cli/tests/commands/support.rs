@@ -29,26 +29,26 @@ pub(crate) fn run_with_stdin(command: &mut Command, input: &str) -> Output {
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    let mut child = piped.spawn().expect("the binary starts");
-    let mut stdin = child.stdin.take().expect("stdin is piped");
+    let mut child = piped.spawn().expect("the binary should start");
+    let mut stdin = child.stdin.take().expect("stdin should be piped");
     stdin
         .write_all(input.as_bytes())
-        .expect("the binary reads its input");
+        .expect("the binary should read its input");
     drop(stdin);
-    child.wait_with_output().expect("the binary exits")
+    child.wait_with_output().expect("the binary should exit")
 }
 
 pub(crate) fn code(output: &Output) -> i32 {
     output
         .status
         .code()
-        .expect("the binary was not killed by a signal")
+        .expect("the binary should not be killed by a signal")
 }
 
 pub(crate) fn out(output: &Output) -> &str {
-    std::str::from_utf8(&output.stdout).expect("UTF-8")
+    std::str::from_utf8(&output.stdout).expect("the output should be UTF-8")
 }
 
 pub(crate) fn err(output: &Output) -> &str {
-    std::str::from_utf8(&output.stderr).expect("UTF-8")
+    std::str::from_utf8(&output.stderr).expect("the output should be UTF-8")
 }

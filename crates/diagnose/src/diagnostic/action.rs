@@ -3,6 +3,7 @@
 use crate::convert;
 use crate::evidence::workload_of;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::place::Name;
 
@@ -25,19 +26,19 @@ impl ObjectRef {
         }
     }
 
+    /// Returns the namespace and name under which the simulator knows the object.
     pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
-        convert::name(tsunagu_kubectl::placeholder::name_or(
-            &self.namespace,
-            "default",
-        ))
-        .zip(convert::name(&self.name))
+        let namespace = placeholder::name_or(&self.namespace, "default");
+        convert::name(namespace).zip(convert::name(&self.name))
     }
 
+    /// Looks up the object as a pod in a simulated cluster.
     pub(crate) fn pod(&self, world: &World) -> Option<PodId> {
         self.model_name()
             .and_then(|(namespace, name)| world.pod_named(&namespace, &name))
     }
 
+    /// Looks up the object as a PVC in a simulated cluster.
     pub(crate) fn claim(&self, world: &World) -> Option<ClaimId> {
         self.model_name()
             .and_then(|(namespace, name)| world.claim_named(&namespace, &name))
@@ -69,6 +70,7 @@ pub(crate) struct VolumeRef {
 /// scheduler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PodEdit {
+    /// Only clears `nodeName`.
     Reschedule,
     /// Removes these keys from the `nodeSelector`, and requires a `kubernetes.io/hostname` if one
     /// is given.
@@ -175,6 +177,15 @@ impl Action {
         Action::Manual(effect.into())
     }
 
+    /// Returns the assumed effect of a manual step.
+    pub(crate) fn manual_effect(&self) -> Option<&Command> {
+        match self {
+            Action::Manual(effect) => Some(effect.as_ref()),
+            _ => None,
+        }
+    }
+
+    /// Marks the step as one that the user has to perform without a suggested command.
     pub(crate) fn without_command(self) -> Action {
         Action::WithoutCommand(self.into())
     }
@@ -254,7 +265,7 @@ impl Action {
             }
             action => action
                 .clears_node()
-                .is_some_and(|node| text(&pod.node).is_none_or(|on| on == node)),
+                .is_some_and(|node| text(&pod.node).is_none_or(|pod_node| pod_node == node)),
         }
     }
 

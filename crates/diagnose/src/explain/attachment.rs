@@ -7,19 +7,17 @@ use crate::simulation::{Objects, Resolution};
 use crate::text::localized;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
-use tsunagu_kubectl::placeholder;
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
 
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.
-    pub(super) fn attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+    pub(super) fn explain_attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let subject = self.subject();
-        let (name, other, node, volume) = (
-            self.name,
-            objects.pod.name(),
-            objects.node.meta.name.as_str(),
-            objects.volume.meta.name.as_str(),
-        );
+        let name = self.name;
+        let other = objects.pod.name();
+        let node = objects.node.meta.name.as_str();
+        let volume = objects.volume.meta.name.as_str();
         let involved = [(Kind::Pod, other), (Kind::Node, node)];
         let awaiting_detach = matches!(
             self.diagnostic.cause,
@@ -27,23 +25,26 @@ impl DiagnosticBuilder<'_> {
         );
         match blocker.rule {
             Rule::NotAttached => {}
-            Rule::AttachedElsewhere => self.attached_elsewhere(blocker, objects),
+            Rule::AttachedElsewhere => self.explain_attached_elsewhere(blocker, objects),
             Rule::StillDesired if objects.pod.meta.deleted.is_some() => {
-                self.still_terminating(objects)
+                self.add_terminating_reason(objects)
             }
-            Rule::StillDesired if blocker.refs.volume.is_none() => self.single_pod(objects),
+            Rule::StillDesired if blocker.refs.volume.is_none() => {
+                self.explain_single_pod_access(objects)
+            }
             Rule::StillDesired => {
-                let sentence = match placeholder::is_placeholder(node) {
-                    true => localized!(
+                let headline = if placeholder::is_placeholder(node) {
+                    localized!(
                         "{name} は、{other} が使用中のボリュームを待っています。",
                         "{subject} is waiting for a volume that is in use by Pod {other}."
-                    ),
-                    false => localized!(
+                    )
+                } else {
+                    localized!(
                         "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
                         "{subject} is waiting for a volume that is in use by Pod {other} on {node}."
-                    ),
+                    )
                 };
-                self.set_cause(Cause::HeldByRunningPod, sentence);
+                self.set_cause(Cause::HeldByRunningPod, headline);
                 let reason = match objects.pod.running {
                     Some(true) => localized!(
                         "{other} が実行中のため、ボリュームはアタッチされたままです。",
@@ -84,7 +85,7 @@ impl DiagnosticBuilder<'_> {
                         "{node} は到達可能で、ボリュームを解放している途中です。",
                         "{node} is reachable and is releasing the volume."
                     ),
-                    &involved[1..],
+                    &[(Kind::Node, node)],
                     &[lines(&objects.node.status)],
                 );
             }
@@ -122,7 +123,7 @@ impl DiagnosticBuilder<'_> {
                     );
                 }
                 let source_lines = attachment.map_or_else(
-                    || self.pod_lines(),
+                    || self.first_pod_lines(),
                     |attachment| lines(&attachment.attached),
                 );
                 self.add_reason(
@@ -130,7 +131,7 @@ impl DiagnosticBuilder<'_> {
                         "エラーは報告されていません。",
                         "No errors have been reported."
                     ),
-                    &involved[1..],
+                    &[(Kind::Node, node)],
                     &[source_lines],
                 );
             }
@@ -152,7 +153,7 @@ impl DiagnosticBuilder<'_> {
                         "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
                         "{subject} was assigned to a node that does not match the node affinity of its PV."
                     ),
-                    &[involved[1], (Kind::Pv, volume)],
+                    &[(Kind::Node, node), (Kind::Pv, volume)],
                     &source_lines,
                 );
             }
@@ -189,7 +190,7 @@ impl DiagnosticBuilder<'_> {
                         "まだノードにアタッチされています。",
                         "It is still attached to a node."
                     ),
-                    &involved[1..],
+                    &[(Kind::Node, node)],
                     &[self.attachment_lines(volume, node)],
                 );
             }
@@ -198,7 +199,8 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
-    fn pod_lines(&self) -> tsunagu_kubectl::Lines {
+    /// Returns the input lines of the first simulated pod.
+    fn first_pod_lines(&self) -> Lines {
         self.outcome
             .hypothesis
             .cluster
@@ -208,7 +210,8 @@ impl DiagnosticBuilder<'_> {
             .map_or((0, 0), |pod| pod.lines())
     }
 
-    pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> tsunagu_kubectl::Lines {
+    /// Returns the input line of the VolumeAttachment of `volume` on `node`.
+    pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> Lines {
         let mut attachments = self.outcome.hypothesis.cluster.attachments.iter();
         attachments
             .find(|attachment| {
@@ -219,9 +222,11 @@ impl DiagnosticBuilder<'_> {
             })
     }
 
-    fn attached_elsewhere(&mut self, blocker: &Blocker, objects: &Objects) {
+    /// Explains a Multi-Attach error.
+    fn explain_attached_elsewhere(&mut self, blocker: &Blocker, objects: &Objects) {
         let subject = self.subject();
-        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
         let attached_node = blocker
             .refs
             .other_node
@@ -232,23 +237,18 @@ impl DiagnosticBuilder<'_> {
             .hypothesis
             .message(Kind::Pod, name)
             .map(|(message, _)| message);
+        let is_running = |pod: &str| {
+            let pod = self.evidence.observed.pods.get("", pod);
+            pod.is_some_and(|pod| pod.status.is(PodStatus::Running))
+        };
         match message.map(|message| (message.kind, message.pods().first().copied())) {
-            Some((_, Some(other)))
-                if self
-                    .evidence
-                    .observed
-                    .pods
-                    .get("", other)
-                    .is_some_and(|pod| pod.status.is(PodStatus::Running)) =>
-            {
-                self.set_cause(
-                    Cause::HeldByRunningPod,
-                    localized!(
-                        "{name} は、{other} が使用中のボリュームを待っています。",
-                        "{subject} is waiting for a volume that is in use by Pod {other}."
-                    ),
-                )
-            }
+            Some((_, Some(other))) if is_running(other) => self.set_cause(
+                Cause::HeldByRunningPod,
+                localized!(
+                    "{name} は、{other} が使用中のボリュームを待っています。",
+                    "{subject} is waiting for a volume that is in use by Pod {other}."
+                ),
+            ),
             Some((_, Some(holder))) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
@@ -271,7 +271,8 @@ impl DiagnosticBuilder<'_> {
                 ),
             ),
         }
-        let sentence = match (
+
+        let reason = match (
             placeholder::is_placeholder(node),
             placeholder::is_placeholder(&attached_node),
         ) {
@@ -303,14 +304,17 @@ impl DiagnosticBuilder<'_> {
             .pods
             .get("", name)
             .map_or((0, 0), |pod| lines(&pod.node));
+        let event_lines = self.message_lines(Kind::Pod, name);
         let source_lines = [
-            Some(self.message_lines(Kind::Pod, name))
-                .filter(|source_lines| source_lines.0 > 0)
-                .unwrap_or(node_lines),
+            if event_lines.0 > 0 {
+                event_lines
+            } else {
+                node_lines
+            },
             self.attachment_lines(&objects.volume.meta.name, &attached_node),
         ];
         self.add_reason(
-            sentence,
+            reason,
             &[
                 (Kind::Pod, name),
                 (Kind::Node, node),
@@ -321,7 +325,7 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    fn still_terminating(&mut self, objects: &Objects) {
+    fn add_terminating_reason(&mut self, objects: &Objects) {
         let other = objects.pod.name();
         self.add_reason(
             localized!(
@@ -335,25 +339,24 @@ impl DiagnosticBuilder<'_> {
 
     /// Appends the explanation of a blocker whose node is NotReady, out of service or deleted.
     /// Returns `false` if `blocker` is not one.
-    pub(super) fn unavailable_node(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+    pub(super) fn explain_unavailable_node(
+        &mut self,
+        blocker: &Blocker,
+        objects: &Objects,
+    ) -> bool {
         if self.outcome.unavailable_node(blocker).is_none() {
             return false;
         }
 
         let subject = self.subject();
-        let (name, other, node) = (
-            self.name,
-            objects.pod.name(),
-            objects.node.meta.name.as_str(),
-        );
-        let (involved, status) = (
-            [(Kind::Node, node), (Kind::Pod, other)],
-            lines(&objects.node.status),
-        );
-        let (is_subject, terminating) = (other == name, objects.pod.meta.deleted.is_some());
+        let name = self.name;
+        let other = objects.pod.name();
+        let node = objects.node.meta.name.as_str();
+        let is_subject = other == name;
+        let terminating = objects.pod.meta.deleted.is_some();
         let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
         if terminating && !has_no_claims && self.kind == Kind::Pod {
-            self.still_terminating(objects);
+            self.add_terminating_reason(objects);
         }
         if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
             self.set_cause(
@@ -380,7 +383,7 @@ impl DiagnosticBuilder<'_> {
             } else {
                 ("利用できない", "unavailable")
             };
-            let sentence = match (is_subject, terminating) {
+            let headline = match (is_subject, terminating) {
                 (true, _) if objects.node.status.is_none() => localized!(
                     "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
                     "{subject} was on {node}, which no longer exists, and no controller will recreate the pod."
@@ -398,12 +401,37 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that is still attached to {node}, which is {en_state}."
                 ),
             };
-            self.set_cause(Cause::NodeUnreachable, sentence);
+            self.set_cause(Cause::NodeUnreachable, headline);
         }
         self.set_stuck_outlook(localized!(
             "{node} が復帰しない場合、対処しない限り復旧しません。",
             "This will not recover without action, unless {node} comes back."
         ));
+        self.add_node_reason(blocker, objects);
+
+        let are_volumes_shareable = self
+            .outcome
+            .volumes(blocker)
+            .iter()
+            .all(|volume| volume.spec.access_modes.is_multi_attach_allowed());
+        if let Some((Kind::Deployment, _, owner)) = workload_key(&objects.pod)
+            && is_subject
+            && are_volumes_shareable
+        {
+            self.set_stuck_outlook(localized!(
+                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
+                "This pod remains until {node} comes back, but does not prevent other pods from using its volumes. Once it is evicted, Deployment {owner} creates a replacement."
+            ));
+        }
+        true
+    }
+
+    /// Adds the reason why an unavailable node has not released a pod or its volume yet.
+    fn add_node_reason(&mut self, blocker: &Blocker, objects: &Objects) {
+        let other = objects.pod.name();
+        let node = objects.node.meta.name.as_str();
+        let involved = [(Kind::Node, node), (Kind::Pod, other)];
+        let status = lines(&objects.node.status);
         match objects.node.out_of_service() {
             _ if objects.node.status.is_none() => {
                 let source_lines = [
@@ -446,19 +474,5 @@ impl DiagnosticBuilder<'_> {
                 &[status],
             ),
         }
-        if let Some((Kind::Deployment, _, owner)) = workload_key(&objects.pod)
-            && is_subject
-            && self
-                .outcome
-                .volumes(blocker)
-                .iter()
-                .all(|volume| volume.spec.access_modes.is_multi_attach_allowed())
-        {
-            self.set_stuck_outlook(localized!(
-                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
-                "This pod remains until {node} comes back, but does not prevent other pods from using its volumes. Once it is evicted, Deployment {owner} creates a replacement."
-            ));
-        }
-        true
     }
 }

@@ -13,23 +13,24 @@ use tsunagu_model::cluster::{Blocker, Rule};
 
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
-    pub(super) fn claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let (claim, name) = (&objects.claim, objects.claim.name());
+    pub(super) fn explain_claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let claim = &objects.claim;
+        let name = objects.claim.name();
         let source_lines = [
             self.message_lines(Kind::Pvc, name),
             (claim.meta.line, claim.meta.line),
         ];
         if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) {
-            self.volume_mismatch(claim, volume, rule, &source_lines);
+            self.explain_volume_mismatch(claim, volume, rule, &source_lines);
             return true;
         }
         match blocker.rule {
             Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner => {
-                self.not_provisioned(blocker.rule, claim, &source_lines)
+                self.explain_not_provisioned(blocker.rule, claim, &source_lines)
             }
-            Rule::WaitForFirstConsumer => self.first_consumer(claim, &source_lines),
+            Rule::WaitForFirstConsumer => self.explain_first_consumer(claim, &source_lines),
             Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => {
-                self.lost(claim, source_lines[0])
+                self.explain_lost_claim(claim, source_lines[0])
             }
             Rule::VolumeLost => {
                 let wanted = text(&claim.volume).unwrap_or_default();
@@ -83,7 +84,7 @@ impl DiagnosticBuilder<'_> {
                     &[source_lines[0], lines(&claim.selector)],
                 );
             }
-            Rule::ClaimInUse => self.in_use(claim, &source_lines),
+            Rule::ClaimInUse => self.explain_claim_in_use(claim, &source_lines),
             Rule::FileSystemResizePending if blocker.resolution.is_never() => {
                 self.set_cause(
                     Cause::Resize,
@@ -120,7 +121,8 @@ impl DiagnosticBuilder<'_> {
                 );
             }
             Rule::VolumeBound => {
-                let (name, claim) = (self.name, owner(&objects.volume));
+                let name = self.name;
+                let claim = claim_ref_name(&objects.volume);
                 self.set_cause(
                     Cause::InUseProtection,
                     localized!(
@@ -150,13 +152,13 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
-    fn not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
-        let (observed, name, class) = (
-            self.evidence.observed,
-            claim.name(),
-            text(&claim.class).unwrap_or_default(),
-        );
-        let named = [(Kind::StorageClass, class)];
+    /// Explains a PVC for which no volume is provisioned, because its StorageClass is missing,
+    /// unset or has no provisioner.
+    fn explain_not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
+        let observed = self.evidence.observed;
+        let name = claim.name();
+        let class = text(&claim.class).unwrap_or_default();
+        let involved = [(Kind::StorageClass, class)];
         match rule {
             Rule::StorageClassNotFound => {
                 self.set_claim_cause(
@@ -171,41 +173,13 @@ impl DiagnosticBuilder<'_> {
                         "StorageClass {class} が見つかりません。",
                         "StorageClass {class} was not found."
                     ),
-                    &named,
+                    &involved,
                     source_lines,
                 );
-                let missing = |class: &&str| {
-                    observed.would_list(Kind::StorageClass, class)
-                        && observed.classes.get("", class).is_none()
-                };
-                let others = observed.claims.iter().filter(|other| {
-                    other.meta.name != name && other.status.is(ClaimStatus::Pending)
-                });
-                let others = others.filter_map(|other| {
-                    Some((
-                        format!(
-                            "{} ({})",
-                            other.meta.name,
-                            non_empty(&other.class).filter(missing)?
-                        ),
-                        lines(&other.class),
-                    ))
-                });
-                let (names, source_lines): (Vec<_>, Vec<_>) = others.take(5).unzip();
-                if !names.is_empty() {
-                    let names = names.join(", ");
-                    self.add_reason(
-                        localized!(
-                            "同じ理由で Pending の PVC: {names}",
-                            "Other PVCs are Pending for the same reason: {names}."
-                        ),
-                        &[],
-                        &source_lines,
-                    );
-                }
+                self.add_claims_with_missing_class(name);
             }
             Rule::NoStorageClass => {
-                let sentence = match observed.default_class() {
+                let headline = match observed.default_class() {
                     _ if claim.classless => localized!(
                         "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
                         "PVC {name} can bind only to a PV with no StorageClass, and none matches."
@@ -219,7 +193,7 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} has no storageClassName, and there is no default StorageClass."
                     ),
                 };
-                self.set_claim_cause(Cause::NoStorageClass, sentence);
+                self.set_claim_cause(Cause::NoStorageClass, headline);
                 self.add_reason(
                     localized!(
                         "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
@@ -230,7 +204,6 @@ impl DiagnosticBuilder<'_> {
                 );
             }
             _ => {
-                let class_name = class;
                 self.set_claim_cause(
                     Cause::NoMatchingVolume,
                     localized!(
@@ -240,21 +213,23 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "StorageClass {class_name} は動的プロビジョニングを行いません。",
-                        "StorageClass {class_name} does not provision volumes dynamically."
+                        "StorageClass {class} は動的プロビジョニングを行いません。",
+                        "StorageClass {class} does not provision volumes dynamically."
                     ),
-                    &named,
+                    &involved,
                     source_lines,
                 );
             }
         }
+
         let other_class = observed.volumes.iter().find(|volume| {
             volume.status.is(VolumeStatus::Available)
                 && non_empty(&volume.claim).is_none()
                 && text(&volume.class).is_some_and(|other| other != class)
         });
         if let Some(volume) = other_class {
-            let (pv, other) = (&volume.meta.name, text(&volume.class).unwrap_or_default());
+            let pv = &volume.meta.name;
+            let other = text(&volume.class).unwrap_or_default();
             self.add_reason(
                 localized!(
                     "PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
@@ -275,16 +250,51 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    pub(super) fn volume_mismatch(
+    /// Lists the Pending PVCs other than `name` whose StorageClass does not exist either.
+    fn add_claims_with_missing_class(&mut self, name: &str) {
+        let observed = self.evidence.observed;
+        let is_missing = |class: &&str| {
+            observed.would_list(Kind::StorageClass, class)
+                && observed.classes.get("", class).is_none()
+        };
+        let others = observed
+            .claims
+            .iter()
+            .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending));
+        let others = others.filter_map(|other| {
+            let class = non_empty(&other.class).filter(is_missing)?;
+            Some((
+                format!("{} ({class})", other.meta.name),
+                lines(&other.class),
+            ))
+        });
+        let (names, source_lines): (Vec<_>, Vec<_>) = others.take(5).unzip();
+        if !names.is_empty() {
+            let names = names.join(", ");
+            self.add_reason(
+                localized!(
+                    "同じ理由で Pending の PVC: {names}",
+                    "Other PVCs are Pending for the same reason: {names}."
+                ),
+                &[],
+                &source_lines,
+            );
+        }
+    }
+
+    /// Explains why a PVC cannot bind to `volume`. `rule` is the check that failed.
+    pub(super) fn explain_volume_mismatch(
         &mut self,
         claim: &Claim,
         volume: &Volume,
         rule: Rule,
         source_lines: &[Lines],
     ) {
-        let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
+        let name = claim.name();
+        let volume_name = volume.meta.name.as_str();
+        let owner = claim_ref_name(volume);
         let released = volume.status.is(VolumeStatus::Released);
-        let compared = |actual: TextFact, requested: TextFact, Text { ja, en }| {
+        let with_values = |actual: TextFact, requested: TextFact, Text { ja, en }| {
             let value_of = |fact: &TextFact| {
                 (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())
             };
@@ -314,22 +324,22 @@ impl DiagnosticBuilder<'_> {
                 "is already bound to {owner}"
             ),
             Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
-            Rule::VolumeTooSmall => compared(
+            Rule::VolumeTooSmall => with_values(
                 displayed(&volume.capacity),
                 displayed(&claim.request),
                 localized!("容量が足りません", "is too small"),
             ),
-            Rule::StorageClassMismatch => compared(
+            Rule::StorageClassMismatch => with_values(
                 displayed(&volume.class),
                 displayed(&claim.class),
                 localized!("StorageClass が異なります", "has a different StorageClass"),
             ),
-            Rule::VolumeModeMismatch => compared(
+            Rule::VolumeModeMismatch => with_values(
                 displayed(&volume.volume_mode),
                 displayed(&claim.volume_mode),
                 localized!("volumeMode が異なります", "has a different volumeMode"),
             ),
-            Rule::AccessModesMismatch => compared(
+            Rule::AccessModesMismatch => with_values(
                 displayed(&volume.modes),
                 displayed(&claim.modes),
                 localized!(
@@ -354,57 +364,53 @@ impl DiagnosticBuilder<'_> {
                 )
             }
         };
-        let sentence = match non_empty(&claim.volume) {
-            Some(wanted) => localized!(
-                "PVC {name} が volumeName で指定している PV {wanted} は、{ja}。",
-                "PVC {name} requests PV {wanted} in spec.volumeName, but that PV {en}."
+        let headline = match non_empty(&claim.volume) {
+            Some(requested_name) => localized!(
+                "PVC {name} が volumeName で指定している PV {requested_name} は、{ja}。",
+                "PVC {name} requests PV {requested_name} in spec.volumeName, but that PV {en}."
             ),
             None => localized!(
-                "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
-                "No available PV matches PVC {name}. The closest match, PV {other}, {en}."
+                "PVC {name} に一致する PV がありません。最も条件に近い {volume_name} は、{ja}。",
+                "No available PV matches PVC {name}. The closest match, PV {volume_name}, {en}."
             ),
         };
-        self.set_claim_cause(
-            if released {
-                Cause::ReleasedPv
-            } else {
-                Cause::NoMatchingVolume
-            },
-            sentence,
-        );
+        let cause = if released {
+            Cause::ReleasedPv
+        } else {
+            Cause::NoMatchingVolume
+        };
+        self.set_claim_cause(cause, headline);
+
         self.add_reason(
             localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
             &[],
             source_lines,
         );
-        let wanted = other;
-        let sentence = if released {
+
+        let reason = if released {
             localized!(
-                "PV {wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
-                "PV {wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
+                "PV {volume_name} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
+                "PV {volume_name} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
             localized!(
-                "PV {wanted} は PVC {name} の要求に一致しません。",
-                "PV {wanted} does not match PVC {name}."
+                "PV {volume_name} は PVC {name} の要求に一致しません。",
+                "PV {volume_name} does not match PVC {name}."
             )
         };
-        self.add_reason(
-            sentence,
-            &[(Kind::Pv, other)],
-            &[if lines(&volume.status).0 > 0 {
-                lines(&volume.status)
-            } else {
-                source_lines[0]
-            }],
-        );
+        let status_lines = lines(&volume.status);
+        let reason_lines = if status_lines.0 > 0 {
+            status_lines
+        } else {
+            source_lines[0]
+        };
+        self.add_reason(reason, &[(Kind::Pv, volume_name)], &[reason_lines]);
     }
 
-    fn first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
-        let (name, class) = (
-            claim.name(),
-            non_empty(&claim.class).unwrap_or(placeholder::CLASS),
-        );
+    /// Explains a PVC whose StorageClass uses `WaitForFirstConsumer`.
+    fn explain_first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
+        let name = claim.name();
+        let class = non_empty(&claim.class).unwrap_or(placeholder::CLASS);
         let consumer = self
             .outcome
             .hypothesis
@@ -413,7 +419,8 @@ impl DiagnosticBuilder<'_> {
             .iter()
             .find(|pod| pod.mounts(name));
         if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
-            let (claim_name, name) = (name, pod.name());
+            let claim_name = name;
+            let name = pod.name();
             let event_lines = self.message_lines(Kind::Pod, name);
             let source_lines = &[source_lines, &[event_lines]].concat();
             self.set_cause(
@@ -431,7 +438,7 @@ impl DiagnosticBuilder<'_> {
                 &[(Kind::Node, node)],
                 &[lines(&pod.node), event_lines],
             );
-            return self.add_reason(
+            self.add_reason(
                 localized!(
                     "PVC {claim_name} のノードを選択できるのはスケジューラーだけです。",
                     "Only the scheduler can select a node for PVC {claim_name}."
@@ -439,9 +446,11 @@ impl DiagnosticBuilder<'_> {
                 &[(Kind::Pvc, claim_name)],
                 source_lines,
             );
+            return;
         }
+
         let pod = consumer.map_or("", Pod::name);
-        let sentence = if pod.is_empty() {
+        let headline = if pod.is_empty() {
             localized!(
                 "PVC {name} は、それを使う Pod を待っています。",
                 "PVC {name} is waiting for a pod that uses it."
@@ -452,7 +461,7 @@ impl DiagnosticBuilder<'_> {
                 "PVC {name} is waiting for Pod {pod} to be scheduled."
             )
         };
-        self.set_cause(Cause::WaitsForFirstConsumer, sentence);
+        self.set_cause(Cause::WaitsForFirstConsumer, headline);
         self.add_reason(
             localized!(
                 "StorageClass {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
@@ -466,25 +475,21 @@ impl DiagnosticBuilder<'_> {
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
                 "The PVC will be bound within seconds after you create a pod that uses it."
             ));
-            // No pod is blocked by it.
+            // An unused PVC does not block any pod.
             if self.diagnostic.resolution == Resolution::Never
                 && self.evidence.is_known_unused(claim)
             {
                 self.diagnostic.resolution = Resolution::Healthy;
-                self.diagnostic.sentence = self
-                    .diagnostic
-                    .sentence
-                    .clone()
-                    .and(&localized!("これは正常な動作です。", "This is expected."));
+                let note = localized!("これは正常な動作です。", "This is expected.");
+                self.diagnostic.sentence = self.diagnostic.sentence.clone().and(&note);
             }
         }
     }
 
-    pub(super) fn lost(&mut self, claim: &Claim, event_lines: Lines) {
-        let (name, volume) = (
-            claim.name(),
-            text(&claim.volume).unwrap_or(placeholder::VOLUME),
-        );
+    /// Explains a PVC whose PV no longer exists.
+    pub(super) fn explain_lost_claim(&mut self, claim: &Claim, event_lines: Lines) {
+        let name = claim.name();
+        let volume = text(&claim.volume).unwrap_or(placeholder::VOLUME);
         self.set_claim_cause(
             Cause::ClaimLost,
             localized!(
@@ -502,7 +507,8 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    fn in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
+    /// Explains a Terminating PVC that pods still use.
+    fn explain_claim_in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
         let consumers = || {
             self.outcome
@@ -537,7 +543,9 @@ impl DiagnosticBuilder<'_> {
             &objects,
             &pod_lines,
         );
-        if let Some((finished_name, source_lines)) = finished.map(|pod| (pod.name(), pod.lines())) {
+        if let Some(pod) = finished {
+            let finished_name = pod.name();
+            let source_lines = pod.lines();
             self.add_reason(
                 localized!(
                     "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
@@ -551,7 +559,7 @@ impl DiagnosticBuilder<'_> {
 }
 
 /// Returns the name of the PVC in the `claimRef` of a PV.
-fn owner(volume: &Volume) -> &str {
+fn claim_ref_name(volume: &Volume) -> &str {
     non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
         claim.trim_start_matches('/')
     })

@@ -4,8 +4,8 @@
 use super::DiagnosticBuilder;
 use crate::diagnostic::Cause;
 use crate::hypothesis::Symptom;
-use crate::simulation::Objects;
-use crate::text::{Text, format_object, localized};
+use crate::simulation::{Objects, Resolution};
+use crate::text::{format_object, localized};
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
@@ -15,7 +15,7 @@ use tsunagu_model::cluster::{Blocker, Operation};
 
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
-    pub(super) fn failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+    pub(super) fn explain_failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let Some(failure) = blocker
             .refs
             .operation
@@ -25,33 +25,38 @@ impl DiagnosticBuilder<'_> {
         };
         match (&failure.symptom, failure.operation) {
             (Symptom::Message(message, source_lines), Operation::Provision(_)) => {
-                self.provisioner(message, *source_lines, objects)
+                self.explain_provisioning(message, *source_lines, objects)
             }
             (Symptom::Message(message, _), _) if message.kind == MessageKind::Unschedulable => {
-                self.filtered_out(message, objects.pod.name())
+                self.explain_unmodeled_filter(message, objects.pod.name())
             }
             (Symptom::Message(message, source_lines), operation) => {
-                self.error(operation, message, *source_lines, objects)
+                self.explain_error(operation, message, *source_lines, objects)
             }
-            (_, Operation::Schedule(_)) => self.not_scheduled(&objects.pod),
-            (_, Operation::FinalizePod(_)) => self.finalizer(Kind::Pod, &objects.pod.meta),
-            (_, Operation::FinalizeClaim(_)) => self.finalizer(Kind::Pvc, &objects.claim.meta),
-            (_, Operation::FinalizeVolume(_)) => self.finalizer(Kind::Pv, &objects.volume.meta),
-            (_, Operation::Start(_)) => self.container_failure(&objects.pod),
+            (_, Operation::Schedule(_)) => self.explain_not_scheduled(&objects.pod),
+            (_, Operation::FinalizePod(_)) => self.explain_finalizer(Kind::Pod, &objects.pod.meta),
+            (_, Operation::FinalizeClaim(_)) => {
+                self.explain_finalizer(Kind::Pvc, &objects.claim.meta)
+            }
+            (_, Operation::FinalizeVolume(_)) => {
+                self.explain_finalizer(Kind::Pv, &objects.volume.meta)
+            }
+            (_, Operation::Start(_)) => self.explain_container_failure(&objects.pod),
             (_, Operation::Unmount(_))
                 if self.kind == Kind::Pod && objects.pod.name() == self.name =>
             {
-                self.unmount_stuck(objects)
+                self.explain_stuck_unmount(objects)
             }
-            _ => self.detach_overdue(objects),
+            _ => self.explain_overdue_detach(objects),
         }
         true
     }
 
     /// Explains a failing container. A full, read-only or unwritable volume can also crash a
     /// container, so only some statuses rule out storage.
-    fn container_failure(&mut self, pod: &Pod) {
-        let (name, namespace_flag) = (pod.name(), &self.namespace_flag);
+    fn explain_container_failure(&mut self, pod: &Pod) {
+        let name = pod.name();
+        let namespace_flag = &self.namespace_flag;
         let status = pod
             .status
             .value()
@@ -119,8 +124,10 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    fn unmount_stuck(&mut self, objects: &Objects) {
-        let (name, node) = (self.name, objects.node.meta.name.as_str());
+    /// Explains a pod that stays Terminating after its containers have exited.
+    fn explain_stuck_unmount(&mut self, objects: &Objects) {
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
         self.set_cause(
             Cause::DetachFailed,
             localized!(
@@ -139,7 +146,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
-    fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
+    fn explain_scale_up(&mut self, pod: &Pod) -> Cause {
         let observed_pod = self
             .evidence
             .observed
@@ -173,7 +180,8 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    fn error(
+    /// Explains a failing operation from the error message that reported it.
+    fn explain_error(
         &mut self,
         operation: Operation,
         message: &Message,
@@ -181,38 +189,31 @@ impl DiagnosticBuilder<'_> {
         objects: &Objects,
     ) {
         let subject = self.subject();
-        let (name, node, volume, error) = (
-            self.name,
-            objects.node.meta.name.as_str(),
-            objects.volume.meta.name.as_str(),
-            message.error(),
-        );
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
+        let volume = objects.volume.meta.name.as_str();
+        let error = message.error();
         let node = message
             .get("node")
             .filter(|_| message.fault == Fault::DriverMissing)
             .unwrap_or(node);
         let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
-        let (driver_error, kubelet_error) = (
-            localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
-            localized!("kubelet のエラー: {error}", "Kubelet error: {error}"),
-        );
+        let driver_error = localized!("ドライバーのエラー: {error}", "Driver error: {error}");
+        let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
         // A Secret that a CSI driver needs is part of the storage configuration.
         let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
             .iter()
             .any(|marker| message.text.contains(marker));
-        let (cause, sentence, reason) = match (operation, message.kind, message.fault) {
-            _ if let Some((kind, object_name)) =
-                message.missing_object().filter(|_| !from_driver) =>
-            {
-                (
-                    Cause::NotStorage,
-                    localized!(
-                        "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
-                        "{subject} is waiting for {kind} {object_name}. This is not a storage issue."
-                    ),
-                    kubelet_error,
-                )
-            }
+
+        let (cause, headline, reason) = match (operation, message.kind, message.fault) {
+            _ if !from_driver && let Some((kind, object_name)) = message.missing_object() => (
+                Cause::NotStorage,
+                localized!(
+                    "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
+                    "{subject} is waiting for {kind} {object_name}. This is not a storage issue."
+                ),
+                kubelet_error,
+            ),
             (Operation::Mount(_), _, Fault::ClaimDeleted) => (
                 Cause::InUseProtection,
                 localized!(
@@ -249,7 +250,7 @@ impl DiagnosticBuilder<'_> {
                 )
             }
             (_, MessageKind::ScaleUp, _) => (
-                self.scale_up_cause(&objects.pod),
+                self.explain_scale_up(&objects.pod),
                 localized!(
                     "{name} は、オートスケーラーがノードを追加するのを待っています。",
                     "{subject} is waiting for an autoscaler to add a node."
@@ -392,6 +393,7 @@ impl DiagnosticBuilder<'_> {
                 kubelet_error,
             ),
         };
+
         if matches!(operation, Operation::FinalizeVolume(_)) {
             self.set_next_step(
                 "kubectl get volumeattachment".into(),
@@ -401,7 +403,7 @@ impl DiagnosticBuilder<'_> {
                 ),
             );
         }
-        self.set_cause(cause, sentence);
+        self.set_cause(cause, headline);
         self.set_stuck_outlook(localized!(
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
             "Kubernetes retries the operation, but this will not recover until the cause is fixed."
@@ -413,17 +415,16 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    fn provisioner(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
-        let (name, error, provisioner) = (
-            objects.claim.name(),
-            message.error(),
-            message.get("provisioner").unwrap_or(placeholder::DRIVER),
-        );
+    /// Explains a PVC from the latest message about its provisioning.
+    fn explain_provisioning(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
+        let name = objects.claim.name();
+        let error = message.error();
+        let provisioner = message.get("provisioner").unwrap_or(placeholder::DRIVER);
         let failed = localized!(
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
         );
-        let (cause, sentence, reason) = match message.kind {
+        let (cause, headline, reason) = match message.kind {
             MessageKind::Provisioning => (
                 Cause::SlowButNormal,
                 localized!(
@@ -436,7 +437,7 @@ impl DiagnosticBuilder<'_> {
                 ),
             ),
             MessageKind::ExternalProvisioning
-                if self.diagnostic.resolution == crate::simulation::Resolution::Never =>
+                if self.diagnostic.resolution == Resolution::Never =>
             {
                 self.set_next_step(
                     "kubectl get pods -A".into(),
@@ -488,7 +489,7 @@ impl DiagnosticBuilder<'_> {
                 )
             }
         };
-        self.set_claim_cause(cause, sentence);
+        self.set_claim_cause(cause, headline);
         self.add_reason(
             reason,
             &[(
@@ -500,13 +501,13 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
-    fn filtered_out(&mut self, message: &Message, name: &str) {
+    fn explain_unmodeled_filter(&mut self, message: &Message, name: &str) {
         self.add_scheduler_reasons(name);
-        match reasons(&message.text)
+        let unmodeled = reasons(&message.text)
             .into_iter()
             .map(|(reason, ..)| reason)
-            .find(|reason| reason.is_unmodeled())
-        {
+            .find(|reason| reason.is_unmodeled());
+        match unmodeled {
             Some(FilterReason::DriverMissing) => self.set_cause(
                 Cause::DriverMissing,
                 localized!(
@@ -531,17 +532,17 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    fn not_scheduled(&mut self, pod: &Pod) {
+    /// Explains a pod that has no scheduling error: it is waiting for preemption, a scheduling gate
+    /// or another scheduler.
+    fn explain_not_scheduled(&mut self, pod: &Pod) {
         let name = pod.name();
         let gate = pod
             .gates
             .as_ref()
             .map(|gates| gates.value.join(", "))
             .filter(|gates| !gates.is_empty());
-        let manifest = format!("kubectl get pod {name}{} -o yaml", self.namespace_flag);
-        let (sentence, reason, source_lines): (Text, Text, Lines) = if let Some(node) =
-            text(&pod.nominated)
-        {
+        let get_manifest = format!("kubectl get pod {name}{} -o yaml", self.namespace_flag);
+        if let Some(node) = text(&pod.nominated) {
             self.set_cause(
                 Cause::SlowButNormal,
                 localized!(
@@ -549,7 +550,7 @@ impl DiagnosticBuilder<'_> {
                     "Pod {name} is waiting for lower-priority pods to be preempted from {node}."
                 ),
             );
-            return self.add_reason(
+            self.add_reason(
                 localized!(
                     "{node} が {name} の候補ノード(nominatedNodeName)です。",
                     "{node} is the nominated node for Pod {name}."
@@ -557,7 +558,10 @@ impl DiagnosticBuilder<'_> {
                 &[(Kind::Node, node)],
                 &[lines(&pod.nominated)],
             );
-        } else if let Some(gate) = gate {
+            return;
+        }
+
+        let (headline, reason, source_lines) = if let Some(gate) = gate {
             (
                 localized!(
                     "{name} は、スケジューリングゲート {gate} が削除されるのを待っています。ストレージの問題ではありません。",
@@ -571,7 +575,7 @@ impl DiagnosticBuilder<'_> {
             )
         } else if pod.status.is(PodStatus::SchedulingGated) {
             self.set_next_step(
-                manifest,
+                get_manifest,
                 localized!(
                     "どのスケジューリングゲートか(spec.schedulingGates)",
                     "which scheduling gate is set (spec.schedulingGates)"
@@ -602,7 +606,7 @@ impl DiagnosticBuilder<'_> {
             )
         } else {
             self.set_next_step(
-                manifest,
+                get_manifest,
                 localized!(
                     "どのスケジューラーを使うか(spec.schedulerName)",
                     "which scheduler the pod uses (spec.schedulerName)"
@@ -620,14 +624,15 @@ impl DiagnosticBuilder<'_> {
                 pod.lines(),
             )
         };
-        self.set_cause(Cause::NotStorage, sentence);
+        self.set_cause(Cause::NotStorage, headline);
         self.add_reason(reason, &[], &[source_lines]);
     }
 
-    fn finalizer(&mut self, kind: Kind, meta: &Meta) {
+    /// Explains a deletion that is blocked by a finalizer.
+    fn explain_finalizer(&mut self, kind: Kind, meta: &Meta) {
         let name = &meta.name;
         let subject = format_object(kind, name);
-        let sentence = match meta.foreign_finalizers() {
+        let headline = match meta.foreign_finalizers() {
             Some(finalizers) => localized!(
                 "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
                 "Deletion of {subject} is blocked by finalizer {finalizers}."
@@ -637,7 +642,7 @@ impl DiagnosticBuilder<'_> {
                 "Deletion of {subject} has not completed."
             ),
         };
-        self.set_cause(Cause::Finalizer, sentence);
+        self.set_cause(Cause::Finalizer, headline);
         self.add_reason(
             localized!(
                 "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
@@ -649,9 +654,10 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Explains a volume that has stayed attached to a reachable node for too long.
-    fn detach_overdue(&mut self, objects: &Objects) {
+    fn explain_overdue_detach(&mut self, objects: &Objects) {
         let subject = self.subject();
-        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
         self.set_next_step(
             "kubectl describe volumeattachment".into(),
             localized!(
@@ -676,7 +682,7 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is in use on another node, but has not been detached from {node}."
                 ),
             );
-            return self.add_reason(
+            self.add_reason(
                 localized!(
                     "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
                     "A ReadWriteOnce volume is attached to two nodes."
@@ -684,7 +690,9 @@ impl DiagnosticBuilder<'_> {
                 &nodes,
                 &source_lines,
             );
+            return;
         }
+
         self.set_cause(
             Cause::DetachFailed,
             localized!(
@@ -697,17 +705,17 @@ impl DiagnosticBuilder<'_> {
             "Detaching would normally have finished by now. Unless your storage system takes several minutes to detach a volume, this will not recover without action."
         ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
-        if let Some(last) = pods.find(|pod| {
+        if let Some(old_pod) = pods.find(|pod| {
             pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some())
         }) {
-            let other = last.name();
+            let other = old_pod.name();
             self.add_reason(
                 localized!(
                     "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
                     "Pod {other} has had enough time to terminate, but the volume is still attached."
                 ),
                 &[(Kind::Pod, other)],
-                &[last.lines()],
+                &[old_pod.lines()],
             );
         }
         if objects.node.ready() {

@@ -8,6 +8,7 @@ use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder;
 
 impl Question {
+    /// Returns the question as a clause, such as "whether node-a is currently Ready".
     pub(crate) fn whether(&self) -> Text {
         match self {
             Self::NodeReachable(node) if node == placeholder::LOST_NODE => localized!(
@@ -143,7 +144,8 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     });
     let mut objects: Vec<(Kind, &str)> = answered
         .iter()
-        .map(|question| (question.kubectl_query().1, question.kubectl_query().2))
+        .map(|question| question.kubectl_query())
+        .map(|(_, kind, name)| (kind, name))
         .collect();
     // If the node is unnamed, only the pods and VolumeAttachments can identify it.
     if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
@@ -155,6 +157,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     objects.dedup();
     let single_object = objects.len() == 1 && !name.is_empty() && is_safe(name);
     objects.dedup_by_key(|(kind, _)| *kind);
+
     let has = |wanted| objects.iter().any(|(kind, _)| *kind == wanted);
     let kinds: Vec<&str> = objects.iter().map(|(kind, _)| kind.short_name()).collect();
     let mut command = format!("kubectl {verb} {}", kinds.join(","));
@@ -170,6 +173,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     if verb == "get" && has(Kind::Pod) {
         command += " -o wide";
     }
+
     let (ja, en): (Vec<_>, Vec<_>) = answered
         .iter()
         .take(2)
@@ -178,7 +182,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
         .unzip();
     is_safe(&command).then(|| NextStep {
         command,
-        shows: Text {
+        topic: Text {
             ja: ja.join("、"),
             en: en.join(", and "),
         },

@@ -4,9 +4,10 @@ use super::DiagnosticBuilder;
 use crate::diagnostic::Cause;
 use crate::simulation::Objects;
 use crate::text::localized;
-use tsunagu_kubectl::message::reasons;
+use std::collections::BTreeMap;
+use tsunagu_kubectl::message::{reasons, rules_out_storage};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, Pod, Topology, lines, non_empty, text,
+    Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Blocker, Rule};
@@ -14,12 +15,10 @@ use tsunagu_model::volume::AccessMode;
 
 impl<'a> DiagnosticBuilder<'a> {
     /// Appends the explanation of a scheduling failure. Returns `false` if `blocker` is not one.
-    pub(super) fn scheduling(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
-        let (pod, name, namespace_flag) = (
-            &objects.pod,
-            objects.pod.name(),
-            self.namespace_flag.clone(),
-        );
+    pub(super) fn explain_scheduling(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let pod = &objects.pod;
+        let name = objects.pod.name();
+        let namespace_flag = self.namespace_flag.clone();
         let source_lines = self.message_lines(Kind::Pod, name);
         match blocker.rule {
             _ if blocker.refs.claim.is_some() => return false,
@@ -31,7 +30,7 @@ impl<'a> DiagnosticBuilder<'a> {
             | Rule::HostPortConflict
             | Rule::InsufficientResources
             | Rule::VolumeNodeAffinityConflict
-            | Rule::VolumeZoneConflict => self.unschedulable(blocker, pod),
+            | Rule::VolumeZoneConflict => self.explain_unschedulable(blocker, pod),
             Rule::UnboundImmediateClaim | Rule::VolumesPending | Rule::ClaimUnbound => {
                 let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 let claim_name = claim.name();
@@ -50,10 +49,10 @@ impl<'a> DiagnosticBuilder<'a> {
                     );
                 }
             }
-            Rule::ClaimMissing => self.claim_missing(pod),
+            Rule::ClaimMissing => self.explain_missing_claim(pod),
             Rule::ClaimTerminating => {
-                let found = self.find_claim(pod, |claim| claim.meta.deleted.is_some());
-                let claim = found.name();
+                let terminating = self.find_claim(pod, |claim| claim.meta.deleted.is_some());
+                let claim = terminating.name();
                 self.set_cause(
                     Cause::InUseProtection,
                     localized!(
@@ -67,7 +66,7 @@ impl<'a> DiagnosticBuilder<'a> {
                         "A new pod cannot be scheduled while its PVC is Terminating."
                     ),
                     &[(Kind::Pvc, claim)],
-                    &[source_lines, (found.meta.line, found.meta.line)],
+                    &[source_lines, (terminating.meta.line, terminating.meta.line)],
                 );
                 self.set_next_step(
                     format!("kubectl describe pvc {claim}{namespace_flag}"),
@@ -77,7 +76,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     ),
                 );
             }
-            Rule::VolumeLost => self.lost(
+            Rule::VolumeLost => self.explain_lost_claim(
                 &self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Lost)),
                 source_lines,
             ),
@@ -100,84 +99,96 @@ impl<'a> DiagnosticBuilder<'a> {
                     &[source_lines, lines(&claim.modes)],
                 );
                 if blocker.refs.other_pod.is_some() {
-                    self.single_pod(&self.outcome.other_objects(blocker));
+                    self.explain_single_pod_access(&self.outcome.other_objects(blocker));
                 }
             }
-            Rule::MaxVolumeCount => {
-                self.set_cause(
-                    Cause::TooManyVolumes,
-                    localized!(
-                        "{name} は、アタッチ数の上限に達していないノードを待っています。",
-                        "Pod {name} is waiting for a node that has not reached its volume attachment limit."
-                    ),
-                );
-                self.add_reason(
-                    localized!(
-                        "スケジュール可能なノードは、すべてボリューム数の上限に達しています。",
-                        "Every eligible node has reached its maximum volume count."
-                    ),
-                    &[],
-                    &[source_lines],
-                );
-                let mut nodes = std::collections::BTreeMap::new();
-                for attachment in self.evidence.observed.attachments.iter() {
-                    nodes
-                        .entry(text(&attachment.node))
-                        .or_insert((0, lines(&attachment.node)))
-                        .0 += 1;
-                }
-                if let Some((Some(node), (count, source_lines))) =
-                    nodes.into_iter().max_by_key(|(_, (count, _))| *count)
-                {
-                    self.add_reason(
-                        localized!(
-                            "{node} には {count} 個のボリュームがアタッチされています。",
-                            "{node} has {count} volume(s) attached."
-                        ),
-                        &[(Kind::Node, node)],
-                        &[source_lines],
-                    );
-                }
-                self.set_next_step(
-                    "kubectl describe csinode".into(),
-                    localized!(
-                        "ノードのボリューム数の上限(allocatable.count)",
-                        "the node's volume limit (allocatable.count)"
-                    ),
-                );
-            }
+            Rule::MaxVolumeCount => self.explain_volume_limit(name),
             Rule::NoVolumeToBind
                 if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) =>
             {
                 let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
-                self.volume_mismatch(&claim, volume, rule, &[source_lines, lines(&claim.status)]);
+                self.explain_volume_mismatch(
+                    &claim,
+                    volume,
+                    rule,
+                    &[source_lines, lines(&claim.status)],
+                );
             }
-            Rule::NoVolumeToBind => self.no_volume_to_bind(pod),
+            Rule::NoVolumeToBind => self.explain_no_volume_to_bind(pod),
             _ => return false,
         }
         true
     }
 
-    fn claims(&self, pod: &Pod) -> Vec<&'a Claim> {
+    /// Explains a pod for which every eligible node has reached its volume limit.
+    fn explain_volume_limit(&mut self, name: &str) {
+        let source_lines = self.message_lines(Kind::Pod, name);
+        self.set_cause(
+            Cause::TooManyVolumes,
+            localized!(
+                "{name} は、アタッチ数の上限に達していないノードを待っています。",
+                "Pod {name} is waiting for a node that has not reached its volume attachment limit."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "スケジュール可能なノードは、すべてボリューム数の上限に達しています。",
+                "Every eligible node has reached its maximum volume count."
+            ),
+            &[],
+            &[source_lines],
+        );
+
+        let mut nodes = BTreeMap::new();
+        for attachment in self.evidence.observed.attachments.iter() {
+            let (count, _) = nodes
+                .entry(text(&attachment.node))
+                .or_insert((0, lines(&attachment.node)));
+            *count += 1;
+        }
+        let busiest = nodes.into_iter().max_by_key(|(_, (count, _))| *count);
+        if let Some((Some(node), (count, source_lines))) = busiest {
+            self.add_reason(
+                localized!(
+                    "{node} には {count} 個のボリュームがアタッチされています。",
+                    "{node} has {count} volume(s) attached."
+                ),
+                &[(Kind::Node, node)],
+                &[source_lines],
+            );
+        }
+        self.set_next_step(
+            "kubectl describe csinode".into(),
+            localized!(
+                "ノードのボリューム数の上限(allocatable.count)",
+                "the node's volume limit (allocatable.count)"
+            ),
+        );
+    }
+
+    /// Returns the simulated PVCs that a pod mounts.
+    fn claims_of(&self, pod: &Pod) -> Vec<&'a Claim> {
         pod.claim_names()
             .filter_map(|name| self.outcome.hypothesis.cluster.claims.get("", name))
             .collect()
     }
 
+    /// Returns the first of a pod's PVCs that matches, or an unnamed PVC if there is none.
     fn find_claim(&self, pod: &Pod, predicate: fn(&Claim) -> bool) -> Claim {
-        self.claims(pod)
+        self.claims_of(pod)
             .into_iter()
             .find(|claim| predicate(claim))
             .cloned()
             .unwrap_or_default()
     }
 
+    /// Quotes the reasons from the scheduler's latest message about a pod.
     pub(super) fn add_scheduler_reasons(&mut self, pod: &str) {
         let Some((message, source_lines)) = self.outcome.hypothesis.message(Kind::Pod, pod) else {
             return;
         };
         // Restores the scheduler's own format: `1 Insufficient cpu, 2 node(s) had …`.
-        let counted = |(_, count, summary): (_, u32, String)| {
+        let format_reason = |(_, count, summary): (_, u32, String)| {
             let verbs = ["did", "had ", "exceed ", "were "];
             if count == 0 {
                 summary
@@ -189,7 +200,7 @@ impl<'a> DiagnosticBuilder<'a> {
         };
         let summary = reasons(&message.text)
             .into_iter()
-            .map(counted)
+            .map(format_reason)
             .collect::<Vec<_>>()
             .join(", ");
         if !summary.is_empty() {
@@ -204,8 +215,10 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
-    fn unschedulable(&mut self, blocker: &Blocker, pod: &Pod) {
-        let (name, outcome) = (pod.name(), self.outcome);
+    /// Explains a pod for which the scheduler filters out every node.
+    fn explain_unschedulable(&mut self, blocker: &Blocker, pod: &Pod) {
+        let name = pod.name();
+        let outcome = self.outcome;
         self.add_scheduler_reasons(name);
         // A filter that rules out some nodes is not the cause if the remaining nodes fail a later
         // filter.
@@ -228,13 +241,13 @@ impl<'a> DiagnosticBuilder<'a> {
             blocker.rule,
             Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
         );
-        if affinity_conflict || unavailable.is_some() {
-            self.volume_affinity_conflict(pod);
-        } else if outcome
+        let may_involve_storage = outcome
             .hypothesis
             .message(Kind::Pod, name)
-            .is_some_and(|(message, _)| !tsunagu_kubectl::message::rules_out_storage(&message.text))
-        {
+            .is_some_and(|(message, _)| !rules_out_storage(&message.text));
+        if affinity_conflict || unavailable.is_some() {
+            self.explain_affinity_conflict(pod);
+        } else if may_involve_storage {
             self.set_cause(
                 Cause::Unknown,
                 localized!(
@@ -251,28 +264,33 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             );
         }
-        match unavailable.map(|found| {
-            (
-                found.meta.name.as_str(),
-                found.is_not_ready(),
-                lines(&found.status),
-            )
-        }) {
-            Some((placeholder::LOST_NODE, ..)) => self.set_cause(
+
+        match unavailable {
+            Some(node) => self.explain_unschedulable_node(name, node),
+            None => self.add_node_selector_reasons(pod),
+        }
+    }
+
+    /// Explains a pod whose PV is accessible only from a node that is NotReady or cordoned.
+    fn explain_unschedulable_node(&mut self, name: &str, unavailable: &Node) {
+        let node = unavailable.meta.name.as_str();
+        let source_lines = lines(&unavailable.status);
+        match node {
+            placeholder::LOST_NODE => self.set_cause(
                 Cause::NodeUnreachable,
                 localized!(
                     "{name} の PV は、到達不能なノードからしか利用できません。",
                     "The PV used by Pod {name} is accessible only from a node that is unreachable."
                 ),
             ),
-            Some((placeholder::CORDONED_NODE, ..)) => self.set_cause(
+            placeholder::CORDONED_NODE => self.set_cause(
                 Cause::ZoneConflict,
                 localized!(
                     "{name} の PV は、cordon されたノードからしか利用できません。",
                     "The PV used by Pod {name} is accessible only from a node that is cordoned."
                 ),
             ),
-            Some((node, true, source_lines)) => {
+            _ if unavailable.is_not_ready() => {
                 self.set_cause(
                     Cause::NodeUnreachable,
                     localized!(
@@ -290,60 +308,56 @@ impl<'a> DiagnosticBuilder<'a> {
                     &[source_lines],
                 );
             }
-            Some((node_name, false, source_lines)) => {
+            _ => {
                 self.set_cause(
                     Cause::ZoneConflict,
                     localized!(
-                        "{name} の PV は {node_name} から利用できますが、そのノードはスケジュール不可です。",
-                        "The PV used by Pod {name} is accessible from {node_name}, but that node is unschedulable."
+                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。",
+                        "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(
-                    localized!(
-                        "{node_name} は cordon されています。",
-                        "{node_name} is cordoned."
-                    ),
-                    &[(Kind::Node, node_name)],
+                    localized!("{node} は cordon されています。", "{node} is cordoned."),
+                    &[(Kind::Node, node)],
                     &[source_lines],
                 );
-            }
-            None => {
-                let observed_pod = self
-                    .evidence
-                    .observed
-                    .pods
-                    .get(&pod.meta.namespace, placeholder::observed_name(name));
-                for entry in observed_pod.into_iter().flat_map(|pod| &pod.selector) {
-                    let label = format!("{}={}", entry.value.0, entry.value.1);
-                    self.add_reason(
-                        localized!(
-                            "{name} の nodeSelector は、ラベル {label} を持つノードを要求しています。",
-                            "The nodeSelector of Pod {name} requires a node with the label {label}."
-                        ),
-                        &[],
-                        &[(entry.line, entry.line)],
-                    );
-                }
             }
         }
     }
 
+    /// Adds a reason for each label in the pod's `nodeSelector`.
+    fn add_node_selector_reasons(&mut self, pod: &Pod) {
+        let name = pod.name();
+        let observed_pod = self
+            .evidence
+            .observed
+            .pods
+            .get(&pod.meta.namespace, placeholder::observed_name(name));
+        for entry in observed_pod.into_iter().flat_map(|pod| &pod.selector) {
+            let label = format!("{}={}", entry.value.0, entry.value.1);
+            self.add_reason(
+                localized!(
+                    "{name} の nodeSelector は、ラベル {label} を持つノードを要求しています。",
+                    "The nodeSelector of Pod {name} requires a node with the label {label}."
+                ),
+                &[],
+                &[(entry.line, entry.line)],
+            );
+        }
+    }
+
     /// Explains a volume node affinity conflict, with the topology of each of the pod's PVs.
-    fn volume_affinity_conflict(&mut self, pod: &Pod) {
+    fn explain_affinity_conflict(&mut self, pod: &Pod) {
         let name = pod.name();
         let mut topologies: Vec<String> = Vec::new();
-        for found in self
-            .claims(pod)
+        let bound_claims = self
+            .claims_of(pod)
             .into_iter()
-            .filter(|claim| claim.status.is(ClaimStatus::Bound))
-        {
-            let claim = found.name();
-            match self
-                .evidence
-                .index
-                .volume_of(found)
-                .and_then(|volume| volume.topology.as_ref())
-            {
+            .filter(|claim| claim.status.is(ClaimStatus::Bound));
+        for bound in bound_claims {
+            let claim = bound.name();
+            let volume = self.evidence.index.volume_of(bound);
+            match volume.and_then(|volume| volume.topology.as_ref()) {
                 Some(affinity) => {
                     let topology = format_topology(affinity);
                     self.add_reason(
@@ -362,12 +376,13 @@ impl<'a> DiagnosticBuilder<'a> {
                         "PVC {claim} is already bound, and its PV cannot move to another zone or node."
                     ),
                     &[(Kind::Pvc, claim)],
-                    &[lines(&found.volume), self.message_lines(Kind::Pod, name)],
+                    &[lines(&bound.volume), self.message_lines(Kind::Pod, name)],
                 ),
             }
         }
         topologies.dedup();
-        let sentence = match &topologies[..] {
+
+        let headline = match &topologies[..] {
             [] => localized!(
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
                 "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
@@ -381,7 +396,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 "Pod {name} has a volume node affinity conflict: its PVs are restricted to {first} and {other}, and no eligible node can access both."
             ),
         };
-        self.set_cause(Cause::ZoneConflict, sentence);
+        self.set_cause(Cause::ZoneConflict, headline);
         if topologies.is_empty() {
             self.set_next_step(
                 "kubectl describe pv".into(),
@@ -393,13 +408,12 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
-    fn no_volume_to_bind(&mut self, pod: &Pod) {
+    /// Explains a pod whose PVC can be neither bound nor provisioned on any node.
+    fn explain_no_volume_to_bind(&mut self, pod: &Pod) {
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
-        let (name, claim_name, class_name) = (
-            pod.name(),
-            claim.name(),
-            non_empty(&claim.class).unwrap_or(placeholder::CLASS),
-        );
+        let name = pod.name();
+        let claim_name = claim.name();
+        let class_name = non_empty(&claim.class).unwrap_or(placeholder::CLASS);
         let source_lines = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.add_reason(
             localized!(
@@ -417,7 +431,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .get("", class_name)
             .cloned()
             .unwrap_or_default();
-        let named = [(Kind::StorageClass, class_name)];
+        let involved = [(Kind::StorageClass, class_name)];
         if class.is_static() {
             self.set_cause(
                 Cause::NoMatchingVolume,
@@ -426,15 +440,17 @@ impl<'a> DiagnosticBuilder<'a> {
                     "Pod {name} is waiting for an available PV that matches PVC {claim_name}."
                 ),
             );
-            return self.add_reason(
+            self.add_reason(
                 localized!(
                     "StorageClass {class_name} は動的プロビジョニングを行いません。",
                     "StorageClass {class_name} does not provision volumes dynamically."
                 ),
-                &named,
+                &involved,
                 &[lines(&class.provisioner), lines(&claim.class)],
             );
+            return;
         }
+
         self.set_cause(
             Cause::ZoneConflict,
             localized!(
@@ -442,13 +458,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 "StorageClass {class_name} cannot provision a volume in the topology of any node where Pod {name} can run."
             ),
         );
-        match self
-            .evidence
-            .observed
-            .classes
-            .get("", class_name)
-            .and_then(|class| class.topology.as_ref())
-        {
+        let observed_class = self.evidence.observed.classes.get("", class_name);
+        match observed_class.and_then(|class| class.topology.as_ref()) {
             Some(allowed) => {
                 let topology = format_topology(allowed);
                 self.add_reason(
@@ -456,7 +467,7 @@ impl<'a> DiagnosticBuilder<'a> {
                         "StorageClass {class_name} の allowedTopologies は {topology} だけを許可しています。",
                         "StorageClass {class_name} provisions volumes only in {topology} (allowedTopologies)."
                     ),
-                    &named,
+                    &involved,
                     &[(allowed.line, allowed.line)],
                 );
             }
@@ -471,18 +482,22 @@ impl<'a> DiagnosticBuilder<'a> {
     }
 
     /// Names the pod that is using a ReadWriteOncePod PVC.
-    pub(super) fn single_pod(&mut self, holder: &Objects) {
+    pub(super) fn explain_single_pod_access(&mut self, holder: &Objects) {
         let subject = self.subject();
-        let (name, other, namespace_flag) = (self.name, holder.pod.name(), &self.namespace_flag);
+        let name = self.name;
+        let other = holder.pod.name();
+        let namespace_flag = &self.namespace_flag;
         if placeholder::is_placeholder(other) {
-            return self.set_next_step(
+            self.set_next_step(
                 format!("kubectl describe pvc{namespace_flag}"),
                 localized!(
                     "どの Pod が使用しているか(Used By)",
                     "which pod uses the PVC (Used By)"
                 ),
             );
+            return;
         }
+
         let claim = self.find_claim(&holder.pod, |claim| {
             claim.modes.is(AccessMode::ReadWriteOncePod)
         });
@@ -501,24 +516,26 @@ impl<'a> DiagnosticBuilder<'a> {
         );
     }
 
-    fn claim_missing(&mut self, pod: &Pod) {
-        let (name, observed, namespace_flag) =
-            (pod.name(), self.evidence.observed, &self.namespace_flag);
+    /// Explains a pod whose PVC does not exist, and points out PVCs that may have been meant.
+    fn explain_missing_claim(&mut self, pod: &Pod) {
+        let name = pod.name();
+        let observed = self.evidence.observed;
+        let namespace_flag = &self.namespace_flag;
         self.set_next_step(
             format!("kubectl get pvc{namespace_flag}"),
             localized!("どの PVC が存在するか", "which PVCs exist"),
         );
+        let claims = &self.outcome.hypothesis.cluster.claims;
         let claim = pod
             .claim_names()
-            .find(|name| {
-                self.outcome
-                    .hypothesis
-                    .cluster
-                    .claims
-                    .get("", name)
-                    .is_none()
-            })
+            .find(|name| claims.get("", name).is_none())
             .unwrap_or(placeholder::CLAIM);
+        let mount = pod
+            .claims
+            .iter()
+            .flatten()
+            .find(|mount| mount.value == claim)
+            .cloned();
         self.set_cause(
             Cause::ClaimMissing,
             localized!(
@@ -532,29 +549,28 @@ impl<'a> DiagnosticBuilder<'a> {
                 "PVC {claim} was not found in the namespace of Pod {name}."
             ),
             &[(Kind::Pvc, claim)],
-            &[
-                self.message_lines(Kind::Pod, name),
-                lines(
-                    &pod.claims
-                        .iter()
-                        .flatten()
-                        .find(|mount| mount.value == claim)
-                        .cloned(),
-                ),
-            ],
+            &[self.message_lines(Kind::Pod, name), lines(&mount)],
         );
-        let others = || {
-            observed.claims.iter().map(|other| {
-                (
-                    &other.meta.namespace,
-                    &other.meta.name,
-                    (other.meta.line, other.meta.line),
-                )
-            })
-        };
-        if let Some((namespace, _, source_lines)) = others().find(|(namespace, other, _)| {
-            *other == claim && !namespace.is_empty() && **namespace != pod.meta.namespace
-        }) {
+
+        let namesake = observed
+            .claims
+            .iter()
+            .map(|other| &other.meta)
+            .find(|other| {
+                other.name == claim
+                    && !other.namespace.is_empty()
+                    && other.namespace != pod.meta.namespace
+            });
+        let similar = observed
+            .claims
+            .iter()
+            .map(|other| &other.meta)
+            .find(|other| {
+                other.name != claim && !other.name.is_empty() && is_similar(&other.name, claim)
+            });
+        if let Some(other) = namesake {
+            let namespace = &other.namespace;
+            let source_lines = (other.line, other.line);
             self.add_reason(
                 localized!(
                     "同じ名前の PVC が Namespace {namespace} にありますが、Pod は別の Namespace の PVC を使用できません。",
@@ -563,9 +579,9 @@ impl<'a> DiagnosticBuilder<'a> {
                 &[],
                 &[source_lines],
             );
-        } else if let Some((_, other_name, source_lines)) = others()
-            .find(|(_, other, _)| *other != claim && !other.is_empty() && is_similar(other, claim))
-        {
+        } else if let Some(other) = similar {
+            let other_name = &other.name;
+            let source_lines = (other.line, other.line);
             self.add_reason(
                 localized!(
                     "名前の似た PVC があります: {other_name}",

@@ -1,7 +1,7 @@
 //! Plans for a PVC that is not bound or is stuck Terminating. If the user has to write a new
 //! object, the simulation uses a suitable stand-in.
 
-use super::simulation::working_class;
+use super::simulation::{satisfying_label, working_class};
 use super::{Context, Intent, Plan};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
@@ -13,17 +13,18 @@ use tsunagu_kubectl::observed::{
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Node, Volume};
 use tsunagu_model::cluster::{
-    self, Blocker, ClaimId, ClaimSpec, Command, Goal, Label, Operation, PodSpec, Rule, VolumeId,
+    self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,
     VolumeSpec,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
 const MAX_TYPO_DISTANCE: usize = 2;
 
 impl<'a> Context<'a> {
-    pub(super) fn for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    /// Proposes fixes if `blocker` involves a PVC that is unbound, Lost or Terminating.
+    pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         let world = &self.outcome.world;
         if blocker.rule == Rule::ClaimMissing {
             plans.extend(self.create_missing(blocker));
@@ -39,11 +40,18 @@ impl<'a> Context<'a> {
             plans.push(self.migrate(blocker, id)?);
             return Some(());
         }
-        let (spec, claim) = (&world.claim(id)?.spec, self.claim(id)?);
+        let spec = &world.claim(id)?.spec;
+        let claim = self.claim(id)?;
         if let Some((volume, observed_volume, _)) = self.outcome.volume_mismatch(blocker) {
-            return self.volume_mismatch(id, volume, observed_volume, plans);
+            return self.propose_for_volume_mismatch(id, volume, observed_volume, plans);
         }
         let class = text(&claim.class).unwrap_or_default();
+        let is_static = self
+            .cluster()
+            .classes
+            .get("", class)
+            .is_some_and(StorageClass::is_static);
+
         match blocker.rule {
             Rule::StorageClassNotFound => {
                 plans.extend(self.reprovision(
@@ -51,15 +59,13 @@ impl<'a> Context<'a> {
                     self.best_class(claim, |_| true),
                     localized!("既存の StorageClass", "an existing StorageClass"),
                 ));
-                plans.push(Plan::new(
-                    localized!(
-                        "{class} という名前の StorageClass を作成する。",
-                        "Create a StorageClass named {class}."
-                    ),
-                    [Action::manual(Command::CreateStorageClass(working_class(
-                        spec.class.clone()?,
-                    )?))],
-                ));
+                let description = localized!(
+                    "{class} という名前の StorageClass を作成する。",
+                    "Create a StorageClass named {class}."
+                );
+                let new_class = working_class(spec.class.clone()?)?;
+                let create = Action::manual(Command::CreateStorageClass(new_class));
+                plans.push(Plan::new(description, [create]));
             }
             Rule::NoStorageClass => {
                 let best = self.best_class(claim, |_| true);
@@ -68,25 +74,20 @@ impl<'a> Context<'a> {
                     best,
                     localized!("storageClassName", "storageClassName set"),
                 ));
-                plans.extend(
-                    best.filter(|_| self.input.default_class().is_none() && !claim.classless)
-                        .map(set_default_class),
-                );
+                if self.input.default_class().is_none() && !claim.classless {
+                    plans.extend(best.map(set_default_class));
+                }
             }
-            Rule::NoVolumeToBind
-                if !self
-                    .cluster()
-                    .classes
-                    .get("", class)
-                    .is_some_and(StorageClass::is_static) =>
-            {
+            Rule::NoVolumeToBind if !is_static => {
                 let wanted = localized!(
                     "allowedTopologies に一致するノードがある StorageClass",
                     "a StorageClass whose allowedTopologies match at least one node"
                 );
                 plans.extend(self.reprovision(claim, None, wanted));
             }
-            Rule::VolumeLost if world.is_claim_lost(id) => self.lost(claim, spec, plans)?,
+            Rule::VolumeLost if world.is_claim_lost(id) => {
+                self.propose_for_lost_claim(claim, spec, plans)?
+            }
             Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
                 plans.extend(create_volume(spec))
             }
@@ -96,16 +97,16 @@ impl<'a> Context<'a> {
                 localized!("空の selector", "its selector removed"),
             )),
             Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
-                plans.extend(match self.consumers(claim).next() {
-                    Some(pod) => self.remove_node_name(
-                        ObjectRef::from_object(pod)
-                            .pod(world)
-                            .filter(|_| pod.node_name().is_some())?,
-                    ),
+                let plan = match self.consumers(claim).next() {
+                    Some(pod) if pod.node_name().is_none() => return None,
+                    Some(pod) => self.remove_node_name(ObjectRef::from_object(pod).pod(world)?),
                     None => start_consumer(claim, spec),
-                })
+                };
+                plans.extend(plan);
             }
-            Rule::ClaimInUse | Rule::ClaimTerminating => self.terminating(id, claim, plans),
+            Rule::ClaimInUse | Rule::ClaimTerminating => {
+                self.propose_for_terminating_claim(id, claim, plans)
+            }
             _ => {}
         }
         Some(())
@@ -164,13 +165,14 @@ impl<'a> Context<'a> {
         let Text { ja, en } = class.map_or(wanted, |class| {
             localized!("StorageClass {class}", "StorageClass {class}")
         });
-        let (name, object) = (claim.name(), ObjectRef::from_object(claim));
-        let class = class.map_or_else(placeholder, String::from);
-        let sentence = localized!(
+        let name = claim.name();
+        let object = ObjectRef::from_object(claim);
+        let class = class.map_or_else(new_object_name, String::from);
+        let description = localized!(
             "{ja} を指定して PVC {name} を再作成する。",
             "Recreate PVC {name} with {en}."
         );
-        if let Some(plan) = self.reprovision_from_template(claim, &class, sentence.clone()) {
+        if let Some(plan) = self.reprovision_from_template(claim, &class, description.clone()) {
             return Some(plan);
         }
         let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
@@ -179,13 +181,12 @@ impl<'a> Context<'a> {
             Action::DeleteClaim(object),
             Action::Create(manifest),
         ];
-        let mut plan = Plan::new(sentence, [check_unchanged(claim)].into_iter().chain(steps));
+        let mut plan = Plan::new(
+            description,
+            [check_unchanged(claim)].into_iter().chain(steps),
+        );
         if self.may_have_template(claim) {
-            plan.actions = plan
-                .actions
-                .into_iter()
-                .map(Action::without_command)
-                .collect();
+            plan.omit_commands();
             plan.warn(localized!(
                 "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
                 "If the PVC was created from a template, change the template first; otherwise, the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
@@ -196,7 +197,7 @@ impl<'a> Context<'a> {
 
     /// Handles a driver that rejects a multi-node access mode. No retry helps, because access modes
     /// are immutable.
-    pub(super) fn unsupported_access_mode(&self, id: ClaimId, error: &str) -> Option<Plan> {
+    pub(super) fn replace_unsupported_class(&self, id: ClaimId, error: &str) -> Option<Plan> {
         // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
         let error = error.to_lowercase().replace([' ', '_', '-'], "");
         let rejected = ["volumecapabilit", "accessmode", "multinode"]
@@ -247,14 +248,13 @@ impl<'a> Context<'a> {
         &self,
         claim: &'a Claim,
         class: &str,
-        sentence: Text,
+        description: Text,
     ) -> Option<Plan> {
-        let (world, consumer) = (
-            self.outcome.forecast.world(),
-            self.template_consumer(claim)?,
-        );
+        let world = self.outcome.forecast.world();
+        let consumer = self.template_consumer(claim)?;
         let workload = self.workload(consumer)?;
-        let (id, set) = (workload.pod.pod(world)?, workload.object.name.clone());
+        let id = workload.pod.pod(world)?;
+        let set = workload.object.name.clone();
         let templates = &world
             .workload(world.pod(id)?.owner?.workload)?
             .spec
@@ -279,7 +279,7 @@ impl<'a> Context<'a> {
         });
         let affected: Vec<_> = affected.collect();
         let mut plan = Plan::new(
-            sentence,
+            description,
             affected.iter().map(|(_, claim)| check_unchanged(claim)),
         );
         if template.class != name(class) {
@@ -302,11 +302,7 @@ impl<'a> Context<'a> {
         if placeholder::is_placeholder(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
-            plan.actions = plan
-                .actions
-                .into_iter()
-                .map(Action::without_command)
-                .collect();
+            plan.omit_commands();
         }
         Some(plan)
     }
@@ -319,10 +315,10 @@ impl<'a> Context<'a> {
             .claims(blocker)
             .filter_map(|id| self.claim(id))
             .collect();
-        let only = claims.len() == 1;
+        let is_only_claim = claims.len() == 1;
         claims.into_iter().filter_map(move |claim| {
             let volume = text(&claim.volume).and_then(|name| self.input.volumes.get("", name));
-            if !only && volume.is_none_or(|volume| volume.topology.is_none()) {
+            if !is_only_claim && volume.is_none_or(|volume| volume.topology.is_none()) {
                 return None;
             }
             // The deletion would hang on any other consumer, so commands require that the input
@@ -336,22 +332,28 @@ impl<'a> Context<'a> {
                 "WaitForFirstConsumer の StorageClass",
                 "a WaitForFirstConsumer StorageClass"
             );
-            self.reprovision(
-                claim,
+            let class = if unused {
                 self.best_class(claim, has_delayed_binding)
-                    .filter(|_| unused),
-                wanted,
-            )
+            } else {
+                None
+            };
+            self.reprovision(claim, class, wanted)
         })
     }
 
-    fn lost(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) -> Option<()> {
-        let sentence = localized!(
+    /// Proposes to restore the PV of a Lost PVC, or to start over with an empty volume.
+    fn propose_for_lost_claim(
+        &self,
+        claim: &'a Claim,
+        spec: &ClaimSpec,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
+        let description = localized!(
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
         plans.push(Plan {
-            sentence,
+            sentence: description,
             ..create_volume(spec)?
         });
         let mut plan = self.reprovision(
@@ -379,8 +381,9 @@ impl<'a> Context<'a> {
 
     /// Handles a Terminating PVC. Its deletion cannot be canceled, so it has to finish. The
     /// protective steps then rebind the PV.
-    fn terminating(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
-        let (name, finalize) = (claim.name(), Operation::FinalizeClaim(id));
+    fn propose_for_terminating_claim(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
+        let name = claim.name();
+        let finalize = Operation::FinalizeClaim(id);
         let holders: Vec<&Pod> = self
             .consumers(claim)
             .filter(|pod| pod.node_name().is_some())
@@ -390,44 +393,47 @@ impl<'a> Context<'a> {
             .map(|pod| Action::DeletePod(ObjectRef::from_object(*pod)))
             .collect();
         if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
-            let sentence = localized!(
+            let description = localized!(
                 "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
                 "Stop all pods that use PVC {name} so that its deletion can complete."
             );
             actions.insert(0, Action::manual(Command::Repair(finalize)));
-            return plans.push(Plan::new(sentence, actions));
+            plans.push(Plan::new(description, actions));
+            return;
         }
+
         let pods = format_list(&holders.iter().map(|pod| pod.name()).collect::<Vec<_>>());
-        let sentence = localized!(
+        let description = localized!(
             "{pods} を削除して、PVC {name} の削除を完了させる。",
             "Delete {pods} so that the deletion of PVC {name} can complete."
         );
-        let delete = Plan::new(sentence, actions.clone());
+        let delete = Plan::new(description, actions.clone());
         let world = &self.outcome.world;
-        let mut nodes = holders.iter().filter_map(|pod| {
-            world
-                .pod(ObjectRef::from_object(*pod).pod(world)?)?
-                .node_id()
-        });
-        if let Some(node) = nodes.find(|id| {
+        let holder_ids = || {
+            holders
+                .iter()
+                .filter_map(|pod| ObjectRef::from_object(*pod).pod(world))
+        };
+        let is_unreachable = |id: &NodeId| {
             world
                 .node(*id)
                 .is_some_and(|node| !node.ready() && node.removed_at.is_none())
-        }) {
-            return plans.extend(
-                self.recover_node(&self.outcome.node(node).meta.name)
-                    .map(|next| delete.clone().then(next)),
-            );
-        }
-        let mut ids = holders
-            .iter()
-            .filter_map(|pod| ObjectRef::from_object(*pod).pod(world));
-        if ids.any(|pod| self.for_stuck_unmount(pod, plans)) {
+        };
+        let unreachable_node = holder_ids()
+            .filter_map(|id| world.pod(id)?.node_id())
+            .find(is_unreachable);
+        if let Some(node) = unreachable_node {
+            let recoveries = self.recover_node(&self.outcome.node(node).meta.name);
+            plans.extend(recoveries.map(|recovery| delete.clone().then(recovery)));
             return;
         }
+        if holder_ids().any(|pod| self.propose_for_stuck_unmount(pod, plans)) {
+            return;
+        }
+
         plans.push(delete);
         if self.outcome.goal == Goal::Claim(id) {
-            let sentence = localized!(
+            let description = localized!(
                 "PVC もデータも不要なら、{pods} を削除するだけにする。",
                 "If you no longer need the PVC or its data, delete {pods}."
             );
@@ -440,7 +446,7 @@ impl<'a> Context<'a> {
             }
             plans.push(Plan {
                 intent: Intent::FinishDeletion,
-                ..Plan::new(sentence, actions)
+                ..Plan::new(description, actions)
             });
         }
     }
@@ -463,6 +469,7 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
+    /// Creates a pod's missing PVC, and rebinds it if its PV still exists.
     fn create_missing(&self, blocker: &Blocker) -> Option<Plan> {
         let world = &self.outcome.world;
         let pod = &world.pod(blocker.refs.pod?)?.spec;
@@ -471,12 +478,11 @@ impl<'a> Context<'a> {
             .iter()
             .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
         // The PVC is still Terminating in the input. The protective steps recreate it.
-        if self
+        let old_claim = self
             .cluster()
             .claims
-            .get(pod.namespace.as_str(), missing.as_str())
-            .is_some_and(|claim| !self.is_unbound(claim))
-        {
+            .get(pod.namespace.as_str(), missing.as_str());
+        if old_claim.is_some_and(|claim| !self.is_unbound(claim)) {
             return Some(Plan::new(
                 localized!(
                     "PVC {missing} の削除が完了するのを待つ。",
@@ -495,11 +501,11 @@ impl<'a> Context<'a> {
             .input
             .former_volume(pod.namespace.as_str(), missing.as_str())
         else {
-            let sentence = localized!(
+            let description = localized!(
                 "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
                 "Create the PVC in the pod's namespace, or correct the pod's claimName."
             );
-            let mut plan = Plan::new(sentence, create);
+            let mut plan = Plan::new(description, create);
             plan.warn(localized!(
                 "新しくプロビジョニングされるボリュームは空です。",
                 "A newly provisioned volume is empty."
@@ -510,7 +516,7 @@ impl<'a> Context<'a> {
             volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
         let volume = volume.meta.name.clone();
         if deleting {
-            let sentence = localized!(
+            let description = localized!(
                 "PV {volume} の再クレームポリシーを Retain にして、再バインドする。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
                 "Set the reclaim policy of PV {volume} to Retain, and then rebind it. The PV is being deleted, but may still hold the data from PVC {missing}."
             );
@@ -523,10 +529,10 @@ impl<'a> Context<'a> {
                 .chain(create.map(Action::without_command));
             return Some(Plan {
                 warnings: vec![super::rebinding()],
-                ..Plan::new(sentence, actions)
+                ..Plan::new(description, actions)
             });
         }
-        let sentence = localized!(
+        let description = localized!(
             "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドする。",
             "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
         );
@@ -534,11 +540,11 @@ impl<'a> Context<'a> {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
                 warnings: vec![super::rebinding()],
-                ..Plan::new(sentence, manual_steps)
+                ..Plan::new(description, manual_steps)
             });
         }
         Some(Plan::new(
-            sentence,
+            description,
             [Action::RebindReleased(VolumeRef {
                 name: volume,
                 claim,
@@ -547,21 +553,22 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a PV that nearly matches the PVC.
-    fn volume_mismatch(
+    fn propose_for_volume_mismatch(
         &self,
         id: ClaimId,
         volume_id: VolumeId,
         observed_volume: &observed::Volume,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
-        let (spec, volume) = (
-            &self.outcome.world.claim(id)?.spec,
-            self.outcome.world.volume(volume_id)?,
-        );
-        let (claim, name) = (self.claim(id)?, &observed_volume.meta.name);
-        plans.extend(create_volume(spec).filter(|_| spec.volume_name.is_none()));
+        let spec = &self.outcome.world.claim(id)?.spec;
+        let volume = self.outcome.world.volume(volume_id)?;
+        let claim = self.claim(id)?;
+        let name = &observed_volume.meta.name;
+        if spec.volume_name.is_none() {
+            plans.extend(create_volume(spec));
+        }
         if observed_volume.status.is(VolumeStatus::Released) {
-            let sentence = localized!(
+            let description = localized!(
                 "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
                 "Update the stale claimRef of PV {name} to refer to this PVC. The data on the PV is preserved."
             );
@@ -570,7 +577,7 @@ impl<'a> Context<'a> {
                 claim: ObjectRef::from_object(claim),
             });
             plans
-                .push_mut(Plan::new(sentence, [assign]))
+                .push_mut(Plan::new(description, [assign]))
                 .warn(localized!(
                     "この PVC から、前の所有者のデータを読み書きできるようになります。",
                     "This PVC can then read and overwrite the previous owner's data."
@@ -580,14 +587,14 @@ impl<'a> Context<'a> {
             let VolumeSpec {
                 class,
                 size,
-                access_modes: modes,
+                access_modes,
                 block,
                 ..
             } = volume.spec.clone();
             let matching = ClaimSpec {
                 class,
                 size,
-                access_modes: modes,
+                access_modes,
                 block,
                 selector: Vec::new(),
                 ..spec.clone()
@@ -629,11 +636,11 @@ fn check_unchanged(claim: &Claim) -> Action {
 }
 
 fn set_default_class(class: &str) -> Plan {
-    let sentence = localized!(
+    let description = localized!(
         "{class} をデフォルトの StorageClass にする。",
         "Make {class} the default StorageClass."
     );
-    let mut plan = Plan::new(sentence, [Action::SetDefaultClass(class.into())]);
+    let mut plan = Plan::new(description, [Action::SetDefaultClass(class.into())]);
     plan.warn(localized!(
         "クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
         "Every pending or future PVC in the cluster that has no storageClassName will use {class}."
@@ -644,7 +651,7 @@ fn set_default_class(class: &str) -> Plan {
 fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
     let pod = PodSpec {
         namespace: spec.namespace.clone(),
-        ..PodSpec::new(new_name()?, vec![spec.name.clone()])
+        ..PodSpec::new(new_model_name()?, vec![spec.name.clone()])
     };
     let name = claim.name();
     Some(Plan::new(
@@ -653,7 +660,7 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
             "Start a pod that uses PVC {name}."
         ),
         [
-            Command::RegisterNode(Node::ready(new_name()?).spec),
+            Command::RegisterNode(Node::ready(new_model_name()?).spec),
             Command::CreatePod(pod),
         ]
         .map(Action::manual),
@@ -671,19 +678,21 @@ fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
 }
 
 /// Returns the name of an object that the user has yet to create.
-fn placeholder() -> String {
+fn new_object_name() -> String {
     placeholder::numbered(placeholder::CLASS, 1)
 }
 
-fn new_name() -> Option<Name> {
-    name(&placeholder())
+/// Returns [`new_object_name`] as a name for the simulator.
+fn new_model_name() -> Option<Name> {
+    name(&new_object_name())
 }
 
+/// Returns the command that creates a PV to which `claim` can bind.
 fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
     let ClaimSpec {
         class,
         size,
-        access_modes: modes,
+        access_modes,
         block,
         volume_name: volume,
         selector,
@@ -694,15 +703,10 @@ fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
     let labels = selector
         .iter()
         .filter(|requirement| !requirement.matches(&[]))
-        .map(|requirement| {
-            Label::new(
-                &requirement.key,
-                requirement.values.first().map_or("", |value| value),
-            )
-        })
+        .map(satisfying_label)
         .collect();
-    let plain = Volume::bound(
-        volume.or(new_name())?,
+    let defaults = Volume::bound(
+        volume.or(new_model_name())?,
         name(placeholder::DRIVER)?,
         namespace,
         claim,
@@ -711,10 +715,10 @@ fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
     Some(Command::CreateVolume(VolumeSpec {
         class,
         size,
-        access_modes: modes,
+        access_modes,
         block,
         labels,
         claim_ref: None,
-        ..plain
+        ..defaults
     }))
 }

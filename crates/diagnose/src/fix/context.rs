@@ -22,7 +22,8 @@ impl<'a> Context<'a> {
 
     /// Returns a simulated pod, or the one that it has replaced under the same name.
     pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
-        let (pods, pod) = (&self.cluster().pods, self.outcome.world.pod(id)?);
+        let pods = &self.cluster().pods;
+        let pod = self.outcome.world.pod(id)?;
         pods.iter()
             .nth(id.index())
             .or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
@@ -30,7 +31,8 @@ impl<'a> Context<'a> {
 
     /// Returns a simulated PVC, or the one that it has replaced.
     pub(super) fn claim(&self, id: ClaimId) -> Option<&'a Claim> {
-        let (claims, spec) = (&self.cluster().claims, &self.outcome.world.claim(id)?.spec);
+        let claims = &self.cluster().claims;
+        let spec = &self.outcome.world.claim(id)?.spec;
         claims
             .iter()
             .nth(id.index())
@@ -58,6 +60,7 @@ impl<'a> Context<'a> {
         .map(|((id, _), pod)| (id, pod))
     }
 
+    /// Returns the simulated pods that mount a PVC.
     pub(super) fn consumers(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.cluster()
             .pods
@@ -72,9 +75,10 @@ impl<'a> Context<'a> {
             let owner = self
                 .input_owner(pod)
                 .or(pod.owner.value().map(Option::as_ref));
+            let may_be_stateful = owner
+                .is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet));
             claim.name().ends_with(&format!("-{}", pod.name()))
-                && owner
-                    .is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet))
+                && may_be_stateful
                 && self
                     .input
                     .controller_of(pod)
@@ -82,8 +86,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// The owner as the input shows it, without guesses; `Some(None)` for a pod that is known to
-    /// have none.
+    /// Returns a pod's owner as the input shows it: `None` if the input does not say, and
+    /// `Some(None)` if the pod is known to have no owner.
     pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
         self.input
             .pods
@@ -109,8 +113,10 @@ impl<'a> Context<'a> {
             .volume(loss.volume)?
             .claim
             .and_then(|id| self.claim(id));
-        (!claim.is_some_and(|claim| self.is_unbound(claim)))
-            .then(|| Loss::new(self.cluster(), before, loss))
+        if claim.is_some_and(|claim| self.is_unbound(claim)) {
+            return None;
+        }
+        Some(Loss::new(self.cluster(), before, loss))
     }
 
     /// Returns the Deployment or StatefulSet of a pod.
@@ -122,14 +128,16 @@ impl<'a> Context<'a> {
             .replica_sets
             .get(namespace, pod.controller()?.1)
             .filter(|_| kind == Kind::Deployment);
-        set.is_none_or(|set| set.deployment() == Some(name))
-            .then(|| WorkloadRef {
-                object: ObjectRef {
-                    kind,
-                    namespace: namespace.into(),
-                    name: name.into(),
-                },
-                pod: ObjectRef::from_object(pod),
-            })
+        if set.is_some_and(|set| set.deployment() != Some(name)) {
+            return None;
+        }
+        Some(WorkloadRef {
+            object: ObjectRef {
+                kind,
+                namespace: namespace.into(),
+                name: name.into(),
+            },
+            pod: ObjectRef::from_object(pod),
+        })
     }
 }

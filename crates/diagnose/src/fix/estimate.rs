@@ -1,7 +1,7 @@
 //! Removes time estimates that depend on scheduling or admission behavior that is not simulated.
 
 use super::join;
-use super::simulation::{Simulation, related};
+use super::simulation::{Simulation, are_related};
 use crate::convert::Index;
 use crate::diagnostic::action::Action;
 use crate::diagnostic::{Cause, Diagnostic, Fix};
@@ -11,10 +11,10 @@ use crate::text::localized;
 
 /// Removes the duration of a fix that depends on something unmodeled, and says why.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
-    let Some(gap) = fix
-        .after
-        .and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next())
-    else {
+    if fix.after.is_none() {
+        return;
+    }
+    let Some(gap) = gaps(index, outcome, &fix.actions).into_iter().next() else {
         return;
     };
     let caveat = localized!(
@@ -37,7 +37,9 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     else {
         return;
     };
-    (diagnostic.resolution, diagnostic.within) = (Resolution::Unknown, None);
+
+    diagnostic.resolution = Resolution::Unknown;
+    diagnostic.within = None;
     diagnostic.outlook = localized!(
         "自動的に解消するかどうかは判定できません。",
         "It is not possible to determine whether this will resolve on its own."
@@ -51,28 +53,27 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
 /// Returns the gaps around every pod that has to be scheduled or replaced after `actions`.
 fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let before = outcome.forecast.world();
-    let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else {
+    let Some(end) = Simulation::run(before, actions).map(Simulation::settle) else {
         return Vec::new();
     };
-    let scheduled = end.pods().filter(|(id, pod)| {
-        pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
-    });
-    let scheduled = Vec::from_iter(scheduled);
+    let scheduled: Vec<_> = end
+        .pods()
+        .filter(|(id, pod)| {
+            pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
+        })
+        .collect();
+
     let mut coverage = Coverage::new(index);
     for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
         let deleted = end.pod(id).is_some_and(|pod| !pod.is_active());
-        if !scheduled
+        let needs_scheduling = scheduled
             .iter()
-            .any(|(new_id, new)| *new_id == id || deleted && related(old, new))
-        {
+            .any(|(new_id, new)| *new_id == id || deleted && are_related(old, new));
+        if !needs_scheduling {
             continue;
         }
-        match index
-            .observed
-            .pods
-            .get(&pod.meta.namespace, &pod.meta.name)
-            .filter(|pod| pod.constraints.from_manifest)
-        {
+        let observed = index.observed.pods.get(&pod.meta.namespace, &pod.meta.name);
+        match observed.filter(|pod| pod.constraints.from_manifest) {
             None => coverage.gaps.push(Gap::NoManifests),
             Some(pod) if deleted && pod.controller().is_some() => coverage.check_replacement(pod),
             Some(pod) => coverage.check_new_pod(&index.copy_of(pod)),

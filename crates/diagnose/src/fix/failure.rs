@@ -3,137 +3,50 @@
 use super::{Context, Plan};
 use crate::diagnostic::action::{Action, ObjectRef};
 use crate::hypothesis::Symptom;
-use crate::text::localized;
+use crate::simulation::Objects;
+use crate::text::{Text, localized};
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
 impl Context<'_> {
     /// Proposes fixes for a terminating pod whose unmount is failing. Returns `false` if it is not.
-    pub(super) fn for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
+    pub(super) fn propose_for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
         let cause = self.outcome.world.pod_blockers(pod).pop();
         cause.is_some_and(|blocker| {
             blocker.refs.operation == Some(Operation::Unmount(pod))
-                && self.for_failure(&blocker, plans).is_some()
+                && self.propose_for_failure(&blocker, plans).is_some()
         })
     }
 
-    pub(super) fn for_failure(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    /// Proposes fixes for a persistently failing operation. Returns `None` if `blocker` is not one.
+    pub(super) fn propose_for_failure(
+        &self,
+        blocker: &Blocker,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
         let objects = self.outcome.objects(&blocker.refs);
         let failure = self
             .outcome
             .hypothesis
             .failure(blocker.refs.operation?)
             .filter(|failure| failure.persistent)?;
-        let (operation, node, empty) = (
-            failure.operation,
-            &objects.node.meta.name,
-            Message::default(),
-        );
+        let operation = failure.operation;
+        let node = &objects.node.meta.name;
+        let empty = Message::default();
         let message = if let Symptom::Message(message, _) = &failure.symptom {
             message
         } else {
             &empty
         };
         if let Operation::Provision(claim) = operation
-            && let Some(plan) = self.unsupported_access_mode(claim, &message.text)
+            && let Some(plan) = self.replace_unsupported_class(claim, &message.text)
         {
             plans.push(plan);
             return Some(());
         }
-        let sentence = match (operation, message.kind, message.fault) {
-            _ if let Some((kind, object_name)) = message.missing_object() => localized!(
-                "Pod と同じ Namespace に {kind} {object_name} を作成するか、内容を修正する。その後、Pod は自動的に起動します。",
-                "Create {kind} {object_name} in the pod's namespace, or fix its contents. The pod then starts automatically."
-            ),
-            (_, MessageKind::ImageFailed, _) => localized!(
-                "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
-                "Correct the image name and tag, or the registry credentials."
-            ),
-            (Operation::Schedule(_), MessageKind::Unschedulable, _) => {
-                localized!(
-                    "スケジューラーが報告している原因を解消する。",
-                    "Fix the problems that the scheduler reports."
-                )
-            }
-            (Operation::Start(_), MessageKind::Other, _) => {
-                localized!(
-                    "コンテナが起動できない原因を修正する。",
-                    "Fix the problem that prevents the container from running."
-                )
-            }
-            (Operation::Schedule(_), ..)
-                if objects.pod.gates.is_some()
-                    || objects.pod.status.is(PodStatus::SchedulingGated) =>
-            {
-                localized!(
-                    "スケジューリングゲートを設定したコントローラーまたは担当者に、ゲートを削除してもらう。",
-                    "Ask the owner of the scheduling gate to remove it."
-                )
-            }
-            (Operation::Schedule(_), ..) => localized!(
-                "そのスケジューラーを起動するか、schedulerName を削除して Pod を再作成する。",
-                "Start the scheduler that is named in spec.schedulerName, or recreate the pod without that field."
-            ),
-            _ if let Some(provisioner) = message.get("provisioner") => localized!(
-                "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
-                "Install or fix the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
-            ),
-            (_, MessageKind::Unschedulable, _) => {
-                localized!(
-                    "ストレージの空き容量を確保するか、容量を追加する。",
-                    "Free up or add storage capacity."
-                )
-            }
-            (Operation::Provision(_), _, Fault::Full) => localized!(
-                "Released の PV のうちデータが不要なものを削除して空き容量を確保するか、クォータや容量の上限を引き上げる。",
-                "Free up capacity by deleting Released PVs whose data is no longer needed, or raise the quota or capacity limit."
-            ),
-            (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => localized!(
-                "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",
-                "Make sure that the CSI driver's DaemonSet pod runs on {node}. Check the node's taints, and the pod's nodeSelector and logs."
-            ),
-            (Operation::Attach(..), _, Fault::TooMany) => {
-                localized!(
-                    "{node} から不要なボリュームをデタッチする。",
-                    "Detach a volume that is no longer needed from {node}."
-                )
-            }
-            _ if let Some(path) = message.get("path") => localized!(
-                "ノード上に {path} を作成するか、Pod の hostPath を修正する。",
-                "Create {path} on the node, or correct the pod's hostPath."
-            ),
-            (Operation::Unmount(_), ..) => localized!(
-                "{node} で、マウントを使用中のプロセスを停止する。kubelet がアンマウントを自動的に再試行します。",
-                "On {node}, stop the process that is using the mount point. The kubelet retries the unmount automatically."
-            ),
-            (Operation::Detach(_), ..) if message.text.is_empty() => localized!(
-                "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
-                "Fix the error that prevents the volume from being unmounted (see the kubelet log on {node}) or detached (see the VolumeAttachment)."
-            ),
-            (Operation::Detach(_), _, Fault::AttachmentDeleted) => localized!(
-                "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
-                "Check that the CSI driver's external-attacher is running, and fix the detach error."
-            ),
-            (Operation::Expand(_), ..) => localized!(
-                "エラーの原因を修正する。ドライバーがオフライン拡張にしか対応していない場合は、Pod を一時的に停止します。",
-                "Fix the cause of the error. If the driver supports only offline expansion, stop the pods temporarily."
-            ),
-            (
-                Operation::FinalizePod(_)
-                | Operation::FinalizeClaim(_)
-                | Operation::FinalizeVolume(_),
-                MessageKind::Other,
-                _,
-            ) => localized!(
-                "ファイナライザーを追加したコントローラーを起動または修復する。",
-                "Start or fix the controller that added the finalizer."
-            ),
-            _ => localized!(
-                "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
-                "Fix the cause of the error shown above. Kubernetes retries the operation automatically."
-            ),
-        };
+
+        let description = repair_instruction(operation, message, &objects);
         // One fix resolves all failures of the same kind.
         let same_kind = self
             .outcome
@@ -143,17 +56,18 @@ impl Context<'_> {
             .map(|other| other.operation)
             .filter(|other| std::mem::discriminant(other) == std::mem::discriminant(&operation));
         plans.push(Plan::new(
-            sentence,
+            description,
             same_kind.map(Command::Repair).map(Action::manual),
         ));
+
         match (operation, self.outcome.goal) {
             (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
-                let sentence = localized!(
+                let description = localized!(
                     "{node} を cordon してから Pod を削除し、別のノードにスケジュールさせる。Pod が起動したら uncordon します。",
                     "Cordon {node} and delete the pod so that it is scheduled on another node. Uncordon the node once the pod is running."
                 );
                 plans.push(Plan::new(
-                    sentence,
+                    description,
                     [
                         Action::Cordon(node.clone()),
                         Action::DeletePod(ObjectRef::from_object(self.pod(pod)?)),
@@ -163,7 +77,7 @@ impl Context<'_> {
             // There is no command: `kubectl drain` would hang on the pod that cannot be unmounted.
             (Operation::Unmount(_), _) => {
                 let id = blocker.refs.node?;
-                let sentence = localized!(
+                let description = localized!(
                     "{node} のほかの Pod を移してから、{node} を再起動する。",
                     "Move the other pods off {node}, then reboot it."
                 );
@@ -173,7 +87,7 @@ impl Context<'_> {
                     Command::PowerOn(id),
                 ];
                 plans
-                    .push_mut(Plan::new(sentence, reboot.map(Action::manual)))
+                    .push_mut(Plan::new(description, reboot.map(Action::manual)))
                     .warn(localized!(
                         "Pod を強制削除しても、ボリュームはデタッチされません。",
                         "Force deleting the pod does not detach the volume."
@@ -182,5 +96,100 @@ impl Context<'_> {
             _ => {}
         }
         Some(())
+    }
+}
+
+/// Returns the instruction that removes the cause of a failing operation.
+fn repair_instruction(operation: Operation, message: &Message, objects: &Objects) -> Text {
+    let node = &objects.node.meta.name;
+    match (operation, message.kind, message.fault) {
+        _ if let Some((kind, object_name)) = message.missing_object() => localized!(
+            "Pod と同じ Namespace に {kind} {object_name} を作成するか、内容を修正する。その後、Pod は自動的に起動します。",
+            "Create {kind} {object_name} in the pod's namespace, or fix its contents. The pod then starts automatically."
+        ),
+        (_, MessageKind::ImageFailed, _) => localized!(
+            "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
+            "Correct the image name and tag, or the registry credentials."
+        ),
+        (Operation::Schedule(_), MessageKind::Unschedulable, _) => {
+            localized!(
+                "スケジューラーが報告している原因を解消する。",
+                "Fix the problems that the scheduler reports."
+            )
+        }
+        (Operation::Start(_), MessageKind::Other, _) => {
+            localized!(
+                "コンテナが起動できない原因を修正する。",
+                "Fix the problem that prevents the container from running."
+            )
+        }
+        (Operation::Schedule(_), ..)
+            if objects.pod.gates.is_some() || objects.pod.status.is(PodStatus::SchedulingGated) =>
+        {
+            localized!(
+                "スケジューリングゲートを設定したコントローラーまたは担当者に、ゲートを削除してもらう。",
+                "Ask the owner of the scheduling gate to remove it."
+            )
+        }
+        (Operation::Schedule(_), ..) => localized!(
+            "そのスケジューラーを起動するか、schedulerName を削除して Pod を再作成する。",
+            "Start the scheduler that is named in spec.schedulerName, or recreate the pod without that field."
+        ),
+        _ if let Some(provisioner) = message.get("provisioner") => localized!(
+            "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
+            "Install or fix the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
+        ),
+        (_, MessageKind::Unschedulable, _) => {
+            localized!(
+                "ストレージの空き容量を確保するか、容量を追加する。",
+                "Free up or add storage capacity."
+            )
+        }
+        (Operation::Provision(_), _, Fault::Full) => localized!(
+            "Released の PV のうちデータが不要なものを削除して空き容量を確保するか、クォータや容量の上限を引き上げる。",
+            "Free up capacity by deleting Released PVs whose data is no longer needed, or raise the quota or capacity limit."
+        ),
+        (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => localized!(
+            "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",
+            "Make sure that the CSI driver's DaemonSet pod runs on {node}. Check the node's taints, and the pod's nodeSelector and logs."
+        ),
+        (Operation::Attach(..), _, Fault::TooMany) => {
+            localized!(
+                "{node} から不要なボリュームをデタッチする。",
+                "Detach a volume that is no longer needed from {node}."
+            )
+        }
+        _ if let Some(path) = message.get("path") => localized!(
+            "ノード上に {path} を作成するか、Pod の hostPath を修正する。",
+            "Create {path} on the node, or correct the pod's hostPath."
+        ),
+        (Operation::Unmount(_), ..) => localized!(
+            "{node} で、マウントを使用中のプロセスを停止する。kubelet がアンマウントを自動的に再試行します。",
+            "On {node}, stop the process that is using the mount point. The kubelet retries the unmount automatically."
+        ),
+        (Operation::Detach(_), ..) if message.text.is_empty() => localized!(
+            "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
+            "Fix the error that prevents the volume from being unmounted (see the kubelet log on {node}) or detached (see the VolumeAttachment)."
+        ),
+        (Operation::Detach(_), _, Fault::AttachmentDeleted) => localized!(
+            "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
+            "Check that the CSI driver's external-attacher is running, and fix the detach error."
+        ),
+        (Operation::Expand(_), ..) => localized!(
+            "エラーの原因を修正する。ドライバーがオフライン拡張にしか対応していない場合は、Pod を一時的に停止します。",
+            "Fix the cause of the error. If the driver supports only offline expansion, stop the pods temporarily."
+        ),
+        (
+            Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_),
+            MessageKind::Other,
+            _,
+        ) => localized!(
+            "ファイナライザーを追加したコントローラーを起動または修復する。",
+            "Start or fix the controller that added the finalizer."
+        ),
+        _ => localized!(
+            "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
+            "Fix the cause of the error shown above. Kubernetes retries the operation automatically."
+        ),
     }
 }

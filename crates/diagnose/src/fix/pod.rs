@@ -1,5 +1,6 @@
 //! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
+use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, script};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
@@ -18,22 +19,25 @@ use tsunagu_model::volume::AccessMode;
 const MAX_NODES: usize = 4;
 
 impl Context<'_> {
-    pub(super) fn for_pod(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    /// Proposes fixes if `blocker` involves a pod's node, its scheduling or another pod.
+    pub(super) fn propose_for_pod(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         if let Some(node) = self.outcome.unavailable_node(blocker) {
-            return self.for_unavailable_node(node, blocker, plans);
+            return self.propose_for_unavailable_node(node, blocker, plans);
         }
         // A failing volume operation would fail for a pod of the old revision too.
         let template_matters = matches!(
             blocker.refs.operation,
             None | Some(Operation::Schedule(_) | Operation::Start(_))
         );
-        plans.extend(
-            self.roll_back()
-                .filter(|_| template_matters && self.outcome.within.is_none()),
-        );
+        if template_matters && self.outcome.within.is_none() {
+            plans.extend(self.roll_back());
+        }
+
         match blocker.rule {
-            Rule::StillDesired => self.holder(blocker.refs.pod?, plans)?,
-            Rule::ReadWriteOncePodInUse => self.holder(blocker.refs.other_pod?, plans)?,
+            Rule::StillDesired => self.propose_for_holder(blocker.refs.pod?, plans)?,
+            Rule::ReadWriteOncePodInUse => {
+                self.propose_for_holder(blocker.refs.other_pod?, plans)?
+            }
             Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
             Rule::MountNodeAffinityMismatch => {
                 plans.extend(self.remove_node_name(blocker.refs.pod?))
@@ -56,7 +60,7 @@ impl Context<'_> {
             | Rule::HostPortConflict
             | Rule::InsufficientResources
             | Rule::VolumeNodeAffinityConflict
-            | Rule::VolumeZoneConflict => self.for_unschedulable(blocker, plans)?,
+            | Rule::VolumeZoneConflict => self.propose_for_unschedulable(blocker, plans)?,
             _ => {}
         }
         Some(())
@@ -64,11 +68,13 @@ impl Context<'_> {
 
     /// Returns the blocked pod: the one being diagnosed, or its replacement.
     fn waiting_pod(&self) -> Option<PodId> {
+        if !matches!(self.outcome.goal, Goal::Pod(_)) {
+            return None;
+        }
         self.outcome
             .chain
             .iter()
             .find_map(|blocker| blocker.refs.pod)
-            .filter(|_| matches!(self.outcome.goal, Goal::Pod(_)))
     }
 
     /// Returns a pod of the input that has the same template as a simulated one.
@@ -80,7 +86,8 @@ impl Context<'_> {
     /// returns the start of the sentence that describes the change.
     fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
         let pod = self.pod_like(id)?;
-        let (object, name) = (ObjectRef::from_object(pod), pod.name());
+        let object = ObjectRef::from_object(pod);
+        let name = pod.name();
         if self.outcome.world.pod(id)?.owner.is_none() {
             let manifest = Manifest::Pod(object.clone(), edit);
             let actions = [
@@ -142,7 +149,7 @@ impl Context<'_> {
         let stateful = change
             .rolls_out()
             .is_some_and(|workload| workload.kind == Kind::StatefulSet);
-        let stuck = |pod: &ObjectRef| {
+        let is_stuck = |pod: &ObjectRef| {
             stateful
                 && pod
                     .pod(world)
@@ -152,13 +159,14 @@ impl Context<'_> {
         let pods = self
             .replicas(id)
             .map(|(_, pod)| ObjectRef::from_object(pod))
-            .filter(stuck);
+            .filter(is_stuck);
         [change]
             .into_iter()
             .chain(pods.map(Action::DeletePod))
             .collect()
     }
 
+    /// Removes `nodeName` from a pod, so that it goes through the scheduler.
     pub(super) fn remove_node_name(&self, id: PodId) -> Option<Plan> {
         let (Text { ja, en }, actions) = self.edit_pod(id, PodEdit::Reschedule)?;
         Some(Plan::new(
@@ -170,20 +178,17 @@ impl Context<'_> {
         ))
     }
 
+    /// Recreates the diagnosed pod after it has been deleted, if it has no controller.
     pub(super) fn recreate_when_gone(&self) -> Option<Plan> {
         let Goal::Pod(id) = self.outcome.goal else {
             return None;
         };
-        let pod = self.pod(id).filter(|_| {
-            self.outcome
-                .world
-                .pod(id)
-                .is_some_and(|pod| pod.owner.is_none())
-        })?;
-        let (manifest, name) = (
-            Manifest::Pod(ObjectRef::from_object(pod), PodEdit::Reschedule),
-            pod.name(),
-        );
+        if self.outcome.world.pod(id)?.owner.is_some() {
+            return None;
+        }
+        let pod = self.pod(id)?;
+        let manifest = Manifest::Pod(ObjectRef::from_object(pod), PodEdit::Reschedule);
+        let name = pod.name();
         Some(Plan::new(
             localized!(
                 "{name} にはコントローラーがないため、削除されたら再作成する。",
@@ -196,7 +201,8 @@ impl Context<'_> {
     /// Rolls a workload back to the revision that still has a Ready pod, which need not be the
     /// previous one.
     fn roll_back(&self) -> Option<Plan> {
-        let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
+        let world = &self.outcome.world;
+        let waiting = self.waiting_pod()?;
         let current = world
             .workload(world.pod(waiting)?.owner?.workload)?
             .revision;
@@ -206,7 +212,8 @@ impl Context<'_> {
             })
         })?;
         let workload = self.workload(working)?;
-        let (kind, pod) = (workload.object.kind, working.name());
+        let kind = workload.object.kind;
+        let pod = working.name();
         let name = kind.object(&workload.object.name);
         let history = if kind == Kind::StatefulSet {
             working.revision_hash()?
@@ -230,13 +237,13 @@ impl Context<'_> {
 
     /// Returns the two plans that let the pods of an unreachable node terminate.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
-        let sentence = localized!(
+        let description = localized!(
             "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
             "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later). Remove the taint when the node recovers."
         );
-        let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
-        taint.warn(fencing(node));
-        [restart(node), taint]
+        let mut taint = Plan::new(description, [Action::TaintOutOfService(node.into())]);
+        taint.warn(fencing_warning(node));
+        [restart_node(node), taint]
     }
 
     /// Raises the ResourceQuotas of the affected namespace, which is a manual step.
@@ -254,64 +261,70 @@ impl Context<'_> {
             .iter()
             .filter(|quota| quota.meta.namespace == first.namespace);
         let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
-        let lift = |quota: &&str| {
+        let remove_quota = |quota: &&str| {
             Some(Action::manual(Command::DeleteQuota(
                 name(first.namespace_or_default())?,
                 name(quota)?,
             )))
         };
         let list = names.join(", ");
-        let sentence = localized!(
+        let description = localized!(
             "新しい Pod や PVC を拒否しないよう、ResourceQuota ({list}) を引き上げるか、要求されている requests と limits を設定する。",
             "Raise the ResourceQuota ({list}), or set the requests and limits that it requires, so that new pods and PVCs are admitted."
         );
-        (!names.is_empty()).then(|| Plan::new(sentence, names.iter().filter_map(lift)))
+        (!names.is_empty()).then(|| Plan::new(description, names.iter().filter_map(remove_quota)))
     }
 
-    fn for_unavailable_node(
+    /// Proposes to restart or fence a node, or to force delete the pod that is stuck on it.
+    fn propose_for_unavailable_node(
         &self,
         id: NodeId,
         blocker: &Blocker,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
-        let found = self.outcome.node(id);
-        let node = &found.meta.name;
-        if found.status.is_none() {
+        let observed_node = self.outcome.node(id);
+        let node = &observed_node.meta.name;
+        if observed_node.status.is_none() {
             plans.extend(self.recreate_when_gone());
             return Some(());
         }
         plans.extend(self.recover_node(node));
-        let pod = self.pod(blocker.refs.pod.filter(|_| self.outcome.within.is_none())?)?;
+        if self.outcome.within.is_some() {
+            return None;
+        }
+
+        let pod = self.pod(blocker.refs.pod?)?;
         let name = pod.name();
-        let mut sentence = localized!("{name} を強制削除する。", "Force delete Pod {name}.");
+        let mut description = localized!("{name} を強制削除する。", "Force delete Pod {name}.");
         let world = &self.outcome.world;
         let volumes = world.pod(blocker.refs.pod?)?.volumes.iter().flatten();
         let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
         if attachments.any(|attachment| attachment.node == id) {
-            sentence = sentence.and(&localized!(
+            description = description.and(&localized!(
                 "ボリュームは 6 分後に強制デタッチされます。",
                 "Its volume is force-detached 6 minutes later."
             ));
         }
-        plans
-            .push_mut(Plan::new(
-                sentence,
-                [Action::ForceDeletePod(ObjectRef::from_object(pod))],
-            ))
-            .warn(fencing(node));
+        let mut plan = Plan::new(
+            description,
+            [Action::ForceDeletePod(ObjectRef::from_object(pod))],
+        );
+        plan.warn(fencing_warning(node));
+        plans.push(plan);
         Some(())
     }
 
     /// Handles a running pod that holds the volume that another pod is waiting for.
-    fn holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
-        if self.for_stuck_unmount(id, plans) {
+    fn propose_for_holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
+        if self.propose_for_stuck_unmount(id, plans) {
             return Some(());
         }
         let waiting = self.waiting_pod()?;
-        let (holder, pod) = (self.pod_like(id)?, self.pod_like(waiting)?);
+        let holder = self.pod_like(id)?;
+        let pod = self.pod_like(waiting)?;
         let workload = self.workload(holder);
         let siblings = match workload.as_ref().zip(self.workload(pod)) {
-            Some((theirs, ours)) => theirs.object == ours.object,
+            Some((holding, blocked)) => holding.object == blocked.object,
             None => self
                 .input_owner(pod)
                 .is_some_and(|owner| owner.is_some() && Some(owner) == self.input_owner(holder)),
@@ -319,7 +332,8 @@ impl Context<'_> {
         if !siblings && self.outcome.world.pod(waiting)?.node_id().is_some() {
             plans.extend(self.colocate(waiting, id));
         }
-        plans.push(match (holder.controller(), workload) {
+
+        let plan = match (holder.controller(), workload) {
             (Some((Kind::DaemonSet, set)), _) => Plan::new(
                 localized!(
                     "この PVC を DaemonSet {set} から削除する。すべてのノードで共有するボリュームには ReadWriteMany が必要です。",
@@ -333,24 +347,27 @@ impl Context<'_> {
             (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {
                 let name = workload.object.kind.object(&workload.object.name);
-                let sentence = localized!(
+                let description = localized!(
                     "{name} を 0 にスケールして、ボリュームを解放する。",
                     "Scale {name} to zero to release the volume."
                 );
-                Plan::new(sentence, [Action::Scale(workload, 0)])
+                Plan::new(description, [Action::Scale(workload, 0)])
             }
             (_, None) => self.delete_holder(holder),
-        });
+        };
+        plans.push(plan);
         Some(())
     }
 
+    /// Deletes the pod that holds the volume. If it has no controller, its manifest is saved first.
     fn delete_holder(&self, holder: &Pod) -> Plan {
-        let (object, name) = (ObjectRef::from_object(holder), holder.name());
-        let sentence = localized!(
+        let object = ObjectRef::from_object(holder);
+        let name = holder.name();
+        let description = localized!(
             "{name} を削除して、ボリュームを解放する。",
             "Delete Pod {name} to release the volume."
         );
-        let mut plan = Plan::new(sentence, [Action::DeletePod(object.clone())]);
+        let mut plan = Plan::new(description, [Action::DeletePod(object.clone())]);
         if holder.controller().is_none() {
             let file = script::file(&object);
             plan.actions
@@ -374,10 +391,8 @@ impl Context<'_> {
     /// Handles two pods of one workload that compete for a volume.
     fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
         let owner = |id| self.outcome.world.pod(id)?.owner;
-        let (kind, name) = (
-            workload.object.kind,
-            workload.object.kind.object(&workload.object.name),
-        );
+        let kind = workload.object.kind;
+        let name = workload.object.kind.object(&workload.object.name);
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }
@@ -408,8 +423,7 @@ impl Context<'_> {
 
     /// Returns the keys of a pod's `nodeSelector` that rule out a node.
     fn conflicting_keys(&self, pod: PodId, node: NodeId) -> Option<Vec<String>> {
-        let (world, mut keys) = (&self.outcome.world, Vec::new());
-        let labels = &world.node(node)?.labels;
+        let labels = &self.outcome.world.node(node)?.labels;
         let template_pod = self.pod_like(pod)?;
         let owner = self
             .workload(template_pod)
@@ -418,19 +432,18 @@ impl Context<'_> {
                     .workloads(object.kind)
                     .get(&object.namespace, &object.name)
             });
-        for (key, value) in owner
-            .map_or(template_pod, |owner| &owner.template)
+        let template = owner.map_or(template_pod, |owner| &owner.template);
+        let keys = template
             .selector
             .iter()
             .map(|fact| &fact.value)
-        {
-            if Label::find(labels, key) != Some(value) {
-                keys.push(key.clone());
-            }
-        }
+            .filter(|(key, value)| Label::find(labels, key) != Some(value))
+            .map(|(key, _)| key.clone())
+            .collect();
         Some(keys)
     }
 
+    /// Moves the waiting pod to the node of the pod that holds the volume.
     fn colocate(&self, waiting: PodId, holder: PodId) -> Option<Plan> {
         let world = &self.outcome.world;
         let id = world.pod(holder)?.node_id().filter(|id| {
@@ -444,17 +457,11 @@ impl Context<'_> {
             host: Some(host.into()),
         };
         let (Text { ja, en }, mut actions) = self.edit_pod(waiting, edit)?;
-        let (node, other) = (
-            self.outcome.node(id).meta.name,
-            self.outcome.pod_name(holder),
-        );
+        let node = self.outcome.node(id).meta.name;
+        let other = self.outcome.pod_name(holder);
         // The hostname label can differ from the name of the node.
-        if self
-            .input
-            .nodes
-            .get("", &node)
-            .is_none_or(|node| node.labels.is_empty())
-        {
+        let observed_node = self.input.nodes.get("", &node);
+        if observed_node.is_none_or(|node| node.labels.is_empty()) {
             actions = actions.into_iter().map(Action::without_command).collect();
         }
         let mut plan = Plan::new(
@@ -500,11 +507,9 @@ impl Context<'_> {
             .accessible_nodes(blocker)
             .into_iter()
             .filter_map(|node| {
-                Some((
-                    !self.outcome.node(node).is_schedulable(),
-                    self.conflicting_keys(pod, node)
-                        .filter(|keys| !keys.is_empty())?,
-                ))
+                let is_unavailable = !self.outcome.node(node).is_schedulable();
+                let keys = self.conflicting_keys(pod, node)?;
+                (!keys.is_empty()).then_some((is_unavailable, keys))
             });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
         // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even
@@ -515,7 +520,7 @@ impl Context<'_> {
                 .access_modes
                 .contains(AccessMode::ReadWriteOncePod)
         });
-        if let Some(holder) = self.foreign_holder(blocker).filter(|_| shareable) {
+        if shareable && let Some(holder) = self.foreign_holder(blocker) {
             return self.colocate(pod, holder);
         }
         let keys = remove.join(", ");
@@ -537,11 +542,10 @@ impl Context<'_> {
 
     /// Removes a required node affinity that rules out every node with access to the pod's volumes.
     fn relax_affinity(&self, blocker: &Blocker) -> Option<Plan> {
-        let (world, pod) = (&self.outcome.world, blocker.refs.pod?);
-        let (scheduling, accessible) = (
-            &world.pod(pod)?.spec.scheduling,
-            self.outcome.accessible_nodes(blocker),
-        );
+        let world = &self.outcome.world;
+        let pod = blocker.refs.pod?;
+        let scheduling = &world.pod(pod)?.spec.scheduling;
+        let accessible = self.outcome.accessible_nodes(blocker);
         let mut nodes = accessible.iter().filter_map(|id| world.node(*id));
         if accessible.is_empty()
             || nodes.any(|node| scheduling.matches_node(node.spec.name.as_str(), &node.labels))
@@ -566,16 +570,16 @@ impl Context<'_> {
     /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's
     /// decision.
     fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
-        self.outcome
-            .world
-            .pod(pod)
-            .filter(|pod| pod.spec.scheduling.depends_on_other_pods())?;
+        let scheduling = &self.outcome.world.pod(pod)?.spec.scheduling;
+        if !scheduling.depends_on_other_pods() {
+            return None;
+        }
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Unconstrain)?;
-        let sentence = localized!(
+        let description = localized!(
             "{ja}、Pod アフィニティ、トポロジー分散制約、hostPort の条件を緩める。",
             "{en} to relax its pod affinity, topology spread constraints or host ports."
         );
-        Some(Plan::new(sentence, actions))
+        Some(Plan::new(description, actions))
     }
 
     /// Adds a node that can access the pod's volumes. If `matching`, it also has the labels that
@@ -594,14 +598,7 @@ impl Context<'_> {
         let required = volume_requirements
             .chain(affinity)
             .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
-        let mut labels: Vec<Label> = required
-            .map(|requirement| {
-                Label::new(
-                    &requirement.key,
-                    requirement.values.first().map_or("", |value| value),
-                )
-            })
-            .collect();
+        let mut labels: Vec<Label> = required.map(satisfying_label).collect();
         // No new node has the hostname of an existing one.
         labels.extend(
             pod.node_selector
@@ -609,19 +606,17 @@ impl Context<'_> {
                 .filter(|label| matching && *label.key != *HOSTNAME)
                 .cloned(),
         );
+
         // Unless the pod or its volumes require otherwise, the node is in a new topology domain.
-        for key in pod
-            .scheduling
-            .pod_anti_affinity
-            .iter()
-            .map(|term| &term.topology_key)
-        {
+        for term in &pod.scheduling.pod_anti_affinity {
+            let key = &term.topology_key;
             if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
                 labels.push(Label::new(key, placeholder::SPARE_NODE));
             }
         }
-        // Otherwise it resembles an existing node, so that it has the topology keys of spread and
-        // affinity.
+
+        // Copy the remaining labels from an existing node, so that the new one has the topology
+        // keys that spread constraints and affinity rules refer to.
         let peers = self
             .outcome
             .accessible_nodes(blocker)
@@ -647,100 +642,107 @@ impl Context<'_> {
     /// whether there is one.
     fn restore_nodes(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
         let count = plans.len();
+        let nodes = self.outcome.accessible_nodes(blocker).into_iter();
         plans.extend(
-            self.outcome
-                .accessible_nodes(blocker)
-                .into_iter()
-                .filter_map(|id| {
-                    let (state, node) = (
-                        self.outcome.world.node(id)?,
-                        self.outcome.node(id).meta.name,
-                    );
-                    if !state.ready() {
-                        Some(restart(&node))
-                    } else if state.out_of_service.is_some() {
-                        Some(remove_taint(&node, Taint::OUT_OF_SERVICE))
-                    } else if state.cordoned {
-                        Some(Plan::new(
-                            localized!("{node} を uncordon する。", "Uncordon {node}."),
-                            [Action::Uncordon(node)],
-                        ))
-                    } else {
-                        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-                        let taint = state
-                            .spec
-                            .taints
-                            .iter()
-                            .find(|taint| !pod.scheduling.tolerates(taint))?;
-                        is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
-                    }
-                })
+            nodes
+                .filter_map(|id| self.restore_node(blocker, id))
                 .take(MAX_NODES),
         );
         plans.len() > count
     }
 
-    fn for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
-        let (pod, unavailable) = (blocker.refs.pod?, self.restore_nodes(blocker, plans));
+    /// Returns the plan that makes a node schedulable again, or `None` if there is nothing to undo.
+    fn restore_node(&self, blocker: &Blocker, id: NodeId) -> Option<Plan> {
+        let state = self.outcome.world.node(id)?;
+        let node = self.outcome.node(id).meta.name;
+        if !state.ready() {
+            Some(restart_node(&node))
+        } else if state.out_of_service.is_some() {
+            Some(remove_taint(&node, Taint::OUT_OF_SERVICE))
+        } else if state.cordoned {
+            Some(Plan::new(
+                localized!("{node} を uncordon する。", "Uncordon {node}."),
+                [Action::Uncordon(node)],
+            ))
+        } else {
+            let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
+            let taint = state
+                .spec
+                .taints
+                .iter()
+                .find(|taint| !pod.scheduling.tolerates(taint))?;
+            is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
+        }
+    }
+
+    /// Proposes fixes for a pod for which the scheduler filters out every node.
+    fn propose_for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+        let pod = blocker.refs.pod?;
+        let has_unavailable_node = self.restore_nodes(blocker, plans);
         let relaxed = self
             .relax_selector(blocker)
             .or_else(|| self.relax_affinity(blocker));
         plans.extend(relaxed.clone());
+
         // A suitable node does not help while another pod holds the volume.
-        let active = |id: &PodId| {
+        let is_active = |id: &PodId| {
             self.outcome
                 .world
                 .pod(*id)
                 .is_some_and(|holder| holder.is_active())
         };
-        if let Some(holder) = self.holders(blocker).find(active) {
-            self.holder(holder, plans);
+        if let Some(holder) = self.holders(blocker).find(is_active) {
+            self.propose_for_holder(holder, plans);
         }
         // During a rolling update, the old pod may be what takes up the only suitable node.
-        if relaxed.is_none() && !unavailable && self.roll_back().is_some() {
+        if relaxed.is_none() && !has_unavailable_node && self.roll_back().is_some() {
             let workload = self
                 .workload(self.pod_like(pod)?)
                 .filter(|workload| workload.object.kind == Kind::Deployment);
             plans.extend(workload.map(use_recreate_strategy));
         }
+
         let mut topology = self
             .cluster()
             .volumes
             .iter()
             .flat_map(|volume| &volume.topology)
             .flat_map(|topology| &topology.value);
-        let local = topology.any(|(key, _)| key == HOSTNAME);
+        let is_local = topology.any(|(key, _)| key == HOSTNAME);
         let has_affinity = self
             .outcome
             .volumes(blocker)
             .iter()
             .any(|volume| volume.spec.node_affinity.is_some());
-        if !(matches!(
+        let is_volume_conflict = matches!(
             blocker.rule,
             Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
-        ) || unavailable && has_affinity)
-        {
-            let sentence = localized!(
+        ) || has_unavailable_node && has_affinity;
+
+        if !is_volume_conflict {
+            let description = localized!(
                 "Pod の要件を満たすノードを追加する。",
                 "Add a node that meets the pod's requirements."
             );
-            plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
-            plans.extend(self.relax_constraints(pod).filter(|_| relaxed.is_none()));
-        } else if !unavailable {
-            if relaxed.is_none() && !local {
-                let sentence = localized!(
+            plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
+            if relaxed.is_none() {
+                plans.extend(self.relax_constraints(pod));
+            }
+        } else if !has_unavailable_node {
+            if relaxed.is_none() && !is_local {
+                let description = localized!(
                     "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
                     "In the same zone as the volume, add a node that meets the pod's requirements."
                 );
-                plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
+                plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
             }
-            let sentence = localized!(
+            let description = localized!(
                 "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
                 "Make sure that a node with free capacity can access the volume, and that the pod's nodeSelector and affinity allow that node."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
             plans.push(Plan::new(
-                sentence,
+                description,
                 [self.add_node(blocker, false)?].into_iter().chain(edit),
             ));
             // A volume is not abandoned just because its node is full or tainted.
@@ -750,18 +752,18 @@ impl Context<'_> {
                     ..plan
                 }));
             }
-        } else if !local {
-            let sentence = localized!(
+        } else if !is_local {
+            let description = localized!(
                 "同じゾーンにノードを追加する(ゾーン単位のボリュームの場合)。",
                 "If the volume is zonal rather than local to that node, add a node in the same zone."
             );
-            plans.push(Plan::new(sentence, [self.add_node(blocker, true)?]));
+            plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
         }
         Some(())
     }
 }
 
-fn restart(node: &str) -> Plan {
+fn restart_node(node: &str) -> Plan {
     Plan::new(
         localized!(
             "{node} か、その kubelet を再起動する。",
@@ -771,7 +773,7 @@ fn restart(node: &str) -> Plan {
     )
 }
 
-fn fencing(node: &str) -> Text {
+fn fencing_warning(node: &str) -> Text {
     localized!(
         "先に {node} の電源が切れていることを確認してください。",
         "Make sure that {node} is powered off before you do this."
@@ -806,11 +808,11 @@ fn is_ad_hoc(key: &str) -> bool {
 
 fn use_recreate_strategy(deployment: WorkloadRef) -> Plan {
     let name = &deployment.object.name;
-    let sentence = localized!(
+    let description = localized!(
         "deployment/{name} の更新戦略を Recreate にして、古い Pod を先に終了させる。",
         "Change the strategy of deployment/{name} to Recreate, so that the old pod terminates first."
     );
-    let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(deployment)]);
+    let mut plan = Plan::new(description, [Action::UseRecreateStrategy(deployment)]);
     plan.warn(localized!(
         "Recreate 戦略では、更新のたびにダウンタイムが発生します。",
         "With the Recreate strategy, every rollout causes downtime."

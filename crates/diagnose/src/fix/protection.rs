@@ -24,12 +24,12 @@ impl Context<'_> {
         }
         self.check_paused(&mut plan);
         let before = self.outcome.forecast.world();
-        let end = Simulation::run(before, &plan.actions)?.settled();
+        let end = Simulation::run(before, &plan.actions)?.settle();
         let deleted = self.deleted_volumes(&end);
 
-        let scales = self.retain_claims(&mut plan);
-        let end = if scales {
-            Simulation::run(before, &plan.actions)?.settled()
+        let changes_retention = self.retain_claims(&mut plan);
+        let end = if changes_retention {
+            Simulation::run(before, &plan.actions)?.settle()
         } else {
             end
         };
@@ -37,20 +37,26 @@ impl Context<'_> {
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
-        plan.warnings.extend(self.unverified_claims(&plan, &end));
-        plan.warnings.extend(self.still_terminating(&end));
+        plan.warnings
+            .extend(self.unverified_claim_warning(&plan, &end));
+        plan.warnings.extend(self.terminating_claim_warnings(&end));
+
         // Raise quotas first, so that they cannot block a later step.
-        plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
+        plan.actions.sort_by_key(|action| {
+            !matches!(action.manual_effect(), Some(Command::DeleteQuota(..)))
+        });
         // The scheduler would reject a pod whose PVC is still missing.
-        if plan
+        let reserves_volume = plan
             .actions
             .iter()
-            .any(|action| matches!(action, Action::ReserveVolume(_)))
-        {
+            .any(|action| matches!(action, Action::ReserveVolume(_)));
+        if reserves_volume {
             plan.actions
                 .sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
         }
-        let released = !scales && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
+
+        let released =
+            !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
             plan.warn(super::rebinding());
         }
@@ -59,12 +65,10 @@ impl Context<'_> {
             self.retain_unsimulated(&plan, &deleted),
             self.retain_volumes(&deleted),
         ];
-        Some(
-            retain
-                .into_iter()
-                .flatten()
-                .fold(plan, |plan, retain| retain.then(plan)),
-        )
+        for step in retain.into_iter().flatten() {
+            plan = step.then(plan);
+        }
+        Some(plan)
     }
 
     /// Returns the PVs that are deleted or about to be deleted in `end`, except generic ephemeral
@@ -116,7 +120,8 @@ impl Context<'_> {
     /// Retains the PVs whose PVC may be garbage-collected with its pod or Job, which only the PVC's
     /// manifest would show. This is assumed for a bare pod or a Job's pod that is gone in `end`.
     fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
-        let (input, cluster) = (self.input, self.cluster());
+        let input = self.input;
+        let cluster = self.cluster();
         let may_own = |pod: &&Pod| {
             self.input_owner(pod)
                 .is_some_and(|owner| owner.is_none_or(|owner| owner.kind == Kind::Job))
@@ -133,31 +138,32 @@ impl Context<'_> {
                 .claims
                 .get(&pod.meta.namespace, name)
                 .is_some_and(|claim| claim.request.is_some());
-            (!known
-                && !self.is_retained(volume, deleted)
-                && !pod.ephemeral.iter().any(|own| own == name))
-            .then(|| {
-                Action::RetainVolume(VolumeRef {
-                    name: volume.into(),
-                    claim: ObjectRef::from_object(claim),
-                })
-            })
+            if known
+                || self.is_retained(volume, deleted)
+                || pod.ephemeral.iter().any(|own| own == name)
+            {
+                return None;
+            }
+            Some(Action::RetainVolume(VolumeRef {
+                name: volume.into(),
+                claim: ObjectRef::from_object(claim),
+            }))
         };
         let claims = self
             .terminated_pods(end)
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
-        let sentence = localized!(
+        let description = localized!(
             "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
             "Set the PV's reclaim policy to Retain, because the input does not show whether its PVC is deleted along with the pod (ownerReferences)."
         );
-        Some(Plan::new(sentence, claims.filter_map(retain)))
-            .filter(|retain| !retain.actions.is_empty())
+        let plan = Plan::new(description, claims.filter_map(retain));
+        (!plan.actions.is_empty()).then_some(plan)
     }
 
     /// Warns of the PVCs that only a running pod keeps from being deleted in `end`.
-    fn still_terminating(&self, end: &World) -> impl Iterator<Item = Text> {
-        let held = end.claims().filter(|(_, claim)| {
+    fn terminating_claim_warnings(&self, end: &World) -> impl Iterator<Item = Text> {
+        let in_use = end.claims().filter(|(_, claim)| {
             let holds = |pod: &cluster::Pod| {
                 pod.ready
                     && pod.spec.namespace == claim.spec.namespace
@@ -167,7 +173,7 @@ impl Context<'_> {
                 && !claim.removed
                 && end.pods().any(|(_, pod)| holds(pod))
         });
-        held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
+        in_use.filter_map(|(id, _)| self.claim(id)).map(|claim| {
             let name = claim.name();
             localized!(
                 "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
@@ -178,26 +184,24 @@ impl Context<'_> {
 
     /// Warns if the plan terminates pods whose PVCs or PVs may be Terminating, as far as the input
     /// shows.
-    fn unverified_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
+    fn unverified_claim_warning(&self, plan: &Plan, end: &World) -> Option<Text> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
         let status_known = |pod: &Pod, name: &str| {
-            input
-                .claims
-                .get(&pod.meta.namespace, name)
-                .is_some_and(|claim| {
-                    let volume = input
-                        .volumes
-                        .get("", text(&claim.volume).unwrap_or_default());
-                    self.is_unbound(claim)
-                        || (claim.capacity.is_some()
-                            || claim
-                                .status
-                                .value()
-                                .is_some_and(|status| *status != ClaimStatus::Bound))
-                            && (volume.is_some_and(|volume| volume.status.is_some())
-                                || input.lists(Kind::Pv))
-                })
+            let Some(claim) = input.claims.get(&pod.meta.namespace, name) else {
+                return false;
+            };
+            let volume = input
+                .volumes
+                .get("", text(&claim.volume).unwrap_or_default());
+            let is_claim_known = claim.capacity.is_some()
+                || claim
+                    .status
+                    .value()
+                    .is_some_and(|status| *status != ClaimStatus::Bound);
+            let is_volume_known =
+                volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv);
+            self.is_unbound(claim) || is_claim_known && is_volume_known
         };
         let unverified = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
             Some(pod) if pod.claims.is_some() => {
@@ -212,11 +216,8 @@ impl Context<'_> {
             .any(|action| action.clears_node().is_some());
         let scope = match terminated {
             _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
-            Some(pod) => in_namespace(
-                Some(pod.meta.namespace.as_str())
-                    .filter(|name| is_plain(name))
-                    .unwrap_or_default(),
-            ),
+            Some(pod) if is_plain(&pod.meta.namespace) => in_namespace(&pod.meta.namespace),
+            Some(_) => String::new(),
             None => return None,
         };
         let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
@@ -231,13 +232,13 @@ impl Context<'_> {
     /// with only one of the Job's pods.
     fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
-        let stopped = |pod: &&Pod| {
+        let is_stopped = |pod: &&Pod| {
             plan.actions
                 .iter()
                 .any(|action| action.may_stop(input, pod))
         };
         // Computed lazily, because few inputs have a PVC that needs it.
-        let stopped = LazyCell::new(|| Vec::from_iter(input.pods.iter().filter(stopped)));
+        let stopped = LazyCell::new(|| input.pods.iter().filter(is_stopped).collect::<Vec<_>>());
         let at_risk = |claim: &Claim| {
             let may_mount = |pod: &&Pod| {
                 pod.meta.may_be_in(&claim.meta.namespace)
@@ -263,20 +264,21 @@ impl Context<'_> {
             let name = non_empty(&claim.volume)?;
             let terminating = claim.status.is(ClaimStatus::Terminating)
                 && self.cluster().volumes.get("", name).is_none();
-            ((terminating && at_risk(claim) || fails_with_job(claim))
-                && !self.is_retained(name, deleted))
-            .then(|| {
-                Action::RetainVolume(VolumeRef {
-                    name: name.into(),
-                    claim: ObjectRef::from_object(claim),
-                })
-            })
+            let may_be_deleted = terminating && at_risk(claim) || fails_with_job(claim);
+            if !may_be_deleted || self.is_retained(name, deleted) {
+                return None;
+            }
+            Some(Action::RetainVolume(VolumeRef {
+                name: name.into(),
+                claim: ObjectRef::from_object(claim),
+            }))
         };
-        let sentence = localized!(
+
+        let description = localized!(
             "Pod が停止すると PVC が削除されるおそれのあるほかの PV についても、再クレームポリシーを Retain にする。",
             "Set the reclaim policy to Retain on the other PVs whose PVCs may be deleted when the affected pods stop."
         );
-        let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
+        let mut retain = Plan::new(description, input.claims.iter().filter_map(retain));
         retain.warn(
             localized!(
                 "それらの PV を再バインドするまで、対象の Pod は空のボリュームで起動するか、Pending のままになります。",
@@ -299,12 +301,8 @@ impl Context<'_> {
             else {
                 continue;
             };
-            if self
-                .input
-                .workloads(*kind)
-                .get(namespace, name)
-                .is_some_and(|workload| workload.paused)
-            {
+            let workload = self.input.workloads(*kind).get(namespace, name);
+            if workload.is_some_and(|workload| workload.paused) {
                 plan.warnings.push(localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
                     "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
@@ -335,19 +333,17 @@ impl Context<'_> {
             "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
             "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
         ));
-        for action in plan
-            .actions
-            .iter_mut()
-            .filter(|action| action.workload().is_some())
-        {
-            *action = action.clone().without_command();
+        for action in &mut plan.actions {
+            if action.workload().is_some() {
+                *action = action.clone().without_command();
+            }
         }
     }
 
     /// Omits commands that depend on the deletion of a PVC with another controller's finalizer,
     /// because that deletion may never finish.
     fn check_finalizers(&self, plan: &mut Plan) {
-        let held = plan
+        let blocked = plan
             .actions
             .iter()
             .filter_map(Action::awaited_claim)
@@ -355,26 +351,24 @@ impl Context<'_> {
                 let claim = self.input.claims.get(&object.namespace, &object.name)?;
                 Some((claim.name(), claim.meta.foreign_finalizers()?))
             });
-        let Some((claim, finalizers)) = held else {
+        let Some((claim, finalizers)) = blocked else {
             return;
         };
         plan.warn(localized!(
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. The PVC is not deleted until the responsible controller removes the finalizer, so check that controller first."
         ));
-        for action in plan
-            .actions
-            .iter_mut()
-            .filter(|action| !action.is_independent())
-        {
-            *action = action.clone().without_command();
+        for action in &mut plan.actions {
+            if !action.is_independent() {
+                *action = action.clone().without_command();
+            }
         }
     }
 
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the
     /// input does not show. Returns whether that was necessary.
     fn retain_claims(&self, plan: &mut Plan) -> bool {
-        let length = plan.actions.len();
+        let action_count = plan.actions.len();
         for action in plan.actions.clone() {
             let Action::Scale(workload, _) = action.inner() else {
                 continue;
@@ -387,28 +381,23 @@ impl Context<'_> {
             else {
                 continue;
             };
-            plan.warn(
-                match self
-                    .input
-                    .stateful_sets
-                    .get(namespace, name)
-                    .and_then(|set| set.when_scaled.value())
-                {
-                    Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
-                    Some(_) => localized!(
-                        "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
-                    ),
-                    None => localized!(
-                        "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                        "The input does not show the whenScaled retention policy of StatefulSet {name}, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
-                    ),
-                },
-            );
+            let set = self.input.stateful_sets.get(namespace, name);
+            let warning = match set.and_then(|set| set.when_scaled.value()) {
+                Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
+                Some(_) => localized!(
+                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                    "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
+                ),
+                None => localized!(
+                    "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                    "The input does not show the whenScaled retention policy of StatefulSet {name}, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
+                ),
+            };
+            plan.warn(warning);
             plan.actions
                 .insert(0, Action::RetainClaims(workload.clone()));
         }
-        plan.actions.len() > length
+        plan.actions.len() > action_count
     }
 
     /// Rebinds the PVs whose PVC disappears as a side effect.
@@ -445,6 +434,7 @@ impl Context<'_> {
             if plan.cannot_rebind.iter().any(|name| name == volume) {
                 continue;
             }
+
             plan.actions.insert(
                 0,
                 Action::ReserveVolume(VolumeRef {
@@ -496,13 +486,16 @@ impl Context<'_> {
                 .node_id()
                 .and_then(|node| before.node(node))
                 .is_some_and(|node| !node.ready());
-            let blocks_goal = matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
-            let wanted = !old.is_finished()
-                && if evicted {
-                    !blocks_goal
-                } else {
-                    old.is_active()
-                };
+            let blocks_goal = match self.outcome.goal {
+                Goal::Pod(goal) => goal != id && self.shares_claim(goal, pod),
+                _ => false,
+            };
+            let should_run = if evicted {
+                !blocks_goal
+            } else {
+                old.is_active()
+            };
+            let wanted = !old.is_finished() && should_run;
             let saved = plan.actions.iter().any(
                 |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
             );
@@ -554,6 +547,7 @@ impl Context<'_> {
         .map(|(_, pod)| pod)
     }
 
+    /// Returns whether a simulated pod mounts one of the PVCs of `other`.
     fn shares_claim(&self, id: PodId, other: &Pod) -> bool {
         self.pod(id)
             .is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
@@ -567,14 +561,17 @@ impl Plan {
             .any(|existing| existing.inner() == action)
     }
 
+    /// Adds an instruction to the start of the description.
     fn prepend_instruction(&mut self, instruction: Text) {
         self.sentence = instruction.then(&self.sentence);
     }
 
+    /// Adds an instruction to the end of the description.
     fn append_instruction(&mut self, instruction: Text) {
         self.sentence = std::mem::take(&mut self.sentence).and(&instruction);
     }
 
+    /// Saves a manifest before the other steps, and creates it after them.
     fn recreate(&mut self, manifest: Manifest) {
         self.actions.insert(0, Action::Save(manifest.clone()));
         self.actions.push(Action::Create(manifest));

@@ -49,36 +49,36 @@ impl Script {
             .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
         // A repair lets a Terminating pod finish, so its PV has to be reserved by then.
         let repairs = actions.iter().any(|action| manual_step(action).is_repair());
-        let withheld = |action: &Action| {
+        let is_withheld = |action: &Action| {
             open_ended
                 && action.is_destructive()
                 && !(repairs && matches!(action, Action::ReserveVolume(_)))
         };
         let printable = actions[..printable]
             .iter()
-            .take_while(|action| !withheld(action))
+            .take_while(|action| !is_withheld(action))
             .count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
         let mut printed: Vec<_> = prefix
             .iter()
             .chain(rest.iter().filter(|action| action.is_independent()))
             .collect();
-        while printed
-            .pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_)))
-            .is_some()
-        {}
+        // Waiting is pointless if no command follows.
+        while let Some(Action::RestartNode(_) | Action::AwaitClaim(_)) = printed.last() {
+            printed.pop();
+        }
 
-        let restarts = |action: &Action| matches!(action, Action::RestartNode(_));
+        let is_restart = |action: &Action| matches!(action, Action::RestartNode(_));
         let omitted = rest.iter().filter(|action| {
             !matches!(action, Action::AwaitClaim(_))
                 && (!action.is_independent() || kubectl.commands(action).is_none())
         });
         let is_deferred =
-            |action: &&Action| !restarts(action) && kubectl.commands(action).is_some();
+            |action: &&Action| !is_restart(action) && kubectl.commands(action).is_some();
         let deferred = omitted.clone().filter(is_deferred).cloned().collect();
         let mut manual_steps: Vec<_> = prefix
             .iter()
-            .filter(|action| restarts(action))
+            .filter(|action| is_restart(action))
             .chain(omitted)
             .map(manual_step)
             .collect();
@@ -95,11 +95,12 @@ impl Script {
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
             manual_steps,
             namespace_unknown: kubectl.namespace_unknown.get(),
-            waits_for_node: printed.into_iter().any(restarts),
+            waits_for_node: printed.into_iter().any(is_restart),
         }
     }
 }
 
+/// Returns the kind of manual step that an action is if it has no command.
 fn manual_step(action: &Action) -> ManualStep {
     use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
     match action {
@@ -137,6 +138,7 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
     unfinished.map_or(end, |start| complete_prefix(actions, start))
 }
 
+/// Builds the kubectl commands for the cluster that the input came from.
 struct Kubectl<'a> {
     input: &'a ObservedState,
     /// The cluster options, such as ` --context prod`.
@@ -145,6 +147,7 @@ struct Kubectl<'a> {
 }
 
 impl Kubectl<'_> {
+    /// Returns the commands for an action, or `None` if it has to be done manually.
     fn commands(&self, action: &Action) -> Option<Vec<String>> {
         let arguments = match action {
             Action::RetainVolume(volume) => patch(
@@ -157,11 +160,11 @@ impl Kubectl<'_> {
             Action::CheckBound(volume) => format!(
                 "wait {} --for=jsonpath='{{.spec.volumeName}}'={} --timeout=10s",
                 self.object(&volume.claim)?,
-                name(&volume.name)?
+                safe_name(&volume.name)?
             ),
             Action::SetDefaultClass(class) => format!(
                 "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
-                name(class)?
+                safe_name(class)?
             ),
             Action::CheckPending(claim) => {
                 return Some(vec![self.check_phase(&self.object(claim)?, "Pending")]);
@@ -188,25 +191,25 @@ impl Kubectl<'_> {
                     self.object(pod)?
                 )
             }
-            Action::Cordon(node) => format!("cordon {}", name(node)?),
-            Action::Uncordon(node) => format!("uncordon {}", name(node)?),
+            Action::Cordon(node) => format!("cordon {}", safe_name(node)?),
+            Action::Uncordon(node) => format!("uncordon {}", safe_name(node)?),
             Action::TaintOutOfService(node) => {
                 format!(
                     "taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite",
-                    name(node)?
+                    safe_name(node)?
                 )
             }
             Action::RemoveTaint { node, key } => {
                 format!(
                     "taint nodes {} {}-",
-                    name(node)?,
+                    safe_name(node)?,
                     is_plain(key).then_some(key)?
                 )
             }
             Action::RestartNode(node) => {
                 format!(
                     "wait node {} --for=condition=Ready --timeout=10m",
-                    name(node)?
+                    safe_name(node)?
                 )
             }
             Action::Scale(workload, replicas) => {
@@ -254,7 +257,7 @@ impl Kubectl<'_> {
             self.namespace_unknown.set(true);
             return Some(String::new());
         }
-        Some(format!(" -n {}", name(&object.namespace)?))
+        Some(format!(" -n {}", safe_name(&object.namespace)?))
     }
 
     /// Returns the arguments that select an object, such as `pod web-0 -n shop`.
@@ -262,7 +265,7 @@ impl Kubectl<'_> {
         Some(format!(
             "{} {}{}",
             object.kind.short_name(),
-            name(&object.name)?,
+            safe_name(&object.name)?,
             self.namespace(object)?
         ))
     }
@@ -275,6 +278,7 @@ impl Kubectl<'_> {
         )
     }
 
+    /// Returns the arguments that select a PV, which is looked up through its PVC if it is unnamed.
     fn volume(&self, volume: &VolumeRef) -> Option<String> {
         if placeholder::is_placeholder(&volume.name) {
             return Some(format!(
@@ -282,7 +286,7 @@ impl Kubectl<'_> {
                 self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")
             ));
         }
-        Some(format!("pv {}", name(&volume.name)?))
+        Some(format!("pv {}", safe_name(&volume.name)?))
     }
 
     /// Reserves a PV, after checking that its PVC is still being deleted. On a second run, the
@@ -316,21 +320,17 @@ impl Kubectl<'_> {
 
     /// Points the `claimRef` at the PVC. If it were only cleared, any other Pending PVC could take
     /// the PV and its data.
-    fn assign_released(
-        &self,
-        VolumeRef {
-            name: volume,
-            claim,
-        }: &VolumeRef,
-    ) -> Option<Vec<String>> {
-        let namespace = match name(&claim.namespace) {
+    fn assign_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
+        let claim = &volume.claim;
+        let namespace = match safe_name(&claim.namespace) {
             Some(namespace) => namespace.into(),
             None => format!(
                 "'{}'",
                 self.lookup(&self.object(claim)?, ".metadata.namespace")
             ),
         };
-        let (volume, claim) = (format!("pv {}", name(volume)?), name(&claim.name)?);
+        let volume = format!("pv {}", safe_name(&volume.name)?);
+        let claim = safe_name(&claim.name)?;
         let reference = format!(
             r#"{{"claimRef":{{"namespace":"{namespace}","name":"{claim}","uid":null,"resourceVersion":null}}}}"#
         );
@@ -343,10 +343,8 @@ impl Kubectl<'_> {
     /// Creates the PVC first, so that the PV stays untouched if that fails.
     fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
-        let (object, claim) = (
-            format!("pv {}", name(&volume.name)?),
-            name(&volume.claim.name)?,
-        );
+        let object = format!("pv {}", safe_name(&volume.name)?);
+        let claim = safe_name(&volume.claim.name)?;
         // The tag keeps kubectl from taking flow-style YAML for JSON.
         let template = format!(
             r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
@@ -355,7 +353,7 @@ impl Kubectl<'_> {
         let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
         let phase = self.input.volumes.get("", &volume.name)?.status.display()?;
         Some(vec![
-            self.check_phase(&object, name(&phase)?),
+            self.check_phase(&object, safe_name(&phase)?),
             format!("{render} | {create}"),
             self.command(&patch(&object, RESERVE)),
         ])
@@ -400,19 +398,14 @@ impl Kubectl<'_> {
     }
 
     fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
-        let (target, namespace) = (
-            workload.kind.object(name(&workload.name)?),
-            self.namespace(workload)?,
-        );
+        let target = workload.kind.object(safe_name(&workload.name)?);
+        let namespace = self.namespace(workload)?;
         // kubectl rejects an empty value, so a failed lookup rolls nothing back.
-        let lookup =
-            |kind, path| Some(self.lookup(&format!("{kind} {}{namespace}", name(history)?), path));
-        let revision = match self
-            .input
-            .replica_sets
-            .get(&workload.namespace, history)
-            .and_then(|set| set.revision)
-        {
+        let lookup = |kind, path| {
+            Some(self.lookup(&format!("{kind} {}{namespace}", safe_name(history)?), path))
+        };
+        let replica_set = self.input.replica_sets.get(&workload.namespace, history);
+        let revision = match replica_set.and_then(|set| set.revision) {
             _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
             Some(revision) => revision.to_string(),
             None => lookup(
@@ -425,6 +418,7 @@ impl Kubectl<'_> {
         ))])
     }
 
+    /// Recreates a StatefulSet with another StorageClass in one of its `volumeClaimTemplates`.
     fn set_template_class(
         &self,
         set: &ObjectRef,
@@ -432,14 +426,11 @@ impl Kubectl<'_> {
         class: &str,
     ) -> Option<Vec<String>> {
         let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
-        let mut commands = self.save(
-            set,
-            "json",
-            &format!(
-                r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
-                name(class)?
-            ),
-        )?;
+        let patch = format!(
+            r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
+            safe_name(class)?
+        );
+        let mut commands = self.save(set, "json", &patch)?;
         commands.push(self.command(&format!(
             "delete {} --cascade=orphan --timeout={TIMEOUT}s",
             self.object(set)?
@@ -465,27 +456,35 @@ pub(super) fn file(object: &ObjectRef) -> String {
         .join(".")
 }
 
-fn name(name: &str) -> Option<&str> {
+/// Returns `name` if it can be used in a command without quoting.
+fn safe_name(name: &str) -> Option<&str> {
     (is_plain(name) && !name.is_empty() && !name.contains(['/', ',', '='])).then_some(name)
 }
 
+/// Returns the arguments that patch the `spec` of an object.
 fn patch(object: &str, spec: &str) -> String {
     format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
 }
 
 /// Returns the members of a merge patch for a pod's `spec`.
 fn pod_fields(edit: &PodEdit) -> Option<String> {
+    const NO_NODE_AFFINITY: &str =
+        r#","affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":null}}"#;
+
     let selector = match edit {
         PodEdit::Reschedule => String::new(),
         PodEdit::Selector { remove, host } => {
-            let removed = remove.iter().filter(|key| host.is_none() || *key != HOSTNAME);
+            let removed = remove
+                .iter()
+                .filter(|key| host.is_none() || *key != HOSTNAME);
             let removed = removed.map(|key| is_plain(key).then(|| format!(r#""{key}":null"#)));
-            let added = host.iter().map(|host| Some(format!(r#""{HOSTNAME}":"{}""#, name(host)?)));
-            format!(r#","nodeSelector":{{{}}}"#, removed.chain(added).collect::<Option<Vec<_>>>()?.join(","))
+            let added = host
+                .iter()
+                .map(|host| Some(format!(r#""{HOSTNAME}":"{}""#, safe_name(host)?)));
+            let entries: Vec<_> = removed.chain(added).collect::<Option<_>>()?;
+            format!(r#","nodeSelector":{{{}}}"#, entries.join(","))
         }
-        PodEdit::RemoveNodeAffinity => {
-            r#","affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":null}}"#.into()
-        }
+        PodEdit::RemoveNodeAffinity => NO_NODE_AFFINITY.into(),
         PodEdit::Unconstrain => return None,
     };
     Some(format!(r#""nodeName":null{selector}"#))
@@ -514,7 +513,7 @@ fn manifest_patch(manifest: &Manifest) -> Option<String> {
         }
         Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
             r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
-            name(class)?
+            safe_name(class)?
         ),
     })
 }

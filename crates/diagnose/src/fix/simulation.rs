@@ -9,9 +9,9 @@ use std::sync::Arc;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
-    StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind, WorkloadSpec, World,
-    observed,
+    ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
+    Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind,
+    WorkloadSpec, World, observed,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -19,7 +19,7 @@ use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes
 /// 12 minutes.
-const SETTLE: Millis = Millis::minutes(30);
+const SETTLE_TIME: Millis = Millis::minutes(30);
 
 /// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
 /// only partitioned.
@@ -38,12 +38,14 @@ pub(super) struct Trial {
 impl Trial {
     /// Returns `None` if a step is rejected or times out.
     pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
-        let (mut times, mut stuck) = (Vec::new(), None);
-        let (mut losses, mut stopped, mut restarted) =
-            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let mut times = Vec::new();
+        let mut stuck = None;
+        let mut losses = BTreeSet::new();
+        let mut stopped = BTreeSet::new();
+        let mut restarted = BTreeSet::new();
         for before in outcome.forecast.worlds() {
             let mut run = Simulation::run(before, actions)?;
-            let limit = SETTLE + outcome.hypothesis.timings.container_stop.latest;
+            let limit = SETTLE_TIME + outcome.hypothesis.timings.container_stop.latest;
             let reached = run.world.run_until(limit, |world| {
                 world.is_goal_reached(outcome.goal, before)
                     || awaits_first_pod(world, before, outcome.goal)
@@ -55,25 +57,25 @@ impl Trial {
             }
             times.push(reached.then(|| time - before.now()));
 
-            let end = run.settled();
+            let end = run.settle();
             losses.extend(losses_between(before, &end));
-            for (id, pod) in before
+            let terminated = before
                 .pods()
-                .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running))
-            {
+                .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running));
+            for (id, pod) in terminated {
                 let count = |world: &World| {
                     world
                         .pods()
-                        .filter(|(_, other)| is_running(other) && related(pod, other))
+                        .filter(|(_, other)| is_running(other) && are_related(pod, other))
                         .count()
                 };
                 if count(&end) < count(before) {
-                    &mut stopped
+                    stopped.insert(id);
                 } else {
-                    &mut restarted
+                    restarted.insert(id);
                 }
-                .insert(id);
             }
+
             let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
             let unreached = (!reached).then_some(outcome.goal);
             let goal = unreached
@@ -95,30 +97,33 @@ impl Trial {
 /// Returns the data lost between two states, including volumes whose deletion was already pending
 /// and still is.
 pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
-    let doomed = before
+    let pending = before
         .volumes()
         .filter(|(id, _)| after.is_pending_deletion(*id));
-    let doomed = doomed.map(|(volume, _)| DataLoss {
+    let pending = pending.map(|(volume, _)| DataLoss {
         volume,
         kind: LossKind::PendingDeletion,
     });
-    doomed.chain(after.data_loss_since(before)).collect()
+    pending.chain(after.data_loss_since(before)).collect()
 }
 
 /// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as
 /// it can get.
 fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
     let Goal::Claim(id) = goal else { return false };
-    let unused = |world: &World| {
+    let is_unused = |world: &World| {
         let current = before
             .claim(id)
             .and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
         let chain = current
             .map(|id| world.goal_blockers(Goal::Claim(id)))
             .unwrap_or_default();
-        matches!(&chain[..], [blocker] if blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none())
+        let [blocker] = &chain[..] else {
+            return false;
+        };
+        blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none()
     };
-    unused(world) && !unused(before)
+    is_unused(world) && !is_unused(before)
 }
 
 fn is_running(pod: &Pod) -> bool {
@@ -126,7 +131,7 @@ fn is_running(pod: &Pod) -> bool {
 }
 
 /// Whether two pods belong to one workload, or one was recreated from the other.
-pub(super) fn related(pod: &Pod, other: &Pod) -> bool {
+pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
     match pod.owner.zip(other.owner) {
         Some((pod, other)) => pod.workload == other.workload,
         None => pod.name == other.name && pod.spec.namespace == other.spec.namespace,
@@ -154,7 +159,7 @@ fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
         before
             .pods()
             .filter(is_affected)
-            .any(|(_, own)| related(own, pod))
+            .any(|(_, own)| are_related(own, pod))
     });
     waiting
         .or_else(|| before.pods().filter(is_affected).find(lacks_replicas))
@@ -177,18 +182,19 @@ impl<'a> Simulation<'a> {
             world: before.clone(),
             commands: Vec::new(),
         };
-        actions
-            .iter()
-            .try_for_each(|action| simulation.perform(action))?;
+        for action in actions {
+            simulation.perform(action)?;
+        }
         Some(simulation)
     }
 
     /// Returns the state after the controllers have finished.
-    pub(super) fn settled(mut self) -> World {
-        self.world.run_until(SETTLE, |_| false);
+    pub(super) fn settle(mut self) -> World {
+        self.world.run_until(SETTLE_TIME, |_| false);
         self.world
     }
 
+    /// Applies a command. Returns `None` if the simulator or a ResourceQuota rejects it.
     fn apply(&mut self, command: Command) -> Option<()> {
         let rejected = match &command {
             Command::CreatePod(pod) => self.world.rejecting_quota(pod, &[]),
@@ -210,6 +216,7 @@ impl<'a> Simulation<'a> {
         Some(())
     }
 
+    /// Advances time until `condition` holds. Returns `None` if the real command would time out.
     fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
         let start = self.world.now();
         let met = self.world.run_until(Millis::secs(TIMEOUT), condition);
@@ -218,6 +225,7 @@ impl<'a> Simulation<'a> {
         met.then_some(())
     }
 
+    /// Simulates one action. Returns `None` if it is rejected or times out.
     fn perform(&mut self, action: &Action) -> Option<()> {
         let node = |node: &str| self.before.node_named(&name(node)?);
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
@@ -229,19 +237,20 @@ impl<'a> Simulation<'a> {
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
             Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
             Action::RebindReleased(pv) => {
-                let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
+                let id = volume(&pv.name)?;
+                let (namespace, claim) = pv.claim.model_name()?;
                 let VolumeSpec {
                     name,
                     class,
                     size,
-                    access_modes: modes,
+                    access_modes,
                     block,
                     ..
                 } = self.before.volume(id)?.spec.clone();
                 let spec = ClaimSpec {
                     class,
                     size,
-                    access_modes: modes,
+                    access_modes,
                     block,
                     ..observed::Claim::bound(namespace, claim, name).spec
                 };
@@ -250,7 +259,7 @@ impl<'a> Simulation<'a> {
             }
             Action::SetDefaultClass(class) => {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
-                let class = self.class(class)?;
+                let class = self.ensure_class(class)?;
                 Command::CreateStorageClass(StorageClass {
                     name: name(&placeholder::numbered(placeholder::CLASS, 2))?,
                     is_default: true,
@@ -263,7 +272,10 @@ impl<'a> Simulation<'a> {
             Action::Save(_) | Action::CheckBound(_) => return Some(()),
             Action::Create(Manifest::Pod(pod, edit)) => {
                 self.wait(|world| pod.pod(world).is_none())?;
-                Command::CreatePod(edited(&self.before.pod(pod.pod(self.before)?)?.spec, edit))
+                Command::CreatePod(apply_edit(
+                    &self.before.pod(pod.pod(self.before)?)?.spec,
+                    edit,
+                ))
             }
             Action::Create(Manifest::Claim(claim, edit)) => return self.create_claim(claim, edit),
             Action::DeleteClaim(claim) => {
@@ -273,9 +285,10 @@ impl<'a> Simulation<'a> {
             }
             Action::AwaitClaim(claim) => return self.await_claim(claim),
             Action::DeletePod(pod) => {
-                return pod
-                    .pod(&self.world)
-                    .map_or(Some(()), |id| self.apply(Command::DeletePod(id)));
+                let Some(id) = pod.pod(&self.world) else {
+                    return Some(());
+                };
+                Command::DeletePod(id)
             }
             Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
             Action::Cordon(name) => Command::Cordon(node(name)?),
@@ -298,7 +311,7 @@ impl<'a> Simulation<'a> {
                 Command::Scale(self.workload(workload)?, *replicas)
             }
             Action::RetainClaims(workload) => {
-                self.update(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
+                self.update_workload(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
             }
             Action::UseRecreateStrategy(workload) => {
                 Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
@@ -310,8 +323,8 @@ impl<'a> Simulation<'a> {
                 index,
                 class,
             } => {
-                let class = self.class(class)?.name;
-                self.update(workload, |spec| {
+                let class = self.ensure_class(class)?.name;
+                self.update_workload(workload, |spec| {
                     if let Some(template) = spec.claim_templates.get_mut(*index) {
                         template.class = Some(class);
                     }
@@ -320,7 +333,7 @@ impl<'a> Simulation<'a> {
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
                 let class = Some(
-                    self.class(&placeholder::numbered(placeholder::CLASS, 1))?
+                    self.ensure_class(&placeholder::numbered(placeholder::CLASS, 1))?
                         .name,
                 );
                 Command::CreateClaim(ClaimSpec {
@@ -335,15 +348,12 @@ impl<'a> Simulation<'a> {
     }
 
     fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
-        Some(
-            self.before
-                .pod(workload.pod.pod(self.before)?)?
-                .owner?
-                .workload,
-        )
+        let pod = self.before.pod(workload.pod.pod(self.before)?)?;
+        Some(pod.owner?.workload)
     }
 
-    fn update(
+    /// Returns the command that changes the spec of a workload without starting a rollout.
+    fn update_workload(
         &self,
         workload: &WorkloadRef,
         change: impl FnOnce(&mut WorkloadSpec),
@@ -364,7 +374,7 @@ impl<'a> Simulation<'a> {
             .map(|(revision, _)| *revision)
             .fold(current.revision, u32::max);
         let spec = WorkloadSpec {
-            template: edited(&current.template, edit),
+            template: apply_edit(&current.template, edit),
             ..current.spec.clone()
         };
         Some(Command::ReplaceWorkload(id, spec.into(), newest + 1))
@@ -385,7 +395,7 @@ impl<'a> Simulation<'a> {
     }
 
     /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
-    fn class(&mut self, class: &str) -> Option<StorageClass> {
+    fn ensure_class(&mut self, class: &str) -> Option<StorageClass> {
         let name = name(class)?;
         if !self.world.classes().iter().any(|class| class.name == name) {
             self.apply(Command::CreateStorageClass(working_class(name.clone())?))?;
@@ -397,11 +407,12 @@ impl<'a> Simulation<'a> {
             .cloned()
     }
 
+    /// Waits until a PVC is gone, then recreates it.
     fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
         let mut spec = self.before.claim(claim.claim(self.before)?)?.spec.clone();
         if let ClaimEdit::Provision(class) = edit {
             spec = ClaimSpec {
-                class: Some(self.class(class)?.name),
+                class: Some(self.ensure_class(class)?.name),
                 volume_name: None,
                 selector: Vec::new(),
                 ..spec
@@ -429,7 +440,8 @@ impl<'a> Simulation<'a> {
     }
 }
 
-fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
+/// Returns a copy of `spec` with `edit` applied.
+fn apply_edit(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
     let mut spec = PodSpec {
         node_name: None,
         ..spec.clone()
@@ -454,6 +466,12 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
         }
     }
     spec
+}
+
+/// Returns a label that satisfies an `In` or `Exists` requirement.
+pub(super) fn satisfying_label(requirement: &Requirement) -> Label {
+    let value = requirement.values.first().map_or("", |value| value);
+    Label::new(&requirement.key, value)
 }
 
 /// Returns a StorageClass whose volumes are provisioned immediately and are accessible from every

@@ -44,26 +44,24 @@ impl Diagnostics {
             .iter()
             .flat_map(|diagnostic| next_steps(diagnostic, observed))
         {
-            let localized_step = LocalizedNextStep {
-                command: step.command.clone(),
-                shows: step.shows.get(lang).into(),
-            };
-            if !steps
-                .iter()
-                .any(|known| known.command == localized_step.command)
-            {
-                steps.push(localized_step);
+            if steps.iter().all(|known| known.command != step.command) {
+                steps.push(LocalizedNextStep {
+                    topic: step.topic.get(lang).into(),
+                    command: step.command,
+                });
             }
         }
+        let cluster = cluster_options(observed);
+        for step in &mut steps {
+            if step.command.starts_with("kubectl") {
+                step.command += &cluster;
+            }
+        }
+
         let items: Vec<LocalizedDiagnostic> = items
             .iter()
             .map(|diagnostic| diagnostic.localized(lang))
             .collect();
-        let cluster = cluster_options(observed);
-        let commands = steps.iter_mut().map(|steps| &mut steps.command);
-        commands
-            .filter(|command| command.starts_with("kubectl"))
-            .for_each(|command| *command += &cluster);
         Diagnostics {
             items,
             next_steps: steps,

@@ -17,17 +17,17 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
         .filter(|step| is_new(step))
         .cloned()
         .collect();
-    let Some(first) = diagnostic
-        .next_steps
-        .first()
-        .filter(|_| new.is_empty() && diagnostic.resolution == Resolution::Unknown)
-    else {
+    if !new.is_empty() || diagnostic.resolution != Resolution::Unknown {
         return new;
+    }
+    let Some(first) = diagnostic.next_steps.first() else {
+        return Vec::new();
     };
+
     let namespace = in_namespace(&diagnostic.namespace);
     let dump = NextStep::new(
         &format!("kubectl get pod,pvc,pv,node,volumeattachment,event{namespace} -o yaml"),
-        first.shows.clone(),
+        first.topic.clone(),
     );
     let watch = NextStep::new(
         &format!("kubectl get event{namespace} -w"),
@@ -66,26 +66,26 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
         .filter(|command| !command.contains('|'))
         .map(|command| KubectlArgs::parse(command))
         .any(|run| {
-            let scope = !namespaced
+            let covers_scope = !namespaced
                 || run.all_namespaces
                 || !wanted.all_namespaces
                     && (run.namespace.is_empty()
                         || in_namespace(run.namespace) == in_namespace(wanted.namespace));
-            let objects = if run.name.is_empty() {
+            let covers_objects = if run.name.is_empty() {
                 !run.filtered
             } else {
                 run.name == wanted.name
             };
-            let format = run.output == wanted.output
+            let covers_format = run.output == wanted.output
                 || matches!(
                     (run.output, wanted.output),
                     ("yaml" | "json", _) | ("wide", "")
                 );
             run.verb == wanted.verb
                 && run.kinds.contains(&kind)
-                && scope
-                && objects
-                && format
+                && covers_scope
+                && covers_objects
+                && covers_format
                 && (run.watch || !wanted.watch)
         })
 }
@@ -95,44 +95,50 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
 fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> Option<bool> {
     match kind {
         _ if wanted.verb == "logs" || wanted.all_namespaces => Some(false),
-        Kind::Pod => shows(observed, wanted, &observed.pods, |pod| {
+        Kind::Pod => has_table_objects(observed, wanted, &observed.pods, |pod| {
             pod.status.is_some() && (wanted.output != "wide" || pod.node.is_some())
         }),
-        Kind::Pvc => shows(observed, wanted, &observed.claims, |claim| {
+        Kind::Pvc => has_table_objects(observed, wanted, &observed.claims, |claim| {
             claim.status.is_some() && claim.class.is_some()
         }),
-        Kind::Pv => shows(observed, wanted, &observed.volumes, |volume| {
+        Kind::Pv => has_table_objects(observed, wanted, &observed.volumes, |volume| {
             volume.status.is_some() && volume.modes.is_some()
         }),
-        Kind::Node => shows(observed, wanted, &observed.nodes, |node| {
+        Kind::Node => has_table_objects(observed, wanted, &observed.nodes, |node| {
             node.status.is_some()
         }),
-        Kind::StorageClass => shows(observed, wanted, &observed.classes, |class| {
+        Kind::StorageClass => has_table_objects(observed, wanted, &observed.classes, |class| {
             class.provisioner.is_some()
         }),
-        Kind::VolumeAttachment => shows(observed, wanted, &observed.attachments, |attachment| {
-            attachment.attached.is_some()
-        }),
+        Kind::VolumeAttachment => {
+            has_table_objects(observed, wanted, &observed.attachments, |attachment| {
+                attachment.attached.is_some()
+            })
+        }
         _ => observed.lists(kind).then_some(true),
     }
 }
 
 /// Implements [`has_objects`] for one table. `has_row` returns whether the columns of `kubectl get`
 /// are known for an object.
-fn shows<T: Object>(
+fn has_table_objects<T: Object>(
     observed: &ObservedState,
     wanted: &KubectlArgs<'_>,
     table: &Table<T>,
     has_row: impl Fn(&T) -> bool,
 ) -> Option<bool> {
     let has_events = observed.all_events_complete || !matches!(T::KIND, Kind::Pod | Kind::Pvc);
-    let shown = |object: &T| match (wanted.verb, wanted.output) {
+    let is_shown = |object: &T| match (wanted.verb, wanted.output) {
         ("describe", _) => object.meta().described || object.meta().has_manifest && has_events,
         (_, "yaml") => object.meta().has_manifest && has_row(object),
         _ => has_row(object),
     };
     if !wanted.name.is_empty() {
-        return Some(table.get(wanted.namespace, wanted.name).is_some_and(shown));
+        return Some(
+            table
+                .get(wanted.namespace, wanted.name)
+                .is_some_and(is_shown),
+        );
     }
     let listed = observed.lists(T::KIND)
         && observed
@@ -140,5 +146,5 @@ fn shows<T: Object>(
             .as_ref()
             .is_none_or(|(kind, _)| *kind != T::KIND);
     (listed || !table.is_empty())
-        .then(|| (listed || wanted.verb == "describe") && table.iter().all(shown))
+        .then(|| (listed || wanted.verb == "describe") && table.iter().all(is_shown))
 }

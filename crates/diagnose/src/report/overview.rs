@@ -63,7 +63,7 @@ impl NodeOverview {
 #[must_use]
 pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
     let index = Index::new(observed);
-    let state = |name: &str| match observed.nodes.get("", name) {
+    let node_state = |name: &str| match observed.nodes.get("", name) {
         Some(node) if !node.ready() => NodeState::Unreachable,
         None if observed.lists(Kind::Node) => NodeState::Deleted,
         _ => NodeState::Healthy,
@@ -79,17 +79,16 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
         let attached = attachments
             .iter()
             .filter(|attachment| attachment.is_attached());
-        attached
-            .filter_map(|attachment| text(&attachment.node))
-            .for_each(|node| by_node.entry(node).or_default().attached_here = true);
-        for pod in index
-            .consumers(&claim.meta.namespace, &claim.meta.name)
-            .filter(|pod| !pod.finished())
-        {
+        for node in attached.filter_map(|attachment| text(&attachment.node)) {
+            by_node.entry(node).or_default().attached_here = true;
+        }
+
+        let consumers = index.consumers(&claim.meta.namespace, &claim.meta.name);
+        for pod in consumers.filter(|pod| !pod.finished()) {
             let Some(node) = pod.node_name() else {
                 continue;
             };
-            let state = pod_state(pod, state(node));
+            let state = pod_state(pod, node_state(node));
             let volume = by_node.entry(node).or_default();
             volume.attached_here |= attachments.is_empty() && state != PodState::Waiting;
             volume.pods.push(PodPicture {
@@ -97,6 +96,7 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
                 state,
             });
         }
+
         let shared = is_multi_node(&claim.modes);
         let holder = by_node
             .iter()
@@ -114,19 +114,20 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             });
         }
     }
-    let node = |(name, mut volumes): (&str, Vec<VolumeOverview>)| {
+
+    let to_overview = |(name, mut volumes): (&str, Vec<VolumeOverview>)| {
         volumes.sort_by_key(|volume| !volume.is_awaited());
         let node = observed.nodes.get("", name);
         let zone = node.and_then(|node| node.zone()).map(Into::into);
         NodeOverview {
             name: name.into(),
             zone,
-            state: state(name),
+            state: node_state(name),
             cordoned: node.is_some_and(|node| node.cordoned()),
             volumes,
         }
     };
-    nodes.into_iter().map(node).collect()
+    nodes.into_iter().map(to_overview).collect()
 }
 
 fn pod_state(pod: &Pod, node: NodeState) -> PodState {

@@ -106,12 +106,15 @@ const MAX_SAMPLES: u64 = 60;
 /// is healthy, storage is not the cause, a PVC is expanding, or a finalizer blocks a deletion.
 #[must_use]
 pub fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
-    simulated(observed, diagnostic).or_else(|| sketch::pictures(observed, diagnostic))
+    simulated_pictures(observed, diagnostic).or_else(|| sketch::pictures(observed, diagnostic))
 }
 
 /// Draws the simulation of the most likely hypothesis, if the volume has to be detached from
 /// another node.
-fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
+fn simulated_pictures(
+    observed: &ObservedState,
+    diagnostic: &LocalizedDiagnostic,
+) -> Option<Pictures> {
     if !matches!(
         diagnostic.cause,
         Cause::HeldByRunningPod | Cause::NodeUnreachable | Cause::ForceDetachWait
@@ -125,34 +128,14 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
     );
     let outcome = diagnosis.outcomes.first()?;
     let world = outcome.forecast.world();
-    let held = outcome.chain.iter().find_map(|blocker| blocker.refs.volume);
+    let blocked_volume = outcome.chain.iter().find_map(|blocker| blocker.refs.volume);
     let scene = Scene {
         outcome,
-        volume: held.or_else(|| Some(world.attachments().first()?.volume))?,
+        volume: blocked_volume.or_else(|| Some(world.attachments().first()?.volume))?,
     };
     let mut now = scene.draw(world)?;
     if diagnosis.resolution() == Resolution::Unknown {
-        // Do not draw an assumption as a fact.
-        for node in &mut now.nodes {
-            if node.state == NodeState::Unreachable
-                && !observed
-                    .nodes
-                    .get("", &node.name)
-                    .is_some_and(|node| node.is_not_ready())
-            {
-                node.state = NodeState::Healthy;
-            }
-            let unconfirmed = |name: &str| {
-                observed
-                    .pods
-                    .get(&diagnostic.namespace, name)
-                    .is_none_or(|pod| !pod.status.is(PodStatus::Running))
-            };
-            node.pods
-                .iter_mut()
-                .filter(|pod| pod.state == PodState::Using && unconfirmed(&pod.name))
-                .for_each(|pod| pod.state = PodState::Unconfirmed);
-        }
+        remove_assumptions(&mut now, observed, &diagnostic.namespace);
         return Some(Pictures {
             now,
             without_action: Vec::new(),
@@ -178,6 +161,25 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
     })
 }
 
+/// Changes the nodes and pods whose state the input does not confirm, so that an assumption is not
+/// drawn as a fact.
+fn remove_assumptions(picture: &mut Picture, observed: &ObservedState, namespace: &str) {
+    for node in &mut picture.nodes {
+        let observed_node = observed.nodes.get("", &node.name);
+        let is_not_ready = observed_node.is_some_and(|node| node.is_not_ready());
+        if node.state == NodeState::Unreachable && !is_not_ready {
+            node.state = NodeState::Healthy;
+        }
+        for pod in &mut node.pods {
+            let observed_pod = observed.pods.get(namespace, &pod.name);
+            let is_running = observed_pod.is_some_and(|pod| pod.status.is(PodStatus::Running));
+            if pod.state == PodState::Using && !is_running {
+                pod.state = PodState::Unconfirmed;
+            }
+        }
+    }
+}
+
 /// One volume of an outcome, with the nodes and pods that involve it.
 struct Scene<'o> {
     outcome: &'o Outcome,
@@ -193,10 +195,10 @@ impl Scene<'_> {
             .world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
         let last = (end.now() - world.now()).as_secs_ceil().max(1);
-        commands
-            .iter()
-            .try_for_each(|command| world.apply(command).map(drop))
-            .ok()?;
+        for command in commands {
+            world.apply(command).ok()?;
+        }
+
         let step = last.div_ceil(MAX_SAMPLES);
         let mut frames = Vec::new();
         for at in (step..last).step_by(step as usize) {
@@ -214,11 +216,10 @@ impl Scene<'_> {
         Some(frames)
     }
 
+    /// Draws the nodes that have or need the volume in a simulated state.
     fn draw(&self, world: &World) -> Option<Picture> {
-        let (cluster, before) = (
-            &self.outcome.hypothesis.cluster,
-            self.outcome.forecast.world(),
-        );
+        let cluster = &self.outcome.hypothesis.cluster;
+        let before = self.outcome.forecast.world();
         let claim = cluster
             .claims
             .iter()
@@ -228,26 +229,22 @@ impl Scene<'_> {
             .find(|name| !placeholder::is_placeholder(name))
             .unwrap_or_default();
         let consumers = |world: &World, node| -> Vec<PodId> {
-            let on_node = world.pods().filter(|(_, pod)| {
-                pod.node_id() == Some(node)
-                    && (!pod.removed || pod.process_running)
-                    && !pod.is_finished()
-            });
-            on_node
+            world
+                .pods()
                 .filter(|(_, pod)| {
-                    pod.volumes
-                        .iter()
-                        .flatten()
-                        .any(|item| *item == self.volume)
+                    let is_present = (!pod.removed || pod.process_running) && !pod.is_finished();
+                    let uses_volume = pod.volumes.iter().flatten().any(|id| *id == self.volume);
+                    pod.node_id() == Some(node) && is_present && uses_volume
                 })
                 .map(|(id, _)| id)
                 .collect()
         };
-        let first = before
+
+        let attached_node = before
             .attachments_of(self.volume)
-            .find(|item| item.attached)?
+            .find(|attachment| attachment.attached)?
             .node;
-        let others = || world.nodes().filter(|(id, _)| *id != first);
+        let others = || world.nodes().filter(|(id, _)| *id != attached_node);
         let mut ids: Vec<_> = others()
             .map(|(id, _)| id)
             .filter(|id| !consumers(before, *id).is_empty() || !consumers(world, *id).is_empty())
@@ -256,7 +253,8 @@ impl Scene<'_> {
             // Show a node on which the replacement pod could run.
             ids.extend(others().find(|(_, node)| node.ready()).map(|(id, _)| id));
         }
-        let nodes = [first].into_iter().chain(ids).filter_map(|id| {
+
+        let nodes = [attached_node].into_iter().chain(ids).filter_map(|id| {
             let state = match world.node(id)? {
                 node if node.ready() => NodeState::Healthy,
                 node if node.removed_at.is_some() => NodeState::Deleted,
@@ -264,11 +262,11 @@ impl Scene<'_> {
             };
             let pods: Vec<_> = consumers(world, id)
                 .into_iter()
-                .filter_map(|pod| self.pod(world, pod, state))
+                .filter_map(|pod| self.draw_pod(world, pod, state))
                 .collect();
             let volume = world
                 .attachments_of(self.volume)
-                .any(|item| item.node == id && item.attached)
+                .any(|attachment| attachment.node == id && attachment.attached)
                 .then(|| label.into());
             let name = placeholder::observed_name(&self.outcome.node(id).meta.name).into();
             (state != NodeState::Deleted || volume.is_some() || !pods.is_empty()).then_some(
@@ -285,24 +283,26 @@ impl Scene<'_> {
         })
     }
 
-    fn pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
-        let (pod, observed) = (world.pod(id)?, &self.outcome.hypothesis.cluster.pods);
+    /// Draws a simulated pod under the name that it has, or would have, in the real cluster.
+    fn draw_pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
+        let pod = world.pod(id)?;
+        let observed = &self.outcome.hypothesis.cluster.pods;
         let same_name = || {
             observed
                 .get("", world.workload(pod.owner?.workload)?.name().as_str())
-                .filter(|item| matches!(item.controller(), Some((Kind::StatefulSet, _))))
+                .filter(|pod| matches!(pod.controller(), Some((Kind::StatefulSet, _))))
         };
-        let name = match observed
+        let original = observed
             .iter()
             .nth(id.index())
             .or(observed.get("", pod.name.as_str()))
-            .or_else(same_name)
-        {
+            .or_else(same_name);
+        let name = match original {
             Some(observed) => placeholder::observed_name(observed.name()).into(),
             // The controller generates a random suffix for its name.
             None => {
                 let owner = format!("{}-", world.workload(pod.owner?.workload)?.name());
-                if observed.iter().any(|item| item.name().starts_with(&owner)) {
+                if observed.iter().any(|pod| pod.name().starts_with(&owner)) {
                     owner + "…"
                 } else {
                     String::new()

@@ -34,19 +34,19 @@ pub fn minimize(
         let mut found = diagnostics
             .into_iter()
             .find(|candidate| candidate.object == object)?;
-        found
-            .because
-            .iter_mut()
-            .for_each(|reason| reason.lines.clear());
+        for reason in &mut found.because {
+            reason.lines.clear();
+        }
         Some(found)
     };
     let mut items = items(observed, diagnostic, &names);
-    let same = |other: &LocalizedDiagnostic| {
+    let is_equivalent = |other: &LocalizedDiagnostic| {
         (other.cause, other.resolution) == (diagnostic.cause, diagnostic.resolution)
     };
     let (prompt, expected) = [true, false]
         .into_iter()
-        .find_map(|prompt| Some((prompt, diagnose(&items, prompt).filter(same)?)))?;
+        .find_map(|prompt| Some((prompt, diagnose(&items, prompt).filter(is_equivalent)?)))?;
+
     // Drop everything that does not affect the diagnostic, so that it is not shared.
     for index in (0..items.len()).rev() {
         let item = items.remove(index);

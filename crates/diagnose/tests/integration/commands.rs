@@ -24,15 +24,11 @@ fn commands(text: &str) -> String {
         .fixes
         .iter()
         .flat_map(|fix| fix.commands.clone());
-    fixes
-        .chain(
-            diagnostics
-                .next_steps
-                .iter()
-                .map(|step| step.command.clone()),
-        )
-        .collect::<Vec<_>>()
-        .join("\n")
+    let next_steps = diagnostics
+        .next_steps
+        .iter()
+        .map(|step| step.command.clone());
+    fixes.chain(next_steps).collect::<Vec<_>>().join("\n")
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
 
-use crate::support::{Verdict, all_cases, case, cases, grade, is_full_run};
+use crate::support::{Grade, Input, all_cases, case, cases, grade, is_full_run};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
 use tsunagu_i18n::Lang;
@@ -10,6 +10,7 @@ use tsunagu_kubectl::read;
 struct Rng(u64);
 
 impl Rng {
+    /// Returns a number in `0..end`, or 0 if that range is empty.
     fn below(&mut self, end: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -29,7 +30,7 @@ fn floor_char_boundary(text: &str, mut index: usize) -> usize {
 /// Cases in which the object looks healthy and only another object shows the problem. An excerpt
 /// without that other object is identical to an excerpt from a healthy cluster (two cases in
 /// `reported` expect "healthy" for such input), so the diagnostic only has to suggest a next step.
-const SHOWN_ELSEWHERE: [&str; 4] = [
+const VISIBLE_ONLY_ON_OTHER_OBJECT: [&str; 4] = [
     "node-dead-notready",
     "pv-deleted-while-bound",
     "detach-fails",
@@ -49,8 +50,13 @@ fn truncation_never_makes_a_diagnostic_wrong() {
     let mut rng = Rng(7);
     let mut wrong = BTreeMap::new();
     for case in cases() {
-        let may_look_healthy = SHOWN_ELSEWHERE.contains(&case.name.as_str());
-        for (form, text, complete) in case.forms() {
+        let may_look_healthy = VISIBLE_ONLY_ON_OTHER_OBJECT.contains(&case.name.as_str());
+        for Input {
+            format,
+            text,
+            complete,
+        } in case.inputs()
+        {
             for round in 0..rounds() {
                 // Users truncate at the end of a line, and buffers truncate anywhere.
                 let mut cut = || {
@@ -61,7 +67,8 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                         text[..index].rfind('\n').map_or(0, |end| end + 1)
                     }
                 };
-                let (a, b) = (cut(), cut());
+                let a = cut();
+                let b = cut();
                 for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
                     let diagnostics = diagnose_all(&read(&text[range.clone()]), Lang::En);
                     // Nothing is expected of an excerpt that does not show the blocked object.
@@ -71,11 +78,11 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                     let excused = may_look_healthy
                         && subject.resolution == Resolution::Healthy
                         && !diagnostics.next_steps.is_empty();
-                    if grade(&case.expected, &diagnostics, complete) == Verdict::Wrong && !excused {
+                    if grade(&case.expected, &diagnostics, complete) == Grade::Wrong && !excused {
                         let lines =
                             [range.start, range.end].map(|index| text[..index].lines().count());
                         wrong.insert(
-                            format!("{}/{form}: {}", case.name, subject.sentence),
+                            format!("{}/{format}: {}", case.name, subject.sentence),
                             format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
                         );
                     }
@@ -112,13 +119,13 @@ fn an_object_with_omitted_fields_is_not_healthy() {
 #[test]
 fn corrupted_input_does_not_panic() {
     let mut rng = Rng(11);
-    let all: Vec<String> = cases()
+    let inputs: Vec<String> = cases()
         .iter()
-        .flat_map(|case| case.forms().into_iter().map(|(_, text, _)| text))
+        .flat_map(|case| case.inputs().into_iter().map(|input| input.text))
         .collect();
     for round in 0..400 {
-        let first = &all[rng.below(all.len())];
-        let other = &all[rng.below(all.len())];
+        let first = &inputs[rng.below(inputs.len())];
+        let other = &inputs[rng.below(inputs.len())];
         let mut text = match round % 4 {
             0 => format!(
                 "{}{}",
@@ -128,8 +135,8 @@ fn corrupted_input_does_not_panic() {
             1 => {
                 let mut lines: Vec<&str> = first.lines().collect();
                 for index in 0..lines.len() {
-                    let with = rng.below(lines.len());
-                    lines.swap(index, with);
+                    let other_index = rng.below(lines.len());
+                    lines.swap(index, other_index);
                 }
                 lines.join("\n")
             }
@@ -184,25 +191,29 @@ fn inconsistent_states_can_be_diagnosed() {
     ];
     let mut rng = Rng(13);
     let cases = all_cases().into_iter();
-    let all: Vec<String> = cases
-        .flat_map(|case| case.forms())
-        .map(|(_, text, _)| text)
+    let inputs: Vec<String> = cases
+        .flat_map(|case| case.inputs())
+        .map(|input| input.text)
         .collect();
     for round in 0..100 * rounds() {
-        let mut text = all[rng.below(all.len())].clone();
+        let mut text = inputs[rng.below(inputs.len())].clone();
         if round % 2 == 0 {
-            text += &all[rng.below(all.len())];
+            text += &inputs[rng.below(inputs.len())];
         }
         for _ in 0..12 {
             let words = INTERCHANGEABLE[rng.below(INTERCHANGEABLE.len())];
-            let (old, new) = (words[rng.below(words.len())], words[rng.below(words.len())]);
+            let old = words[rng.below(words.len())];
+            let new = words[rng.below(words.len())];
             let (head, tail) = text.split_at(floor_char_boundary(&text, rng.below(text.len())));
             text = head.to_owned() + &tail.replacen(old, new, 1 + rng.below(2));
         }
         let observed = read(&text);
         for diagnostic in diagnose_all(&observed, Lang::En).items {
-            let all = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
-            assert!(!all.contains("\\u{"), "a placeholder name leaked: {all}");
+            let output = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
+            assert!(
+                !output.contains("\\u{"),
+                "a placeholder name leaked: {output}"
+            );
         }
     }
 }

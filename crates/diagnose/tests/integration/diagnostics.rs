@@ -1,21 +1,21 @@
 //! Properties of every diagnostic, whatever its cause.
 
-use crate::support::{Verdict, all_cases, cases};
+use crate::support::{Grade, Input, all_cases, cases};
 use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
 /// Returns the name, text and diagnostics of every Kubernetes case in every format.
-fn all(lang: Lang) -> Vec<(String, String, Diagnostics)> {
+fn diagnose_cases(lang: Lang) -> Vec<(String, String, Diagnostics)> {
     let cases = all_cases()
         .into_iter()
         .filter(|case| case.expected["object"] != "etcd");
-    let forms = cases.flat_map(|case| {
-        case.forms()
+    let inputs = cases.flat_map(|case| {
+        case.inputs()
             .into_iter()
-            .map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+            .map(move |input| (format!("{}/{}", case.name, input.format), input.text))
     });
-    forms
+    inputs
         .map(|(name, text)| {
             let diagnostics = diagnose_all(&read(&text), lang);
             (name, text, diagnostics)
@@ -25,7 +25,7 @@ fn all(lang: Lang) -> Vec<(String, String, Diagnostics)> {
 
 #[test]
 fn placeholder_names_never_appear_in_output() {
-    for (name, text, diagnostics) in Lang::ALL.into_iter().flat_map(all) {
+    for (name, text, diagnostics) in Lang::ALL.into_iter().flat_map(diagnose_cases) {
         assert!(
             !serde_json::to_string(&diagnostics)
                 .expect("JSON")
@@ -47,12 +47,13 @@ fn placeholder_names_never_appear_in_output() {
 
 #[test]
 fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
-    let mut lacking = Vec::new();
-    for (name, _, diagnostics) in all(Lang::En) {
+    let mut violations = Vec::new();
+    for (name, _, diagnostics) in diagnose_cases(Lang::En) {
         // An object that the API server rejected does not exist, so it cannot be simulated.
-        for diagnostic in diagnostics.items.iter().filter(|candidate| {
+        let stuck = diagnostics.items.iter().filter(|candidate| {
             candidate.resolution == Resolution::Never && !candidate.sentence.contains("API server")
-        }) {
+        });
+        for diagnostic in stuck {
             let complete = diagnostic
                 .fixes
                 .iter()
@@ -61,27 +62,33 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
                 !reason.lines.is_empty() || reason.sentence.ends_with("before you apply a fix.")
             });
             if !complete || !cites_lines {
-                lacking.push(format!(
+                violations.push(format!(
                     "{name}, complete {complete}, lines {cites_lines}: {}",
                     diagnostic.sentence
                 ));
             }
         }
     }
-    assert!(lacking.is_empty(), "{lacking:#?}");
+    assert!(violations.is_empty(), "{violations:#?}");
 }
 
 /// The recorded `get` output has all kinds, so it stands in for any table. The YAML stands in for
 /// anything else that was not recorded.
 #[test]
 fn following_the_next_steps_makes_a_diagnostic_conclusive() {
-    let (mut rounds, mut unresolved) = ([0; 3], Vec::new());
-    for case in cases().iter().filter(|case| {
-        case.section("yaml").is_some() && case.grade(&case.forms()[0].1, false) == Verdict::Correct
-    }) {
-        for (form, mut text, _) in case.forms() {
+    let mut rounds = [0; 3];
+    let mut unresolved = Vec::new();
+    let mut cases = cases();
+    cases.retain(|case| {
+        case.section("yaml").is_some() && case.grade(&case.text(), false) == Grade::Correct
+    });
+    for case in cases {
+        for Input {
+            format, mut text, ..
+        } in case.inputs()
+        {
             let round = (0..rounds.len()).find(|_| {
-                let correct = case.grade(&text, false) == Verdict::Correct;
+                let correct = case.grade(&text, false) == Grade::Correct;
                 for step in diagnose_all(&read(&text), Lang::En).next_steps {
                     let words: Vec<&str> = step.command.split(' ').collect();
                     let section = if words.contains(&"yaml") {
@@ -91,18 +98,17 @@ fn following_the_next_steps_makes_a_diagnostic_conclusive() {
                     } else {
                         format!("describe-{}", words[2])
                     };
-                    text = format!(
-                        "{text}\n$\n{}\n$\n",
-                        case.section(&section)
-                            .or(case.section("yaml"))
-                            .unwrap_or_default()
-                    );
+                    let output = case
+                        .section(&section)
+                        .or(case.section("yaml"))
+                        .unwrap_or_default();
+                    text = format!("{text}\n$\n{output}\n$\n");
                 }
                 correct
             });
             match round {
                 Some(round) => rounds[round] += 1,
-                None => unresolved.push(format!("{}/{form}", case.name)),
+                None => unresolved.push(format!("{}/{format}", case.name)),
             }
         }
     }

@@ -24,12 +24,10 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
         (early.object.as_str(), early.resolution),
         ("pod/db-0", Resolution::Unknown)
     );
-    assert_eq!(
-        diagnose_objects(&read(dump), &["pod/db-0"], Lang::En)
-            .expect("the pod should be in the input")
-            .items,
-        [early]
-    );
+    let by_name = diagnose_objects(&read(dump), &["pod/db-0"], Lang::En)
+        .expect("the pod should be in the input");
+    assert_eq!(by_name.items, [early]);
+
     let later = diagnose(&dump.replace(
         "lastHeartbeatTime: '2026-12-25T11:40",
         "lastHeartbeatTime: '2026-12-25T11:44",
@@ -88,27 +86,25 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 
 #[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
-    let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
+    let diagnostic = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!(
-        (found.resolution, found.cause),
+        (diagnostic.resolution, diagnostic.cause),
         (Resolution::Never, Cause::StorageClassNotFound)
     );
     assert!(
-        !format!("{} {:?}", found.sentence, found.fixes).contains("other-team"),
-        "{found:#?}"
+        !format!("{} {:?}", diagnostic.sentence, diagnostic.fixes).contains("other-team"),
+        "{diagnostic:#?}"
     );
 }
 
 #[test]
 fn one_running_pod_does_not_make_the_rest_healthy() {
-    assert_eq!(
-        diagnose(&format!(
-            "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
-        ))
-        .resolution,
-        Resolution::Healthy
+    let healthy = format!(
+        "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
     );
-    for (more, object) in [
+    assert_eq!(diagnose(&healthy).resolution, Resolution::Healthy);
+
+    for (extra, object) in [
         ("NAME  READY  AGE\nweb  1/3  2h", "statefulset/web"),
         (
             "NAME  READY  UP-TO-DATE  AVAILABLE  AGE\napi  0/1  0  0  2h",
@@ -140,11 +136,11 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
             "pod/web-0",
         ),
     ] {
-        let found = diagnose(&format!("{RUNNING}{more}\n"));
+        let diagnostic = diagnose(&format!("{RUNNING}{extra}\n"));
         assert_eq!(
-            (found.object.as_str(), found.resolution),
+            (diagnostic.object.as_str(), diagnostic.resolution),
             (object, Resolution::Unknown),
-            "{more}"
+            "{extra}"
         );
     }
 }
@@ -204,27 +200,15 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
         "context deadline exceeded",
         "driver name d not found in the list of registered CSI drivers",
     ] {
-        assert_eq!(resolution(&["3s"], error), Resolution::Unknown, "{error}");
-        assert_eq!(
-            resolution(&["3s (x20 over 30m)"], error),
-            Resolution::Never,
-            "{error}"
-        );
-        assert_eq!(
-            resolution(&["12m", "6m", "3s"], error),
-            Resolution::Never,
-            "{error}"
-        );
-        assert_eq!(
-            resolution(&["50m", "3s"], error),
-            Resolution::Unknown,
-            "{error}"
-        );
-        assert_eq!(
-            resolution(&["40m (x20 over 59m)"], error),
-            Resolution::Unknown,
-            "{error}"
-        );
+        for (ages, expected) in [
+            (&["3s"][..], Resolution::Unknown),
+            (&["3s (x20 over 30m)"], Resolution::Never),
+            (&["12m", "6m", "3s"], Resolution::Never),
+            (&["50m", "3s"], Resolution::Unknown),
+            (&["40m (x20 over 59m)"], Resolution::Unknown),
+        ] {
+            assert_eq!(resolution(ages, error), expected, "{ages:?}: {error}");
+        }
     }
 }
 
@@ -278,9 +262,10 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
         [Cause::NotStorage, Cause::Unknown]
     );
     for age in ["5s", "57m"] {
-        let found = diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
+        let diagnostic =
+            diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
         assert_eq!(
-            (found.resolution, found.cause),
+            (diagnostic.resolution, diagnostic.cause),
             (Resolution::Never, Cause::MountFailed)
         );
     }
@@ -302,9 +287,9 @@ fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
 
 #[test]
 fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
-    let resolution = |more| {
+    let resolution = |extra| {
         diagnose(&format!(
-            "LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n"
+            "LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{extra}\n$\n"
         ))
         .resolution
     };

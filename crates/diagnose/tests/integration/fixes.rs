@@ -15,19 +15,35 @@ fn diagnose(input: &str) -> LocalizedDiagnostic {
     diagnose_all(&read(input), Lang::En).items.remove(0)
 }
 
-fn lines(fix: &LocalizedFix) -> Vec<&str> {
+/// Diagnoses one object, such as `pod/db-0`.
+fn diagnose_object(input: &str, object: &str) -> LocalizedDiagnostic {
+    diagnose_objects(&read(input), &[object], Lang::En)
+        .unwrap()
+        .items
+        .remove(0)
+}
+
+fn command_lines(fix: &LocalizedFix) -> Vec<&str> {
     fix.commands
         .iter()
         .flat_map(|command| command.split(" &&\n"))
         .collect()
 }
 
+/// Returns how many PVs a fix sets to `Retain`.
+fn retain_count(fix: &LocalizedFix) -> usize {
+    let lines = command_lines(fix);
+    lines.iter().filter(|line| line.contains(RETAIN)).count()
+}
+
+/// Returns whether the risk of a fix contains `fragment`.
 fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
     fix.risk
         .as_ref()
         .is_some_and(|risk| risk.contains(fragment))
 }
 
+/// Returns the first fix whose commands contain `command`.
 #[track_caller]
 fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
     let found = diagnostic
@@ -41,7 +57,7 @@ fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a Local
 /// Asserts that the fix has exactly one command for each of these fragments, in order.
 #[track_caller]
 fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
-    let lines = lines(fix);
+    let lines = command_lines(fix);
     let matches = lines
         .iter()
         .zip(fragments)
@@ -67,7 +83,7 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
 }
 
 #[test]
-fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
+fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
     let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
     assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
@@ -111,7 +127,7 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
 }
 
 #[test]
-fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
+fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
     let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
     assert!(
         diagnostic.sentence.starts_with("Data will be lost"),
@@ -126,7 +142,7 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
         diagnostic
             .fixes
             .iter()
-            .all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
+            .all(|fix| command_lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty())
     );
     assert_eq!(diagnostic.fixes[0].manual_steps, [ManualStep::StartNode]);
     let taint = fix_with(&diagnostic, "taint");
@@ -145,15 +161,19 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
 }
 
 #[test]
-fn the_reclaim_policy_decides_the_headline() {
-    let with = |policy| {
+fn the_reclaim_policy_determines_the_headline() {
+    let with_policy = |policy| {
         diagnose(
             &recorded_dump("dead-node-and-deleted-pvc")
                 .replace("persistentVolumeReclaimPolicy: Delete", policy),
         )
     };
-    assert!(with("other: field").sentence.contains("Delete is assumed"));
-    let retained = with("persistentVolumeReclaimPolicy: Retain");
+    assert!(
+        with_policy("other: field")
+            .sentence
+            .contains("Delete is assumed")
+    );
+    let retained = with_policy("persistentVolumeReclaimPolicy: Retain");
     assert!(retained.deletes.is_empty());
     // The pod would still come back on an empty volume.
     assert_commands(
@@ -164,11 +184,8 @@ fn the_reclaim_policy_decides_the_headline() {
 
 #[test]
 fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
-    let input = read(&recorded_dump("what-if-pvc-terminating"));
-    let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+    let input = recorded_dump("what-if-pvc-terminating");
+    let diagnostic = diagnose_object(&input, "pod/db-0");
     assert_eq!(
         diagnostic.deletes,
         ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]
@@ -188,7 +205,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
 }
 
 #[test]
-fn a_rollback_goes_to_the_revision_that_works() {
+fn a_rollback_targets_the_working_revision() {
     let input = recorded_dump("two-stuck-rollouts");
     assert_commands(
         &diagnose(&input).fixes[0],
@@ -245,7 +262,7 @@ fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
         diagnostic
             .fixes
             .iter()
-            .flat_map(lines)
+            .flat_map(command_lines)
             .all(|line| !line.contains("delete")),
         "{diagnostic:#?}"
     );
@@ -278,11 +295,8 @@ status:
   used:
     pods: '1'
 ";
-    let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
-    let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En)
-        .unwrap()
-        .items[0]
-        .fixes[0];
+    let input = recorded_dump("what-if-pvc-terminating") + quota;
+    let fix = &diagnose_object(&input, "pvc/data-db-0").fixes[0];
     assert_commands(fix, &[RETAIN]);
     assert!(
         fix.manual && fix.sentence.contains("ResourceQuota (team)"),
@@ -300,10 +314,8 @@ pod/cache   1/1     Running   0          9d    <none>   node-a
 NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
 ";
-    let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
-    let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En)
-        .unwrap()
-        .items[0];
+    let input = recorded_dump("dead-node-and-deleted-pvc") + other;
+    let diagnostic = &diagnose_object(&input, "pod/db-0");
     assert_commands(
         fix_with(diagnostic, "taint"),
         &[
@@ -361,10 +373,12 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     let last = diagnostic.fixes.last().unwrap();
     assert!(
         !last.sentence.contains("nodeSelector"),
-        "that alone would keep the data"
+        "changing the nodeSelector is a separate fix that keeps the data"
     );
     assert!(
-        lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
+        command_lines(last)[0].contains(RETAIN)
+            && warns(last, "empty volume")
+            && warns(last, "rebind"),
         "{last:#?}"
     );
 }
@@ -379,7 +393,7 @@ fn an_unsupported_access_mode_needs_another_class() {
 }
 
 #[test]
-fn the_default_namespace_is_spelled_out() {
+fn the_default_namespace_is_explicit_in_commands() {
     let diagnostic =
         diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
     assert_commands(&diagnostic.fixes[0], &["deployment/web -n default "]);
@@ -405,8 +419,8 @@ fn hostile_names_suppress_the_whole_sequence() {
 }
 
 /// Returns the first rule that a fix violates.
-fn violation(fix: &LocalizedFix) -> Option<&'static str> {
-    let lines = lines(fix);
+fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
+    let lines = command_lines(fix);
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let namespaced = |line: &&&str| {
@@ -416,34 +430,40 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
     };
     let rules = [
         (
-            "a duration for manual steps",
+            "a manual fix has no recovery time",
             !fix.manual || fix.after.is_none(),
         ),
         (
-            "half of a sequence",
+            "destructive commands do not precede a manual decision",
             fix.manual_steps
                 .iter()
                 .all(|step| matches!(step, ManualStep::StartNode | ManualStep::RepairDriver))
                 || !(has("delete pvc") || has("kubectl scale")),
         ),
-        ("nothing to do", fix.manual || !lines.is_empty()),
         (
-            "unannounced deletion",
+            "a fix has commands or manual steps",
+            fix.manual || !lines.is_empty(),
+        ),
+        (
+            "a deletion has a warning",
             fix.deletes.is_empty() || warns(fix, "This deletes"),
         ),
         (
-            "unchained steps",
+            "commands are chained with &&",
             fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n')),
         ),
-        ("late protection", !has(RETAIN) || lines[0].contains(RETAIN)),
         (
-            "no context",
+            "PVs are retained first",
+            !has(RETAIN) || lines[0].contains(RETAIN),
+        ),
+        (
+            "every command has the context",
             lines.iter().all(|line| {
                 line.matches("kubectl ").count() == line.matches(" --context prod").count()
             }),
         ),
         (
-            "no namespace",
+            "every namespaced command has the namespace",
             lines
                 .iter()
                 .filter(namespaced)
@@ -451,37 +471,40 @@ fn violation(fix: &LocalizedFix) -> Option<&'static str> {
                 || warns(fix, "namespace"),
         ),
         (
-            "may hang",
+            "no command waits indefinitely",
             lines
                 .iter()
                 .filter(blocks)
                 .all(|line| line.contains("--timeout") || line.contains("--wait=false")),
         ),
         (
-            "PVC not recreated",
+            "a deleted PVC is recreated",
             !has("delete pvc") || has("create -f") || has("delete pod"),
         ),
         (
-            "StatefulSet not recreated",
+            "a deleted StatefulSet is recreated",
             !has("delete statefulset") || has("--cascade=orphan") && has("create -f"),
         ),
         (
-            "unguarded PVC deletion",
+            "a PVC is checked before it is deleted",
             !has("delete pvc")
                 || has("=Pending")
                 || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
         ),
         (
-            "breaks kubectl apply",
+            "a saved manifest has no last-applied annotation",
             !has("--type=merge") || has(r#"last-applied-configuration":null"#),
         ),
         (
-            "no admission check",
+            "a saved manifest gets a server-side dry run",
             !has("create -f tsunagu") || has("--dry-run=server"),
         ),
-        ("readable manifest", !has("printf") || has("umask 077")),
         (
-            "no fencing",
+            "a saved manifest is private",
+            !has("printf") || has("umask 077"),
+        ),
+        (
+            "a forced deletion or eviction warns to power off the node",
             !(has("--force") || has(":NoExecute")) || warns(fix, "powered off"),
         ),
     ];
@@ -496,8 +519,8 @@ fn every_fix_of_every_case_is_safe_to_paste() {
     let cases = all_cases().into_iter();
     let inputs = cases
         .filter(|case| case.expected["object"] != "etcd")
-        .flat_map(|case| case.forms())
-        .map(|(_, text, _)| text);
+        .flat_map(|case| case.inputs())
+        .map(|input| input.text);
     let dumps = fixture_files("dumps")
         .into_iter()
         .map(|file| std::fs::read_to_string(file).unwrap());
@@ -517,7 +540,7 @@ fn every_fix_of_every_case_is_safe_to_paste() {
                 "{diagnostic:#?}"
             );
             for fix in diagnostic.fixes {
-                assert_eq!(violation(&fix), None, "{fix:#?}");
+                assert_eq!(violated_rule(&fix), None, "{fix:#?}");
                 scripts.extend(fix.commands);
             }
         }
@@ -525,14 +548,11 @@ fn every_fix_of_every_case_is_safe_to_paste() {
     assert!(scripts.len() > 100, "only {} commands", scripts.len());
     #[cfg(unix)]
     for script in scripts {
-        assert!(
-            std::process::Command::new("sh")
-                .args(["-n", "-c", &script])
-                .status()
-                .unwrap()
-                .success(),
-            "{script}"
-        );
+        let status = std::process::Command::new("sh")
+            .args(["-n", "-c", &script])
+            .status()
+            .unwrap();
+        assert!(status.success(), "{script}");
     }
 }
 
@@ -542,13 +562,16 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
         "rwop-holder-cannot-unmount",
         "terminating-pvc-cannot-unmount",
     ] {
-        for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
-            let fix = &found.fixes[0];
+        for diagnostic in diagnose_all(&read(&recorded_dump(case)), Lang::En).items {
+            let fix = &diagnostic.fixes[0];
             assert!(
                 fix.manual_steps.contains(&ManualStep::RepairDriver),
-                "{found:#?}"
+                "{diagnostic:#?}"
             );
-            assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
+            assert!(
+                fix.after.is_none() && fix.deletes.is_empty(),
+                "{diagnostic:#?}"
+            );
         }
     }
 }
@@ -569,10 +592,7 @@ fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
         "persistentVolumeReclaimPolicy: Delete",
         "persistentVolumeReclaimPolicy: Retain",
     );
-    let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+    let diagnostic = diagnose_object(&input, "pod/db-0");
     assert_commands(
         &diagnostic.fixes[0],
         &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"],
@@ -644,39 +664,34 @@ NAME        STATUS        VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
 data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 ";
-    let input = read(&[HELD_BY_STATEFULSET, claims].concat());
-    let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+    let input = [HELD_BY_STATEFULSET, claims].concat();
+    let diagnostic = diagnose_object(&input, "pod/backup");
     let scale = fix_with(&diagnostic, "--replicas=0");
-    assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
+    assert!(
+        command_lines(scale)[0].contains("patch pv pv-1"),
+        "{scale:#?}"
+    );
 }
 
 #[test]
-fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
+fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
     let first_fix = |input: &str| diagnose(input).fixes.remove(0);
-    let retained = |fix: &LocalizedFix| {
-        lines(fix)
-            .iter()
-            .filter(|line| line.contains(RETAIN))
-            .count()
-    };
+
     let input = recorded_dump("job-owns-pvc");
     let fix = first_fix(&input);
     assert!(
-        retained(&fix) == 2 && warns(&fix, "job/migrate then fails"),
+        retain_count(&fix) == 2 && warns(&fix, "job/migrate then fails"),
         "{fix:#?}"
     );
     assert_eq!(
-        retained(&first_fix(
+        retain_count(&first_fix(
             &input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds")
         )),
         1
     );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
     assert!(
-        retained(&retried) == 1 && warns(&retried, "This restarts"),
+        retain_count(&retried) == 1 && warns(&retried, "This restarts"),
         "{retried:#?}"
     );
 }
@@ -699,7 +714,7 @@ QoS Class:    BestEffort
     let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
-        lines(fix)[0].contains(RETAIN)
+        command_lines(fix)[0].contains(RETAIN)
             && warns(fix, "This deletes the PV bound to PVC db-0-scratch"),
         "{fix:#?}"
     );
@@ -740,12 +755,9 @@ fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
 
 #[test]
 fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
-    let input = read(&recorded_dump("two-pvcs-one-released-pv"));
+    let input = recorded_dump("two-pvcs-one-released-pv");
     for claim in ["data", "aaa"] {
-        let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En)
-            .unwrap()
-            .items
-            .remove(0);
+        let diagnostic = diagnose_object(&input, &format!("pvc/{claim}"));
         fix_with(
             &diagnostic,
             &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#),
@@ -805,21 +817,14 @@ fn any_pod_of_a_job_can_make_it_fail() {
         &format!("items:\n{sibling}"),
         1,
     ));
-    assert_eq!(
-        lines(&diagnostic.fixes[0])
-            .iter()
-            .filter(|line| line.contains(RETAIN))
-            .count(),
-        2,
-        "{diagnostic:#?}"
-    );
+    assert_eq!(retain_count(&diagnostic.fixes[0]), 2, "{diagnostic:#?}");
 }
 
 #[cfg(unix)]
 #[test]
 fn the_admission_check_fails_only_if_the_copy_is_rejected() {
     let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
-    let check = lines(&diagnostic.fixes[0])
+    let check = command_lines(&diagnostic.fixes[0])
         .into_iter()
         .find(|line| line.contains("--dry-run=server"))
         .unwrap();
@@ -849,17 +854,14 @@ fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
 }
 
 #[test]
-fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
-    let input = read(&recorded_dump("second-replica-unschedulable"));
-    let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_down() {
+    let input = recorded_dump("second-replica-unschedulable");
+    let diagnostic = diagnose_object(&input, "pod/db-6fff44cb5f-hwj25");
     assert_commands(&diagnostic.fixes[0], &["--replicas=1"]);
 }
 
 #[test]
-fn a_recreated_pvc_is_warned_that_its_data_is_on_a_released_pv() {
+fn a_recreated_pvc_gets_a_warning_about_its_released_pv() {
     let claim = "---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -867,11 +869,8 @@ metadata: {name: data, namespace: released}
 spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 status: {phase: Pending}
 ";
-    let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
-    let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+    let input = recorded_dump("pvc-deleted-pv-retained") + claim;
+    let diagnostic = diagnose_object(&input, "pvc/data");
     assert!(
         diagnostic.because.iter().any(|reason| reason
             .sentence
@@ -881,16 +880,13 @@ status: {phase: Pending}
 }
 
 #[test]
-fn a_fix_that_leaves_a_pvc_terminating_says_so() {
+fn a_fix_that_leaves_a_pvc_terminating_warns_about_it() {
     let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
     let input = recorded_dump("deployment-wrong-zone").replace(
         metadata,
         &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"),
     );
-    let diagnostic = diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En)
-        .unwrap()
-        .items
-        .remove(0);
+    let diagnostic = diagnose_object(&input, "pod/web-56d598486-pwdfn");
     assert!(
         warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating"),
         "{diagnostic:#?}"

@@ -1,19 +1,24 @@
 //! Checks every case in every input format.
 
-use crate::support::{Verdict, case, cases, cases_in};
+use crate::support::{Grade, Input, case, cases, cases_in};
 
 #[test]
 fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
     let mut inconclusive = Vec::new();
     let mut wrong = Vec::new();
     for case in cases() {
-        for (form, text, complete) in case.forms() {
-            let verdict = case.grade(&text, complete);
-            if complete && verdict != Verdict::Correct {
-                inconclusive.push(format!("{}/{form}", case.name));
+        for Input {
+            format,
+            text,
+            complete,
+        } in case.inputs()
+        {
+            let grade = case.grade(&text, complete);
+            if complete && grade != Grade::Correct {
+                inconclusive.push(format!("{}/{format}", case.name));
             }
-            if verdict == Verdict::Wrong || !complete && verdict == Verdict::Vague {
-                wrong.push(format!("{}/{form}", case.name));
+            if grade == Grade::Wrong || !complete && grade == Grade::Vague {
+                wrong.push(format!("{}/{format}", case.name));
             }
         }
     }
@@ -41,11 +46,11 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
 #[test]
 fn independently_written_inputs_are_diagnosed() {
     let cases = cases_in("synthetic");
-    let verdicts = cases
+    let grades = cases
         .iter()
-        .map(|case| (case.name.as_str(), case.grade(&case.forms()[0].1, true)));
-    let others: Vec<_> = verdicts
-        .filter(|(_, verdict)| *verdict != Verdict::Correct)
+        .map(|case| (case.name.as_str(), case.grade(&case.text(), true)));
+    let others: Vec<_> = grades
+        .filter(|(_, grade)| *grade != Grade::Correct)
         .collect();
     // An expert might say more about these, but each could be part of a different problem or go
     // either way.
@@ -65,7 +70,7 @@ fn independently_written_inputs_are_diagnosed() {
             "provisioning-just-started",
             "unsorted-events-start-after-warning"
         ]
-        .map(|name| (name, Verdict::Unknown))
+        .map(|name| (name, Grade::Unknown))
     );
 }
 
@@ -73,21 +78,14 @@ fn independently_written_inputs_are_diagnosed() {
 fn message_after_describe_output_is_parsed_separately() {
     let claim = case("reported/bound-pvc-description");
     let message = case("reported/multi-attach-message-in-table-cell");
-    assert_eq!(
-        message.grade(
-            &format!("{}{}", claim.forms()[0].1, message.forms()[0].1),
-            true
-        ),
-        Verdict::Correct
-    );
+    let input = claim.text() + &message.text();
+    assert_eq!(message.grade(&input, true), Grade::Correct);
 }
 
 #[test]
 fn regression_cases_are_diagnosed_correctly() {
     let mut cases = cases_in("regressions");
-    cases.retain(|case| case.grade(&case.forms()[0].1, true) != Verdict::Correct);
-    assert_eq!(
-        Vec::from_iter(cases.iter().map(|case| case.name.as_str())),
-        [""; 0]
-    );
+    cases.retain(|case| case.grade(&case.text(), true) != Grade::Correct);
+    let failing: Vec<_> = cases.iter().map(|case| &case.name).collect();
+    assert!(failing.is_empty(), "{failing:?}");
 }

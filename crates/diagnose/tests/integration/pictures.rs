@@ -1,6 +1,6 @@
 //! Tests the pictures of where the volume is now and after each fix, and the share links.
 
-use crate::support::{case, cases};
+use crate::support::{Input, case, cases};
 use tsunagu_diagnose::{
     Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, minimize,
     pictures,
@@ -53,15 +53,15 @@ Events:
 
 #[test]
 fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
-    let all = pictures_of(NODE_DOWN);
+    let pictures = pictures_of(NODE_DOWN);
     assert_eq!(
-        render(&all[0].now),
+        render(&pictures[0].now),
         [
             "node-d [disk-1] web-bcd557559-l9pxq?",
             "node-a [] web-bcd557559-9fbjc waits"
         ]
     );
-    let after: Vec<_> = all[0]
+    let after: Vec<_> = pictures[0]
         .fixes
         .iter()
         .map(|frames| render(&frames.last().unwrap().picture))
@@ -80,7 +80,7 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
         ]
     );
     // After a force deletion, the volume stays attached for six minutes.
-    let detached = all[0].fixes[2]
+    let detached = pictures[0].fixes[2]
         .iter()
         .find(|frame| frame.picture.nodes[0].volume.is_none())
         .unwrap();
@@ -90,24 +90,25 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
 #[test]
 fn node_known_only_from_an_event_has_no_name() {
     let events = &NODE_DOWN[NODE_DOWN.find("Events:").unwrap()..];
-    let all = pictures_of(events);
+    let pictures = pictures_of(events);
     assert_eq!(
-        render(&all[0].now),
+        render(&pictures[0].now),
         [
             " [disk-1] web-bcd557559-l9pxq?",
             "node-a [] web-bcd557559-9fbjc waits"
         ]
     );
-    assert!(all[0].fixes.iter().all(Vec::is_empty));
+    assert!(pictures[0].fixes.iter().all(Vec::is_empty));
 }
 
 #[test]
 fn pictures_use_only_names_from_the_input() {
-    let (mut drawn_count, mut moved) = (0, 0);
+    let mut drawn_count = 0;
+    let mut fix_count = 0;
     for case in cases() {
-        for (form, text, _) in case.forms() {
+        for Input { format, text, .. } in case.inputs() {
             for pictures in pictures_of(&text) {
-                let context = format!("{}/{form}: {pictures:?}", case.name);
+                let context = format!("{}/{format}: {pictures:?}", case.name);
                 let now = &pictures.now.nodes;
                 assert!(
                     now.iter().filter(|node| node.volume.is_some()).count() <= 1,
@@ -119,15 +120,15 @@ fn pictures_use_only_names_from_the_input() {
                         .iter()
                         .filter_map(|frames| Some(&frames.last()?.picture))
                 };
-                for node in final_pictures()
-                    .chain([&pictures.now])
-                    .flat_map(|item| &item.nodes)
-                {
+                let all_pictures = final_pictures().chain([&pictures.now]);
+                for node in all_pictures.flat_map(|picture| &picture.nodes) {
                     let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
                     let names = pods
                         .chain(node.volume.as_deref())
                         .chain([node.name.as_str()]);
-                    names.for_each(|name| assert!(text.contains(name), "{name} in {context}"));
+                    for name in names {
+                        assert!(text.contains(name), "{name} in {context}");
+                    }
                 }
                 // After every suggested fix, some pod uses the volume.
                 for after in final_pictures() {
@@ -136,7 +137,7 @@ fn pictures_use_only_names_from_the_input() {
                             && node.pods.iter().any(|pod| pod.state == PodState::Using)
                     };
                     assert!(after.nodes.iter().any(uses), "{context}");
-                    moved += 1;
+                    fix_count += 1;
                 }
                 drawn_count += 1;
             }
@@ -144,15 +145,15 @@ fn pictures_use_only_names_from_the_input() {
     }
     // A sketch needs a duration, which manual and unverified fixes do not have.
     assert!(
-        drawn_count > 150 && moved > 40,
-        "only {drawn_count} diagnostics and {moved} fixes were drawn"
+        drawn_count > 150 && fix_count > 40,
+        "only {drawn_count} diagnostics and {fix_count} fixes were drawn"
     );
 }
 
 #[test]
 fn each_cause_shows_the_volume_in_the_right_place() {
     let first_pictures =
-        |name: &str| pictures_of(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
+        |name: &str| pictures_of(&case(&format!("recorded/{name}")).text()).swap_remove(0);
     let now = |name| {
         first_pictures(name)
             .now
@@ -194,12 +195,12 @@ fn share_link_has_the_evidence_but_no_input_text() {
         mount_error.to_owned(),
     ] {
         let observed = read(&input);
-        let all = diagnose_all(&observed, Lang::En);
-        let text = minimize(&observed, &all.items[0], Names::Kept).unwrap();
+        let diagnostics = diagnose_all(&observed, Lang::En);
+        let text = minimize(&observed, &diagnostics.items[0], Names::Kept).unwrap();
         assert!(!text.contains("hunter2"), "{text}");
         assert_eq!(
             diagnose_all(&read(&text), Lang::En).items[0].fixes,
-            all.items[0].fixes,
+            diagnostics.items[0].fixes,
             "{text}"
         );
     }
@@ -207,38 +208,39 @@ fn share_link_has_the_evidence_but_no_input_text() {
 
 #[test]
 fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
-    let (mut missed, mut all) = (Vec::new(), 0);
+    let mut missed = Vec::new();
+    let mut total = 0;
     for case in cases() {
-        for (form, text, _) in case.forms() {
+        for Input { format, text, .. } in case.inputs() {
             // Mark the names of the pods, PVCs, nodes, StorageClasses and zones of the recorded
             // cluster.
-            let own = [
+            let real_names = [
                 "web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-",
             ];
-            let text = own.iter().fold(text, |text, name| {
+            let text = real_names.iter().fold(text, |text, name| {
                 text.replace(name, &format!("qy{}", &name[2..]))
             });
             let observed = read(&text);
             let diagnostics = diagnose_all(&observed, Lang::Ja).items;
             let Some(first) = diagnostics
                 .first()
-                .filter(|item| item.cause != Cause::Unknown)
+                .filter(|diagnostic| diagnostic.cause != Cause::Unknown)
             else {
                 continue;
             };
-            all += 1;
+            total += 1;
             match minimize(&observed, first, Names::Replaced) {
                 Some(link) => assert!(
                     !link.contains("qy") && link.len() < 4000,
                     "{}: {link}",
                     case.name
                 ),
-                None => missed.push(format!("{}/{form} {:?}", case.name, first.cause)),
+                None => missed.push(format!("{}/{format} {:?}", case.name, first.cause)),
             }
         }
     }
-    println!("{} of {all} have no link: {missed:#?}", missed.len());
-    assert!(missed.len() * 10 < all);
+    println!("{} of {total} have no link: {missed:#?}", missed.len());
+    assert!(missed.len() * 10 < total);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use tsunagu_diagnose::{
     diagnose_objects, what_if,
 };
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::read;
+use tsunagu_kubectl::{ObservedState, read};
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 
@@ -21,12 +21,13 @@ fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
 
 /// Returns every Kubernetes case in every format, with a label.
 fn inputs() -> Vec<(String, String)> {
-    let all = all_cases().into_iter();
-    all.filter(|case| case.expected["object"] != "etcd")
+    all_cases()
+        .into_iter()
+        .filter(|case| case.expected["object"] != "etcd")
         .flat_map(|case| {
-            case.forms()
+            case.inputs()
                 .into_iter()
-                .map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+                .map(move |input| (format!("{}/{}", case.name, input.format), input.text))
         })
         .collect()
 }
@@ -47,7 +48,7 @@ fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
 }
 
 /// Describes how `before` differs from the diagnosis of the same object in a longer input.
-fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
+fn describe_change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
     let observed = read(&session(outputs));
     let listed = diagnose_all(&observed, Lang::En)
         .items
@@ -58,11 +59,11 @@ fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
         });
     // Objects without a known problem are listed only if nothing else is.
     let unlisted = || {
-        diagnose_objects(&observed, &[&before.object], Lang::En)
-            .ok()?
-            .items
-            .pop()
-            .filter(|_| matches!(before.resolution, Resolution::Healthy | Resolution::Unknown))
+        if !matches!(before.resolution, Resolution::Healthy | Resolution::Unknown) {
+            return None;
+        }
+        let mut diagnostics = diagnose_objects(&observed, &[&before.object], Lang::En).ok()?;
+        diagnostics.items.pop()
     };
     // Any StorageClass is relevant to a fix that provisions a new volume.
     let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
@@ -126,7 +127,7 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
     for (label, text) in sample(inputs()) {
         for before in diagnoses(&[&text]) {
             for (command, table) in UNRELATED {
-                let changed = change(
+                let changed = describe_change(
                     &before,
                     &[&text, &format!("$ kubectl get {command}\n{table}")],
                 );
@@ -141,10 +142,8 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
 fn neighbor(namespace: &str, node: &str) -> String {
     let metadata = json!({"namespace": namespace, "name": "zz"});
     let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
-    let (mut pod, bound) = (
-        json!({"kind": "Pod", "metadata": metadata, "spec": spec}),
-        json!({"phase": "Bound"}),
-    );
+    let mut pod = json!({"kind": "Pod", "metadata": metadata, "spec": spec});
+    let bound = json!({"phase": "Bound"});
     pod["metadata"]["ownerReferences"] = json!([{"kind": "DaemonSet", "name": "zz"}]);
     pod["spec"]["nodeName"] = node.into();
     pod["status"] = json!({"phase": "Running", "containerStatuses": [{"ready": true, "state": {"running": {}}}]});
@@ -160,7 +159,8 @@ fn neighbor(namespace: &str, node: &str) -> String {
 
 #[test]
 fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
-    let (mut violations, mut compared) = (Vec::new(), 0);
+    let mut violations = Vec::new();
+    let mut compared = 0;
     for path in fixture_files("dumps") {
         let text = std::fs::read_to_string(&path).expect("the directory should be readable");
         let drain = |outputs: &[&str]| {
@@ -179,7 +179,7 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
         for before in diagnoses(&[&text]) {
             compared += 1;
             violations.extend(
-                change(&before, &[&text, &other])
+                describe_change(&before, &[&text, &other])
                     .map(|change| format!("{}: {change}", path.display())),
             );
         }
@@ -237,7 +237,7 @@ fn stale_events_do_not_change_a_diagnosis() {
             {
                 let event = format!("170m  Warning  {reason}  {}  {message}", before.object);
                 violations.extend(
-                    change(before, &[&text, &event])
+                    describe_change(before, &[&text, &event])
                         .map(|change| format!("{label} + {reason}: {change}")),
                 );
             }
@@ -259,7 +259,8 @@ fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
     })
 }
 
-fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::ObservedState {
+/// Parses the given sections of a case.
+fn read_sections(case: &Case, sections: &[&str]) -> ObservedState {
     let outputs: Vec<&str> = sections
         .iter()
         .filter_map(|name| case.section(name))
@@ -268,29 +269,23 @@ fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::ObservedState {
 }
 
 #[test]
-fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
+fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
     let mut violations = Vec::new();
     for case in sample(cases()) {
         let verdict = |sections: &[&str]| {
-            let diagnostic = diagnose_objects(
-                &recorded(&case, sections),
-                &[case.expected["object"].as_str()?],
-                Lang::En,
-            )
-            .ok()?
-            .items
-            .pop()?;
+            let observed = read_sections(&case, sections);
+            let object = case.expected["object"].as_str()?;
+            let mut diagnostics = diagnose_objects(&observed, &[object], Lang::En).ok()?;
+            let diagnostic = diagnostics.items.pop()?;
             // An unused PVC is healthy, and also never binds.
             let idle = (diagnostic.resolution, diagnostic.cause)
                 == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
-            Some((
-                if idle {
-                    Resolution::Never
-                } else {
-                    diagnostic.resolution
-                },
-                diagnostic.cause,
-            ))
+            let resolution = if idle {
+                Resolution::Never
+            } else {
+                diagnostic.resolution
+            };
+            Some((resolution, diagnostic.cause))
         };
         for subset in subsets(&case) {
             let Some(before @ (Resolution::Never | Resolution::Automatic, cause)) =
@@ -298,16 +293,17 @@ fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
             else {
                 continue;
             };
-            for more in SECTIONS
+            for extra in SECTIONS
                 .into_iter()
                 .filter(|name| case.section(name).is_some() && !subset.contains(name))
             {
-                let after = verdict(&[&subset[..], &[more]].concat());
-                if !after.is_some_and(|after| {
+                let after = verdict(&[&subset[..], &[extra]].concat());
+                let is_as_specific = after.is_some_and(|after| {
                     after.0 == before.0 && (after.1 != Cause::Unknown || cause == Cause::Unknown)
-                }) {
+                });
+                if !is_as_specific {
                     violations.push(format!(
-                        "{} {subset:?} + {more}: {before:?} became {after:?}",
+                        "{} {subset:?} + {extra}: {before:?} became {after:?}",
                         case.name
                     ));
                 }
@@ -328,7 +324,7 @@ fn output_that_is_in_the_input_is_not_requested() {
                         .section(section)
                         .is_some_and(|text| text.contains(words))
             };
-            for step in diagnose_all(&recorded(&case, &subset), Lang::En).next_steps {
+            for step in diagnose_all(&read_sections(&case, &subset), Lang::En).next_steps {
                 let redundant = match step.command.split(' ').collect::<Vec<_>>()[1..] {
                     [.., "-w" | "-A"] => false,
                     ["get", .., "yaml"] => subset.contains(&"yaml"),
@@ -336,21 +332,19 @@ fn output_that_is_in_the_input_is_not_requested() {
                         has(&format!("describe-{kind}"), &format!(" {name}\nNamespace:"))
                     }
                     ["get", kinds, ..] => kinds.split(',').all(|kind| {
-                        has(
-                            "get",
-                            match kind {
-                                "pvc" => "persistentvolumeclaim/",
-                                "pv" => "persistentvolume/",
-                                "node" => "node/",
-                                other => other.trim_end_matches('s'),
-                            },
-                        )
+                        let prefix = match kind {
+                            "pvc" => "persistentvolumeclaim/",
+                            "pv" => "persistentvolume/",
+                            "node" => "node/",
+                            other => other.trim_end_matches('s'),
+                        };
+                        has("get", prefix)
                     }),
                     _ => false,
                 };
-                violations.extend(
-                    redundant.then(|| format!("{} {subset:?}: {}", case.name, step.command)),
-                );
+                if redundant {
+                    violations.push(format!("{} {subset:?}: {}", case.name, step.command));
+                }
             }
         }
     }
@@ -361,15 +355,15 @@ fn output_that_is_in_the_input_is_not_requested() {
 fn a_command_that_showed_nothing_new_is_not_requested_again() {
     let mut violations = Vec::new();
     for (label, text) in sample(inputs()) {
-        let (mut text, mut run) = (session(&[&text]), Vec::new());
+        let mut text = session(&[&text]);
+        let mut commands_run = Vec::new();
         for _ in 0..4 {
             for step in diagnose_all(&read(&text), Lang::En).next_steps {
-                violations.extend(
-                    run.contains(&step.command)
-                        .then(|| format!("{label}: {}", step.command)),
-                );
+                if commands_run.contains(&step.command) {
+                    violations.push(format!("{label}: {}", step.command));
+                }
                 text += &format!("$ {}\n\n", step.command);
-                run.push(step.command);
+                commands_run.push(step.command);
             }
         }
     }

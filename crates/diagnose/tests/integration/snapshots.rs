@@ -53,11 +53,12 @@ fn assert_snapshots(folder: &str, render_file: fn(&Path) -> String) {
 
 /// Renders the diagnostics for each format of a case, under a heading.
 fn render_case(file: &Path) -> String {
-    let forms = Case::load(file).forms().into_iter();
-    forms
-        .map(|(form, input, _)| format!("# {form}\n\n{}", render(&input)))
-        .collect::<Vec<_>>()
-        .join("\n")
+    let inputs = Case::load(file).inputs();
+    let sections: Vec<_> = inputs
+        .iter()
+        .map(|input| format!("# {}\n\n{}", input.format, render(&input.text)))
+        .collect();
+    sections.join("\n")
 }
 
 fn render(input: &str) -> String {
@@ -97,8 +98,6 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
         object,
         resolution,
         cause,
-        sentence,
-        outlook,
         ..
     } = diagnostic;
     writeln!(
@@ -106,11 +105,10 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
         "{object}: {resolution:?}, {cause:?}{}",
         duration(diagnostic.within)
     )?;
-    for line in [sentence, outlook]
-        .into_iter()
-        .filter(|line| !line.is_empty())
-    {
-        writeln!(f, "  {line}")?;
+    for line in [&diagnostic.sentence, &diagnostic.outlook] {
+        if !line.is_empty() {
+            writeln!(f, "  {line}")?;
+        }
     }
     for reason in &diagnostic.because {
         writeln!(
@@ -123,10 +121,10 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
     for volume in &diagnostic.deletes {
         writeln!(f, "  deletes: {volume}")?;
     }
-    diagnostic
-        .fixes
-        .iter()
-        .try_for_each(|fix| write_fix(f, fix))
+    for fix in &diagnostic.fixes {
+        write_fix(f, fix)?;
+    }
+    Ok(())
 }
 
 fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {

@@ -11,15 +11,25 @@ use tsunagu_kubectl::read;
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 
+/// A fixture: named sections of terminal output, and the expected diagnosis.
 pub(crate) struct Case {
     pub(crate) name: String,
     pub(crate) expected: Value,
     sections: Vec<(String, String)>,
 }
 
-/// The grade of a diagnostic.
+/// A case in one of the formats in which a user may have it.
+pub(crate) struct Input {
+    /// The name of the format, such as `describe` or `yaml`.
+    pub(crate) format: &'static str,
+    pub(crate) text: String,
+    /// Whether it has everything that is needed for a conclusive diagnosis.
+    pub(crate) complete: bool,
+}
+
+/// How well a diagnostic matches the expectation of its case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Verdict {
+pub(crate) enum Grade {
     Correct,
     /// It is inconclusive, but suggests a command that would decide it.
     Unknown,
@@ -97,11 +107,10 @@ impl Case {
         Some(&self.sections.iter().find(|(known, _)| known == name)?.1)
     }
 
-    /// Returns each format in which a user may have the case: its name, its text, and whether it
-    /// has everything that is needed.
-    pub(crate) fn forms(&self) -> Vec<(&'static str, String, bool)> {
+    /// Returns the case in each format that its sections allow.
+    pub(crate) fn inputs(&self) -> Vec<Input> {
         let all = ["get", "describe-pod", "describe-pvc", "events"];
-        let forms: [(&str, &[&str], bool); 5] = [
+        let formats: [(&str, &[&str], bool); 5] = [
             ("all", &all, true),
             ("describe", &["describe-pod"], false),
             ("events", &["events"], false),
@@ -112,14 +121,23 @@ impl Case {
             let parts = names.iter().filter_map(|name| self.section(name));
             parts.collect::<Vec<_>>().join("\n")
         };
-        forms
-            .iter()
-            .map(|(form, names, complete)| (*form, join(names), *complete))
-            .filter(|(_, text, _)| !text.is_empty())
+        formats
+            .into_iter()
+            .map(|(format, sections, complete)| Input {
+                format,
+                text: join(sections),
+                complete,
+            })
+            .filter(|input| !input.text.is_empty())
             .collect()
     }
 
-    pub(crate) fn grade(&self, text: &str, complete: bool) -> Verdict {
+    /// Returns the text of the case in its first format.
+    pub(crate) fn text(&self) -> String {
+        self.inputs().remove(0).text
+    }
+
+    pub(crate) fn grade(&self, text: &str, complete: bool) -> Grade {
         grade(
             &self.expected,
             &diagnose_all(&read(text), Lang::En),
@@ -133,40 +151,44 @@ impl Case {
         diagnostics: &'a Diagnostics,
     ) -> Option<&'a LocalizedDiagnostic> {
         diagnostics.items.iter().find(|diagnostic| {
-            last(&diagnostic.object) == last(self.expected["object"].as_str().unwrap())
+            object_name(&diagnostic.object)
+                == object_name(self.expected["object"].as_str().unwrap())
         })
     }
 }
 
-fn last(object: &str) -> &str {
+/// Returns the name in `kind/name`.
+fn object_name(object: &str) -> &str {
     object.rsplit('/').next().unwrap()
 }
 
-pub(crate) fn grade(expected: &Value, got: &Diagnostics, complete: bool) -> Verdict {
-    let got = serde_json::to_value(got).unwrap();
-    let (object, resolution, cause) = (
-        expected["object"].as_str().unwrap(),
-        &expected["ends"],
-        &expected["cause"],
-    );
-    let all = got["answers"].as_array().unwrap();
-    let has_next_steps = !got["ask"].as_array().unwrap().is_empty();
+/// Compares diagnostics with the expectation of a case. A `complete` input is also checked for the
+/// expected names and recovery time.
+pub(crate) fn grade(expected: &Value, diagnostics: &Diagnostics, complete: bool) -> Grade {
+    let output = serde_json::to_value(diagnostics).unwrap();
+    let object = expected["object"].as_str().unwrap();
+    let resolution = &expected["ends"];
+    let cause = &expected["cause"];
+    let items = output["answers"].as_array().unwrap();
+    let has_next_steps = !output["ask"].as_array().unwrap().is_empty();
     let inconclusive = if has_next_steps {
-        Verdict::Unknown
+        Grade::Unknown
     } else {
-        Verdict::Vague
+        Grade::Vague
     };
-    let same = |diagnostic: &&Value| {
-        object.ends_with('?') || last(object) == last(diagnostic["object"].as_str().unwrap())
+
+    let is_subject = |diagnostic: &&Value| {
+        object.ends_with('?')
+            || object_name(object) == object_name(diagnostic["object"].as_str().unwrap())
     };
     let healthy = resolution == "healthy";
-    let found = all
+    let found = items
         .iter()
-        .find(same)
-        .or_else(|| all.first().filter(|_| !healthy));
+        .find(is_subject)
+        .or_else(|| items.first().filter(|_| !healthy));
     let Some(actual) = found else {
         return if healthy || (resolution == "unknown" && has_next_steps) {
-            Verdict::Correct
+            Grade::Correct
         } else {
             inconclusive
         };
@@ -175,27 +197,27 @@ pub(crate) fn grade(expected: &Value, got: &Diagnostics, complete: bool) -> Verd
         && cause == &actual["cause"]
         && (actual["ends"] == "healthy" || actual["ends"] == "never")
     {
-        return Verdict::Correct;
+        return Grade::Correct;
     }
+
     match actual["ends"].as_str().unwrap() {
-        "unknown" if resolution == "unknown" && has_next_steps => Verdict::Correct,
+        "unknown" if resolution == "unknown" && has_next_steps => Grade::Correct,
         "unknown" => inconclusive,
-        actual_resolution if resolution != actual_resolution => Verdict::Wrong,
-        "healthy" => Verdict::Correct,
-        _ if cause != &actual["cause"] => Verdict::Vague,
+        actual_resolution if resolution != actual_resolution => Grade::Wrong,
+        "healthy" => Grade::Correct,
+        _ if cause != &actual["cause"] => Grade::Vague,
         _ => {
             let text = actual.to_string();
-            let named = expected["names"]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .all(|name| text.contains(last(name.as_str().unwrap())));
-            let span = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
-            let disjoint = matches!((span(&expected["within"]), span(&actual["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
-            if complete && (!named || disjoint) {
-                Verdict::Vague
+            let mut names = expected["names"].as_array().into_iter().flatten();
+            let has_names = names.all(|name| text.contains(object_name(name.as_str().unwrap())));
+            let range = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
+            let is_time_wrong = range(&expected["within"])
+                .zip(range(&actual["within"]))
+                .is_some_and(|(a, b)| b.1 < a.0 || a.1 < b.0);
+            if complete && (!has_names || is_time_wrong) {
+                Grade::Vague
             } else {
-                Verdict::Correct
+                Grade::Correct
             }
         }
     }

@@ -31,31 +31,32 @@ fn db(namespace: &str, node: &str) -> [Value; 4] {
             "containerStatuses": [{"ready": true, "state": {"running": {}}}],
         },
     });
-    let (claim, own, bound) = (
-        json!({"namespace": namespace, "name": "data-db-0"}),
-        json!({"name": namespace}),
-        json!({"phase": "Bound"}),
-    );
+    let claim = json!({"namespace": namespace, "name": "data-db-0"});
+    let volume = json!({"name": namespace});
+    let bound = json!({"phase": "Bound"});
     let attachment = json!({"attacher": "disk", "nodeName": node, "source": {"persistentVolumeName": namespace}});
     [
         pod,
         json!({"kind": "PersistentVolumeClaim", "metadata": claim, "spec": {"volumeName": namespace}, "status": bound}),
-        json!({"kind": "PersistentVolume", "metadata": own, "spec": {"claimRef": claim, "csi": {"driver": "disk"}}, "status": bound}),
-        json!({"kind": "VolumeAttachment", "metadata": own, "spec": attachment, "status": {"attached": true}}),
+        json!({"kind": "PersistentVolume", "metadata": volume, "spec": {"claimRef": claim, "csi": {"driver": "disk"}}, "status": bound}),
+        json!({"kind": "VolumeAttachment", "metadata": volume, "spec": attachment, "status": {"attached": true}}),
     ]
 }
 
-const A: usize = 0;
-const B: usize = 1;
+// Indices into the list that `objects` passes to its `change` callback.
+const NODE_A: usize = 0;
+const NODE_B: usize = 1;
 const OTHER_POD: usize = 2;
 const POD: usize = 6;
+const CLAIM: usize = 7;
 const VOLUME: usize = 8;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns the controller of a pod, with a template that matches the pod.
 fn controller(pod: &Value) -> Value {
-    let (metadata, mut spec) = (&pod["metadata"], pod["spec"].clone());
+    let metadata = &pod["metadata"];
+    let mut spec = pod["spec"].clone();
     let owner = &metadata["ownerReferences"][0];
     spec["nodeName"] = Value::Null;
     let template = json!({"metadata": {"labels": metadata["labels"]}, "spec": spec});
@@ -91,7 +92,7 @@ fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> ObservedState {
     read(&dump(&objects(change)))
 }
 
-fn drain_of(node: &str) -> Action {
+fn drain_action(node: &str) -> Action {
     Action::Drain(node.into(), DrainOptions::default())
 }
 
@@ -104,43 +105,48 @@ fn scale(namespace: &str, replicas: u32) -> Action {
     }
 }
 
+fn delete_web() -> Action {
+    Action::Delete {
+        namespace: "shop".into(),
+        pod: "web".into(),
+    }
+}
+
 fn predict(action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
     what_if(&cluster(change), action, Lang::En).unwrap()
 }
 
 fn drain(change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
-    predict(&drain_of("a"), change)
+    predict(&drain_action("a"), change)
 }
 
-fn drained(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Runs> {
+fn runs_after_drain(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Runs> {
     drain(change).pods.iter().map(|pod| pod.runs).collect()
 }
 
 /// Asserts the verdict, and that `reason` appears outside the assumptions.
 #[track_caller]
-fn assert_verdict(found: WhatIf, verdict: Verdict, reason: &str) {
-    let text = format!(
-        "{:#}",
-        json!(WhatIf {
-            assumes: Vec::new(),
-            ..found
-        })
-    );
+fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
+    let without_assumptions = WhatIf {
+        assumes: Vec::new(),
+        ..prediction
+    };
+    let text = format!("{:#}", json!(without_assumptions));
     assert!(
-        found.verdict == verdict && text.contains(reason),
+        prediction.verdict == verdict && text.contains(reason),
         "expected {verdict:?} with {reason:?}: {text}"
     );
 }
 
 /// Asserts that the action is safe if `allowed`, and otherwise unsafe for `reason`.
 #[track_caller]
-fn assert_allowed(found: WhatIf, allowed: bool, reason: &str) {
+fn assert_allowed(prediction: WhatIf, allowed: bool, reason: &str) {
     let (verdict, reason) = if allowed {
         (Verdict::Safe, "Safe")
     } else {
         (Verdict::Unsafe, reason)
     };
-    assert_verdict(found, verdict, reason);
+    assert_verdict(prediction, verdict, reason);
 }
 
 /// Returns a running pod in `shop` without volumes, labeled `app: db` and owned by a ReplicaSet of
@@ -153,6 +159,7 @@ fn stateless(name: &str, node: &str) -> Value {
     pod
 }
 
+/// Returns an object of the given kind named `shop/team`.
 fn policy(kind: &str, spec: Value, status: Value) -> Value {
     json!({"kind": kind, "metadata": {"namespace": "shop", "name": "team"}, "spec": spec, "status": status})
 }
@@ -165,6 +172,7 @@ fn budget(desired: u32) -> Value {
     )
 }
 
+/// Returns a node selector with one term for each rack.
 fn racks(terms: &[&str]) -> Value {
     let terms = terms.iter().map(
         |rack| json!({"matchExpressions": [{"key": "rack", "operator": "In", "values": [rack]}]}),
@@ -173,25 +181,27 @@ fn racks(terms: &[&str]) -> Value {
 }
 
 #[test]
-fn taints_and_affinities_decide() {
+fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
     let taint = |items: &mut Vec<Value>| {
-        items[B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}])
+        items[NODE_B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}])
     };
-    assert_eq!(drained(|_| ()), [Runs::Yes]);
-    assert_eq!(drained(taint), [Runs::Never]);
-    let tolerated = drained(|items| {
+    assert_eq!(runs_after_drain(|_| ()), [Runs::Yes]);
+    assert_eq!(runs_after_drain(taint), [Runs::Never]);
+    let tolerated = runs_after_drain(|items| {
         taint(items);
         items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
     });
     assert_eq!(tolerated, [Runs::Yes]);
     for (terms, runs) in [(&["a"][..], Runs::Never), (&["a", "b"], Runs::Yes)] {
         assert_eq!(
-            drained(|items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)),
+            runs_after_drain(
+                |items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)
+            ),
             [runs]
         );
         let affinity = json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)}});
         assert_eq!(
-            drained(|items| items[POD]["spec"]["affinity"] = affinity),
+            runs_after_drain(|items| items[POD]["spec"]["affinity"] = affinity),
             [runs]
         );
     }
@@ -204,25 +214,24 @@ fn unsimulated_pods_use_resources_and_attachment_slots() {
         ("cpu", "1501m", Runs::Never),
         ("memory", "3100Mi", Runs::Never),
     ] {
-        let found = drained(|items| {
+        let prediction = runs_after_drain(|items| {
             items[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] =
                 amount.into()
         });
-        assert_eq!(found, [runs], "{resource} {amount}");
+        assert_eq!(prediction, [runs], "{resource} {amount}");
     }
     for (count, runs) in [(1, Runs::Never), (2, Runs::Yes)] {
         let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
-        assert_eq!(
-            drained(|items| items
-                .push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}))),
-            [runs]
-        );
+        let csi_node = json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec});
+        assert_eq!(runs_after_drain(|items| items.push(csi_node)), [runs]);
     }
 }
 
 #[test]
 fn the_owner_decides_whether_a_pod_is_recreated() {
-    let owned = |owners: Value| drained(|items| items[POD]["metadata"]["ownerReferences"] = owners);
+    let owned = |owners: Value| {
+        runs_after_drain(|items| items[POD]["metadata"]["ownerReferences"] = owners)
+    };
     assert_eq!(owned(json!([])), [Runs::Never]);
     assert_eq!(
         owned(json!([{"kind": "Cluster", "name": "db"}])),
@@ -242,18 +251,8 @@ fn the_owner_decides_whether_a_pod_is_recreated() {
 #[test]
 fn a_pod_removed_by_a_scale_down_is_not_reported() {
     let set = json!({"kind": "StatefulSet", "metadata": {"namespace": "shop", "name": "db"}, "spec": {"template": {"spec": {}}}});
-    let action = Action::Scale {
-        namespace: "shop".into(),
-        kind: Kind::StatefulSet,
-        name: "db".into(),
-        replicas: 0,
-    };
-    assert_eq!(
-        what_if(&cluster(|items| items.push(set)), &action, Lang::En)
-            .unwrap()
-            .pods,
-        []
-    );
+    let prediction = predict(&scale("shop", 0), |items| items.push(set));
+    assert_eq!(prediction.pods, []);
 }
 
 #[test]
@@ -272,7 +271,7 @@ fn an_ambiguous_target_is_an_error() {
 #[test]
 fn pods_with_the_same_name_are_distinguished_by_namespace() {
     let observed =
-        cluster(|items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into());
+        cluster(|items| items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into());
     let [diagnostic] = &storage_diagnostics(&observed, Lang::En)[..] else {
         panic!("expected exactly one diagnostic")
     };
@@ -280,30 +279,24 @@ fn pods_with_the_same_name_are_distinguished_by_namespace() {
         (diagnostic.namespace.as_str(), diagnostic.resolution),
         ("shop", Resolution::Never)
     );
-    assert_eq!(
-        tsunagu_diagnose::pictures(&observed, diagnostic)
-            .unwrap()
-            .now
-            .nodes[0]
-            .name,
-        "a"
-    );
+    let pictures = tsunagu_diagnose::pictures(&observed, diagnostic).unwrap();
+    assert_eq!(pictures.now.nodes[0].name, "a");
 }
 
 #[test]
-fn pods_compete_for_memory_as_for_cpu() {
+fn pods_compete_for_both_cpu_and_memory() {
     for (resource, amount) in [("cpu", "1200m"), ("memory", "2500Mi")] {
-        let found = drained(|items| {
+        let prediction = runs_after_drain(|items| {
             items.extend(db("third", "a"));
             items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
         });
-        assert_eq!(found, [Runs::Perhaps, Runs::Unknown], "{resource}");
+        assert_eq!(prediction, [Runs::Perhaps, Runs::Unknown], "{resource}");
     }
 }
 
 #[test]
 fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
-    let anti_affinity = drained(|items| {
+    let anti_affinity = runs_after_drain(|items| {
         items[OTHER_POD]["metadata"] =
             json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
         items[OTHER_POD]["spec"]["volumes"] = json!([]);
@@ -314,7 +307,7 @@ fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
     });
     let terms =
         json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]);
-    let pinned = drained(|items| {
+    let pinned = runs_after_drain(|items| {
         items[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms
     });
     assert_eq!([anti_affinity, pinned], [[Runs::Never]; 2]);
@@ -322,18 +315,18 @@ fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
 
 #[test]
 fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again() {
-    let ephemeral = drained(|items| {
+    let ephemeral = runs_after_drain(|items| {
         let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
         items[POD]["spec"]["volumes"] =
             json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
         items.push(
             json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}),
         );
-        items[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
+        items[CLAIM]["metadata"]["name"] = "db-0-tmp".into();
         items[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
         items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
     });
-    let crashed = drained(|items| {
+    let crashed = runs_after_drain(|items| {
         items[POD]["status"]["containerStatuses"] =
             json!([{"state": {"terminated": {"reason": "Error"}}}])
     });
@@ -341,10 +334,10 @@ fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again()
 }
 
 #[test]
-fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
+fn every_obstacle_to_rescheduling_is_detected() {
     let changes: [fn(&mut Vec<Value>); 5] = [
-        |items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into(),
-        |items| items[B]["status"]["allocatable"]["pods"] = "1".into(),
+        |items| items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into(),
+        |items| items[NODE_B]["status"]["allocatable"]["pods"] = "1".into(),
         |items| {
             items.push(
                 json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}}),
@@ -356,12 +349,12 @@ fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
             }
         },
         |items| {
-            for (object, zone) in [(A, "one"), (VOLUME, "one"), (B, "two")] {
+            for (object, zone) in [(NODE_A, "one"), (VOLUME, "one"), (NODE_B, "two")] {
                 items[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
             }
         },
     ];
-    assert_eq!(changes.map(drained), [[Runs::Never]; 5]);
+    assert_eq!(changes.map(runs_after_drain), [[Runs::Never]; 5]);
 }
 
 #[test]
@@ -387,7 +380,7 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
         ("stateless-no-room", "insufficient resources"),
     ] {
         assert_verdict(
-            predict_for(case, drain_of("node-a")),
+            predict_for(case, drain_action("node-a")),
             Verdict::Unsafe,
             reason,
         );
@@ -413,17 +406,17 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
         "web",
     );
     assert_verdict(
-        predict_for("safe-pdb-allows", drain_of("node-a")),
+        predict_for("safe-pdb-allows", drain_action("node-a")),
         Verdict::Safe,
         "web",
     );
     assert_verdict(
-        predict_for("safe-statefulset-daemonset", drain_of("node-a")),
+        predict_for("safe-statefulset-daemonset", drain_action("node-a")),
         Verdict::Safe,
         "db-0",
     );
     assert_eq!(
-        predict_for("one-namespace-dump", drain_of("node-a")).namespaces,
+        predict_for("one-namespace-dump", drain_action("node-a")).namespaces,
         ["shop7"]
     );
 }
@@ -441,20 +434,24 @@ fn a_missing_kind_is_named() {
     ] {
         let mut items = objects(|_| ());
         items.retain(|item| item["kind"] != kind);
-        let found = what_if(&read(&dump(&items)), &drain_of("a"), Lang::En).unwrap();
+        let prediction = what_if(&read(&dump(&items)), &drain_action("a"), Lang::En).unwrap();
         let name = match kind {
             "PersistentVolumeClaim" => "PVC",
             "PersistentVolume" => "PV",
             other => other,
         };
-        assert_verdict(found, Verdict::Unknown, &format!("list of {name} objects"));
+        assert_verdict(
+            prediction,
+            Verdict::Unknown,
+            &format!("list of {name} objects"),
+        );
     }
     let requested = format!(
         "$ kubectl get po,no,quota,limits -A -o json\n{}",
         dump(&objects(|_| ()))
     );
     assert_verdict(
-        what_if(&read(&requested), &drain_of("a"), Lang::En).unwrap(),
+        what_if(&read(&requested), &drain_action("a"), Lang::En).unwrap(),
         Verdict::Unknown,
         "list of PodDisruptionBudget objects",
     );
@@ -515,7 +512,7 @@ fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
     }
     let stuck = drain(|items| {
         items.extend([stateless("web", "a"), budget(1)]);
-        items[B]["spec"]["unschedulable"] = true.into();
+        items[NODE_B]["spec"]["unschedulable"] = true.into();
     });
     assert_verdict(
         stuck,
@@ -547,11 +544,11 @@ fn drain_flags_disable_the_matching_checks() {
         delete_emptydir_data: true,
         disable_eviction: true,
     };
-    let found = predict(&Action::Drain("a".into(), all_flags), |items| {
+    let prediction = predict(&Action::Drain("a".into(), all_flags), |items| {
         items[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
         items.push(budget(1));
     });
-    assert_verdict(found, Verdict::Safe, "db-0");
+    assert_verdict(prediction, Verdict::Safe, "db-0");
     let bare = predict(&Action::Drain("a".into(), all_flags), |items| {
         items[POD]["metadata"]["ownerReferences"] = json!([])
     });
@@ -580,10 +577,10 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
         );
     }
     for (scope, allowed) in [("BestEffort", true), ("NotBestEffort", false)] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope])
         });
-        assert_allowed(found, allowed, "ResourceQuota team");
+        assert_allowed(prediction, allowed, "ResourceQuota team");
     }
     let range = |field: &str| {
         policy(
@@ -641,14 +638,14 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
         (1, "Honor", 1, true),
         (1, "Honor", 2, false),
     ] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items.push(stateless("web", "b"));
             items[POD]["spec"]["topologySpreadConstraints"] = json!([{
                 "topologyKey": "rack", "labelSelector": {"matchLabels": {"app": "db"}},
                 "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
             }]);
         });
-        assert_allowed(found, allowed, "topology spread");
+        assert_allowed(prediction, allowed, "topology spread");
     }
 }
 
@@ -656,12 +653,12 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
 fn requests_include_extended_resources_and_sidecars() {
     let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
     for (restart_policy, allowed) in [("Never", true), ("Always", false)] {
-        let found = drain(|items| {
-            items[B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
+        let prediction = drain(|items| {
+            items[NODE_B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
             items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
             items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
         });
-        assert_allowed(found, allowed, "insufficient resources");
+        assert_allowed(prediction, allowed, "insufficient resources");
     }
 }
 
@@ -671,7 +668,7 @@ fn the_replacement_comes_from_the_current_template() {
         (json!({"type": "OnDelete"}), false),
         (json!({"rollingUpdate": {"partition": 1}}), true),
     ] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             let mut set = controller(&items[POD]);
             set["spec"]["template"]["spec"]["nodeSelector"] = json!({"rack": "gone"});
             set["spec"]["updateStrategy"] = strategy;
@@ -679,47 +676,52 @@ fn the_replacement_comes_from_the_current_template() {
             items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
             items.push(set);
         });
-        assert_allowed(found, allowed, "nodeSelector");
+        assert_allowed(prediction, allowed, "nodeSelector");
     }
 }
 
 #[test]
 fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
     for (policy, allowed) in [("OrderedReady", false), ("Parallel", true)] {
-        let found = drain(|items| {
-            let (mut set, mut first) = (controller(&items[POD]), stateless("db-0", "b"));
-            (set["spec"]["replicas"], set["spec"]["podManagementPolicy"]) =
-                (2.into(), policy.into());
+        let prediction = drain(|items| {
+            let mut set = controller(&items[POD]);
+            let mut first = stateless("db-0", "b");
+            set["spec"]["replicas"] = 2.into();
+            set["spec"]["podManagementPolicy"] = policy.into();
             first["metadata"] = items[POD]["metadata"].clone();
             first["status"]["containerStatuses"] =
                 json!([{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}]);
             items[POD]["metadata"]["name"] = "db-1".into();
             items.extend([set, first]);
         });
-        assert_allowed(found, allowed, "until db-0 is Ready");
+        assert_allowed(prediction, allowed, "until db-0 is Ready");
     }
 }
 
 #[test]
 fn an_eviction_uses_up_a_retry_of_a_job() {
     for (failed, allowed) in [(5, true), (6, false)] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
             items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
         });
-        assert_allowed(found, allowed, "backoffLimit");
+        assert_allowed(prediction, allowed, "backoffLimit");
     }
 }
 
 #[test]
 fn a_result_that_depends_on_scoring_is_not_safe() {
     // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
-    let found = drain(|items| {
+    let prediction = drain(|items| {
         items.extend([node("c"), stateless("web", "a")]);
-        items[B]["status"]["allocatable"]["pods"] = "2".into();
+        items[NODE_B]["status"]["allocatable"]["pods"] = "2".into();
         items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
     });
-    assert_verdict(found, Verdict::Unknown, "scheduler chooses different nodes");
+    assert_verdict(
+        prediction,
+        Verdict::Unknown,
+        "scheduler chooses different nodes",
+    );
 }
 
 #[test]
@@ -729,8 +731,8 @@ fn why_does_not_promise_recovery_through_an_unmodeled_field() {
         ("volcano", Resolution::Unknown),
     ] {
         let observed = cluster(|items| {
-            items[A]["status"]["conditions"][0]["status"] = "Unknown".into();
-            items[A]["spec"]["taints"] =
+            items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            items[NODE_A]["spec"]["taints"] =
                 json!([{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]);
             items[POD]["spec"]["schedulerName"] = scheduler.into();
         });
@@ -788,17 +790,15 @@ fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
 #[test]
 fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
     for (hard, allowed) in [("1", false), ("2", true)] {
-        let found = predict(&scale("shop", 2), |items| {
-            let (mut set, count) = (
-                controller(&items[POD]),
-                "disk.storageclass.storage.k8s.io/persistentvolumeclaims",
-            );
+        let prediction = predict(&scale("shop", 2), |items| {
+            let mut set = controller(&items[POD]);
+            let count = "disk.storageclass.storage.k8s.io/persistentvolumeclaims";
             set["spec"]["template"]["spec"]["volumes"] = json!([]);
             set["spec"]["volumeClaimTemplates"] =
                 json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
             let metadata = json!({"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}});
             let class = json!({"kind": "StorageClass", "metadata": metadata, "provisioner": "disk", "volumeBindingMode": "WaitForFirstConsumer"});
-            items[POD + 1]["spec"]["storageClassName"] = "disk".into();
+            items[CLAIM]["spec"]["storageClassName"] = "disk".into();
             items.extend([
                 set,
                 class,
@@ -809,54 +809,37 @@ fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
                 ),
             ]);
         });
-        assert_allowed(found, allowed, "ResourceQuota team");
+        assert_allowed(prediction, allowed, "ResourceQuota team");
     }
 }
 
 #[test]
 fn deleting_a_pod_on_an_unreachable_node_hangs() {
     for (ready, allowed) in [("True", true), ("Unknown", false)] {
-        let found = predict(
-            &Action::Delete {
-                namespace: "shop".into(),
-                pod: "web".into(),
-            },
-            |items| {
-                items.push(stateless("web", "a"));
-                items[A]["status"]["conditions"][0]["status"] = ready.into();
-            },
-        );
-        assert_allowed(found, allowed, "shop/web stays Terminating");
+        let prediction = predict(&delete_web(), |items| {
+            items.push(stateless("web", "a"));
+            items[NODE_A]["status"]["conditions"][0]["status"] = ready.into();
+        });
+        assert_allowed(prediction, allowed, "shop/web stays Terminating");
     }
 }
 
 #[test]
 fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
-    for (count, verdict) in [(1, Verdict::Unknown), (3, Verdict::Safe)] {
-        let found = predict(
-            &Action::Delete {
-                namespace: "shop".into(),
-                pod: "web".into(),
-            },
-            |items| {
-                let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
-                items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
-                    json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
-                items.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
-                items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
-                let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
-                items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
-            },
-        );
-        assert_verdict(
-            found,
-            verdict,
-            if count == 1 {
-                "spec.volumes.ephemeral"
-            } else {
-                "web"
-            },
-        );
+    for (count, verdict, reason) in [
+        (1, Verdict::Unknown, "spec.volumes.ephemeral"),
+        (3, Verdict::Safe, "web"),
+    ] {
+        let prediction = predict(&delete_web(), |items| {
+            let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+            items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
+                json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+            items.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
+            items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+            let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+            items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
+        });
+        assert_verdict(prediction, verdict, reason);
     }
 }
 
@@ -879,7 +862,7 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
             "only namespace shop7"
         };
         assert_verdict(
-            what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(),
+            what_if(&read(&input), &drain_action("node-a"), Lang::En).unwrap(),
             verdict,
             reason,
         );
@@ -892,27 +875,31 @@ fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
         "persistentVolumeReclaimPolicy: Delete",
         "persistentVolumeReclaimPolicy: Retain",
     );
-    let found = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
-    assert_verdict(found, Verdict::Safe, "their PVCs are deleted: pvc-7d922eee");
+    let prediction = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
+    assert_verdict(
+        prediction,
+        Verdict::Safe,
+        "their PVCs are deleted: pvc-7d922eee",
+    );
 }
 
 #[test]
 fn a_new_replica_may_lack_its_host_path() {
-    let found = predict(&scale("shop", 2), |items| {
+    let prediction = predict(&scale("shop", 2), |items| {
         items[POD]["spec"]["volumes"] =
             json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
     });
-    assert_verdict(found, Verdict::Unknown, "spec.volumes.hostPath");
+    assert_verdict(prediction, Verdict::Unknown, "spec.volumes.hostPath");
 }
 
 #[test]
 fn a_nominated_pod_competes_for_the_remaining_node() {
-    let found = drain(|items| {
+    let prediction = drain(|items| {
         items.push_mut(stateless("batch", ""))["status"] =
             json!({"phase": "Pending", "nominatedNodeName": "b"});
     });
     assert_verdict(
-        found,
+        prediction,
         Verdict::Unknown,
         "pod/batch is about to be scheduled",
     );
@@ -923,8 +910,7 @@ fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
     let without = |kind: &str| {
         drain(|items| {
             items[POD]["spec"]["volumes"] = json!([]);
-            items[POD + 1]["metadata"]["ownerReferences"] =
-                json!([{"kind": "Pod", "name": "db-0"}]);
+            items[CLAIM]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
             items.retain(|item| item["kind"] != kind);
         })
     };
@@ -945,32 +931,33 @@ fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
 fn a_pvc_survives_while_another_owner_exists() {
     let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
     assert_verdict(
-        drain(|items| items[POD + 1]["metadata"]["ownerReferences"] = owners),
+        drain(|items| items[CLAIM]["metadata"]["ownerReferences"] = owners),
         Verdict::Safe,
         "db-0",
     );
 }
 
 #[test]
-fn a_failed_job_that_is_cleaned_up_takes_its_pvc() {
+fn a_failed_job_that_is_cleaned_up_deletes_its_pvc() {
     let deletes = |ttl: Option<u32>| {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
-            items[POD + 1]["metadata"]["ownerReferences"] =
+            items[CLAIM]["metadata"]["ownerReferences"] =
                 items[POD]["metadata"]["ownerReferences"].clone();
             let spec = &mut items.push_mut(controller(&items[POD]))["spec"];
             spec["backoffLimit"] = 0.into();
-            ttl.into_iter()
-                .for_each(|ttl| spec["ttlSecondsAfterFinished"] = ttl.into());
+            if let Some(ttl) = ttl {
+                spec["ttlSecondsAfterFinished"] = ttl.into();
+            }
         });
-        found.deletes
+        prediction.deletes
     };
     assert_eq!(deletes(Some(60)), ["pv/shop"]);
     assert!(deletes(None).is_empty());
 }
 
 #[test]
-fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
+fn a_forbidden_or_truncated_list_is_not_treated_as_empty() {
     for (tail, reason) in [
         (
             "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
@@ -1000,7 +987,7 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
     ] {
         let input = read(&(dump(&objects(|_| ())) + tail));
         assert_verdict(
-            what_if(&input, &drain_of("a"), Lang::En).unwrap(),
+            what_if(&input, &drain_action("a"), Lang::En).unwrap(),
             Verdict::Unknown,
             reason,
         );
@@ -1024,10 +1011,8 @@ fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_ran
             items.extend([set, policy("LimitRange", json!({}), json!({}))]);
         })
     };
-    let (small, defaulted) = (
-        json!({"cpu": "500m"}),
-        json!({"annotations": {"kubernetes.io/limit-ranger": "set"}}),
-    );
+    let small = json!({"cpu": "500m"});
+    let defaulted = json!({"annotations": {"kubernetes.io/limit-ranger": "set"}});
     assert_verdict(
         predict(json!({}), json!({})),
         Verdict::Unsafe,
@@ -1052,7 +1037,7 @@ fn a_workload_that_waits_for_quota_may_take_it_first() {
         ("1", Verdict::Unknown, "replicaset/web is waiting"),
         ("2", Verdict::Safe, "db-0"),
     ] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
             items.push(policy(
                 "ResourceQuota",
@@ -1060,32 +1045,32 @@ fn a_workload_that_waits_for_quota_may_take_it_first() {
                 json!({"used": {"pods": "1"}}),
             ));
         });
-        assert_verdict(found, verdict, reason);
+        assert_verdict(prediction, verdict, reason);
     }
 }
 
 #[test]
 fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
     for (requests, allowed) in [(json!({"cpu": "500m"}), true), (json!({}), false)] {
-        let found = drain(|items| {
+        let prediction = drain(|items| {
             items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
             items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
         });
-        assert_allowed(found, allowed, "insufficient resources");
+        assert_allowed(prediction, allowed, "insufficient resources");
     }
 }
 
 #[test]
-fn a_statefulset_pod_comes_back_with_its_name_label() {
+fn a_statefulset_pod_is_recreated_with_its_name_label() {
     let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "db-0"}});
-    let found = drain(|items| {
+    let prediction = drain(|items| {
         let set = controller(&items[POD]);
         items[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
         items.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
             json!([{"topologyKey": "rack", "labelSelector": selector}]);
         items.push(set);
     });
-    assert_verdict(found, Verdict::Unsafe, "anti-affinity");
+    assert_verdict(prediction, Verdict::Unsafe, "anti-affinity");
 }
 
 #[test]
@@ -1095,8 +1080,8 @@ fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
         "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \
          - {key: topology.kubernetes.io/zone, values: [zone-1]}\n    - {key: pool, values: [fast]}\n",
     );
-    let found = what_if(&read(&input), &scale("shop24", 3), Lang::En).unwrap();
-    assert_verdict(found, Verdict::Unknown, "allowedTopologies");
+    let prediction = what_if(&read(&input), &scale("shop24", 3), Lang::En).unwrap();
+    assert_verdict(prediction, Verdict::Unknown, "allowedTopologies");
 }
 
 #[test]

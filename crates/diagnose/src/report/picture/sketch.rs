@@ -10,12 +10,15 @@ use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, Pod, PodStatus
 /// Where the volume is.
 #[derive(Clone, Copy, PartialEq)]
 enum VolumeLocation {
+    /// It does not exist.
     Nowhere,
+    /// It exists, but is not attached.
     Storage,
     OtherNode,
     OwnNode,
 }
 
+/// Sketches a diagnostic, or returns `None` if its cause says nothing about where a volume is.
 pub(super) fn pictures(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
@@ -40,8 +43,10 @@ pub(super) fn pictures(
             .rev()
             .filter(|event| event.kind == Kind::Pod && event.name == name)
     };
-    let mounted = || Some(pod?.claims.as_ref()?.first()?.value.as_str());
-    let claim = subject("pvc/").filter(|name| *name != "?").or_else(mounted);
+    let first_claim = || Some(pod?.claims.as_ref()?.first()?.value.as_str());
+    let claim = subject("pvc/")
+        .filter(|name| *name != "?")
+        .or_else(first_claim);
     let volume =
         claim.and_then(|name| text(&observed.claims.get(&diagnostic.namespace, name)?.volume));
     let from_event = || events().find_map(|event| event.message.get("volume"));
@@ -58,7 +63,8 @@ pub(super) fn pictures(
     let attached = attached.find_map(|attachment| text(&attachment.node));
     let waiting = pod.is_some_and(is_waiting) && diagnostic.cause != Cause::InUseProtection;
     let has_no_claims = pod.is_some_and(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
-    let disk = match diagnostic.cause {
+
+    let location = match diagnostic.cause {
         Cause::WaitsForFirstConsumer
         | Cause::NoStorageClass
         | Cause::StorageClassNotFound
@@ -108,46 +114,38 @@ pub(super) fn pictures(
         },
         _ => return None,
     };
+
     let unreachable =
         diagnostic.cause == Cause::NodeUnreachable && diagnostic.resolution != Resolution::Unknown;
-    let (holder, holds) = if unreachable {
+    let (node_state, pod_state) = if unreachable {
         (NodeState::Unreachable, PodState::Unconfirmed)
     } else {
         (NodeState::Healthy, PodState::Using)
     };
-    let card = |node: &str, state, disk: Option<&str>, pod: Option<(&str, PodState)>| NodePicture {
-        name: node.into(),
-        state,
-        volume: disk.map(Into::into),
-        pods: pod
-            .into_iter()
-            .map(|(name, state)| PodPicture {
-                name: name.into(),
-                state,
-            })
-            .collect(),
-    };
     let unscheduled = pod.is_none_or(|pod: &Pod| text(&pod.node) == Some(""));
-    let own = |disk| {
+    let draw_own_node = |volume| {
         let state = match own_node {
             "" if unscheduled => NodeState::Unscheduled,
             _ if waiting => NodeState::Healthy,
-            _ => holder,
+            _ => node_state,
         };
-        card(
-            own_node,
-            state,
-            disk,
-            pod.map(|_| (name, if waiting { PodState::Waiting } else { holds })),
-        )
+        let own_state = if waiting {
+            PodState::Waiting
+        } else {
+            pod_state
+        };
+        draw_node(own_node, state, volume, pod.map(|_| (name, own_state)))
     };
-    let nodes = match disk {
-        VolumeLocation::Nowhere => vec![card("", NodeState::Storage, None, None), own(None)],
-        VolumeLocation::Storage => vec![
-            card("", NodeState::Storage, subject("pv/").or(Some(label)), None),
-            own(None),
+    let nodes = match location {
+        VolumeLocation::Nowhere => vec![
+            draw_node("", NodeState::Storage, None, None),
+            draw_own_node(None),
         ],
-        VolumeLocation::OwnNode => vec![own((!has_no_claims).then_some(label))],
+        VolumeLocation::Storage => vec![
+            draw_node("", NodeState::Storage, subject("pv/").or(Some(label)), None),
+            draw_own_node(None),
+        ],
+        VolumeLocation::OwnNode => vec![draw_own_node((!has_no_claims).then_some(label))],
         VolumeLocation::OtherNode => {
             let other = related_object(diagnostic, "pod/", name);
             let other_pod_node = other
@@ -157,45 +155,72 @@ pub(super) fn pictures(
                 .or_else(|| related_object(diagnostic, "node/", own_node))
                 .unwrap_or_default();
             vec![
-                card(
+                draw_node(
                     other_node,
-                    holder,
+                    node_state,
                     Some(label),
-                    other.map(|other| (other, holds)),
+                    other.map(|other| (other, pod_state)),
                 ),
-                own(None),
+                draw_own_node(None),
             ]
         }
     };
+
     // If two pods need the same volume, a fix may remove this pod instead of starting it.
-    let runs = waiting
+    let ends_running = waiting
         && !matches!(
             diagnostic.cause,
             Cause::HeldByRunningPod | Cause::ReadWriteOncePodInUse
         );
-    let moves = matches!(
+    let changes_node = matches!(
         diagnostic.cause,
         Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet
     );
-    let end = |after: Option<[u64; 2]>| {
-        let node = card(
-            if moves { "" } else { own_node },
+    let final_frames = |recovery: Option<[u64; 2]>| {
+        let Some([_, at]) = recovery.filter(|_| ends_running) else {
+            return Vec::new();
+        };
+        let node = draw_node(
+            if changes_node { "" } else { own_node },
             NodeState::Healthy,
             Some(label),
             Some((name, PodState::Using)),
         );
-        let storage = matches!(disk, VolumeLocation::Nowhere | VolumeLocation::Storage)
-            .then(|| card("", NodeState::Storage, None, None));
+        let storage = matches!(location, VolumeLocation::Nowhere | VolumeLocation::Storage)
+            .then(|| draw_node("", NodeState::Storage, None, None));
         let picture = Picture {
             nodes: storage.into_iter().chain([node]).collect(),
         };
-        Vec::from_iter(after.filter(|_| runs).map(|[_, at]| Frame { at, picture }))
+        vec![Frame { at, picture }]
     };
     Some(Pictures {
         now: Picture { nodes },
-        without_action: end(diagnostic.within),
-        fixes: diagnostic.fixes.iter().map(|fix| end(fix.after)).collect(),
+        without_action: final_frames(diagnostic.within),
+        fixes: diagnostic
+            .fixes
+            .iter()
+            .map(|fix| final_frames(fix.after))
+            .collect(),
     })
+}
+
+/// Draws a node with at most one volume and one pod.
+fn draw_node(
+    name: &str,
+    state: NodeState,
+    volume: Option<&str>,
+    pod: Option<(&str, PodState)>,
+) -> NodePicture {
+    let pod = pod.map(|(name, state)| PodPicture {
+        name: name.into(),
+        state,
+    });
+    NodePicture {
+        name: name.into(),
+        state,
+        volume: volume.map(Into::into),
+        pods: pod.into_iter().collect(),
+    }
 }
 
 /// Returns the object of a kind that is closest to the root cause, other than `except`.

@@ -61,7 +61,7 @@ impl Anonymizer {
             .split(is_separator)
             .filter(|word| word.parse::<u32>().is_ok())
             .count();
-        let piece = |piece: &str| {
+        let anonymize_piece = |piece: &str| {
             let (word, gap) = piece.split_at(piece.trim_end_matches(is_separator).len());
             let ordinal = numbers == 1 && word.parse::<u8>().is_ok();
             let keep =
@@ -69,13 +69,16 @@ impl Anonymizer {
             if keep {
                 piece.to_owned()
             } else {
-                self.word(word) + gap
+                self.pseudonym(word) + gap
             }
         };
-        name.split_inclusive(is_separator).map(piece).collect()
+        name.split_inclusive(is_separator)
+            .map(anonymize_piece)
+            .collect()
     }
 
-    fn word(&self, word: &str) -> String {
+    /// Returns the replacement for a word, which is the same every time.
+    fn pseudonym(&self, word: &str) -> String {
         let mut words = self.words.borrow_mut();
         let index = words
             .iter()
@@ -95,13 +98,11 @@ impl Anonymizer {
             };
             return (0..word.len()).map(char_at).collect();
         }
+        if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) {
+            // Keep it numeric, but larger than any ordinal.
+            return (256 + index).to_string();
+        }
         match index / PSEUDONYMS.len() {
-            _ if word.bytes().all(|byte| byte.is_ascii_hexdigit())
-                && word.contains(char::is_numeric) =>
-            {
-                // Larger than any ordinal.
-                (256 + index).to_string()
-            }
             0 => PSEUDONYMS[index].to_owned(),
             round => format!("{}{round}", PSEUDONYMS[index % PSEUDONYMS.len()]),
         }
@@ -109,28 +110,26 @@ impl Anonymizer {
 
     /// Returns the anonymized value for a placeholder of a message pattern.
     pub(super) fn placeholder_value(&self, placeholder: &str, text: &str) -> String {
-        let first = |text: &str| {
-            text.split_whitespace()
-                .next()
-                .unwrap_or_default()
-                .to_owned()
-        };
         match placeholder {
-            "reasons" => self.reasons(text),
+            "reasons" => self.anonymize_reasons(text),
             "free" | "total" | "count" => {
                 text.rsplit(|c: char| !c.is_ascii_digit()).take(1).collect()
             }
-            "step" | "kind" => first(text),
+            "step" | "kind" => text
+                .split_whitespace()
+                .next()
+                .unwrap_or_default()
+                .to_owned(),
             "node" if text == "one node" => text.to_owned(),
             // A placeholder at the end of a pattern also captures all the text after the name.
             _ => {
-                let names = text
+                let name_count = text
                     .split_whitespace()
                     .take_while(|word| word.ends_with(','))
                     .count()
                     + 1;
                 text.split_whitespace()
-                    .take(names)
+                    .take(name_count)
                     .map(|name| self.anonymize(name))
                     .collect::<Vec<_>>()
                     .join(" ")
@@ -139,12 +138,12 @@ impl Anonymizer {
     }
 
     /// Keeps only the scheduler's own words, numbers and anonymized taints.
-    fn reasons(&self, text: &str) -> String {
+    fn anonymize_reasons(&self, text: &str) -> String {
         let end = ["preemption:", "no new claims"]
             .iter()
             .filter_map(|words| text.find(words))
             .min();
-        let word = |word: &str| {
+        let anonymize_word = |word: &str| {
             let (trimmed, punctuation) = word.split_at(word.trim_end_matches([',', '.']).len());
             let mut known = SCHEDULER_WORDS
                 .split(' ')
@@ -161,7 +160,7 @@ impl Anonymizer {
         };
         text[..end.unwrap_or(text.len())]
             .split_whitespace()
-            .map(word)
+            .map(anonymize_word)
             .collect::<Vec<_>>()
             .join(" ")
     }

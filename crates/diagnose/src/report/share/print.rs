@@ -13,6 +13,7 @@ use tsunagu_model::time::Millis;
 /// The maximum number of objects per kind. Those that the diagnostic names come first.
 const MAX_OBJECTS: usize = 30;
 
+/// The name of a column or field, and its value if that is known.
 type Cell = (&'static str, Option<String>);
 
 /// A piece of output that can be dropped independently.
@@ -81,7 +82,7 @@ pub(super) fn items(
     if diagnostic.object == "etcd" {
         return vec![Item {
             needed: true,
-            output: Output::Text(etcd(&observed.etcd, names)),
+            output: Output::Text(format_etcd(&observed.etcd, names)),
         }];
     }
     let objects = diagnostic
@@ -89,106 +90,110 @@ pub(super) fn items(
         .iter()
         .flat_map(|reason| &reason.objects)
         .chain([&diagnostic.object]);
-    let named: Vec<_> = objects
+    let cited: Vec<_> = objects
         .filter_map(|object| object.split_once('/'))
         .collect();
-    let mut related: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
-    for pod in related
-        .clone()
-        .into_iter()
-        .filter_map(|name| observed.pods.get(&diagnostic.namespace, name))
-    {
-        related.extend(
-            pod.claims
-                .iter()
-                .flatten()
-                .map(|claim| claim.value.as_str())
-                .chain(text(&pod.node)),
-        );
-    }
-    for claim in related
-        .clone()
-        .into_iter()
-        .filter_map(|name| observed.claims.get(&diagnostic.namespace, name))
-    {
-        related.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
-    }
-    for item in observed.attachments.iter() {
-        if text(&item.volume).is_some_and(|volume| related.contains(&volume)) {
-            related.push(&item.meta.name);
-        }
-    }
-    let mut out = Printer {
+
+    let related = related_names(observed, &diagnostic.namespace, &cited);
+    let mut printer = Printer {
         names,
-        named,
+        cited,
         related,
         items: Vec::new(),
     };
-    out.each(&observed.pods, Printer::pod);
-    out.each(&observed.claims, Printer::claim);
-    out.each(&observed.volumes, Printer::volume);
-    out.each(&observed.nodes, Printer::node);
-    out.each(&observed.classes, Printer::class);
-    out.each(&observed.attachments, Printer::attachment);
-    for kind in observed
-        .listed
-        .iter()
-        .filter(|kind| !matches!(kind, Kind::Other | Kind::Event))
-    {
-        if !out.items.iter().any(
-            |item| matches!(item.output, Output::Row { kind: row_kind, .. } if row_kind == *kind),
-        ) {
-            out.text(format!(
+    printer.add_objects(&observed.pods, Printer::add_pod);
+    printer.add_objects(&observed.claims, Printer::add_claim);
+    printer.add_objects(&observed.volumes, Printer::add_volume);
+    printer.add_objects(&observed.nodes, Printer::add_node);
+    printer.add_objects(&observed.classes, Printer::add_class);
+    printer.add_objects(&observed.attachments, Printer::add_attachment);
+
+    for kind in &observed.listed {
+        let has_row = printer.items.iter().any(|item| match item.output {
+            Output::Row { kind: row_kind, .. } => row_kind == *kind,
+            Output::Text(_) => false,
+        });
+        if !has_row && !matches!(kind, Kind::Other | Kind::Event) {
+            printer.add_text(format!(
                 "$ kubectl get {} -A\nNo resources found\n",
                 kind.short_name()
             ));
         }
     }
-    out.items
+    printer
+        .items
         .sort_by_key(|item| matches!(item.output, Output::Text(_)));
-    out.events(observed, diagnostic);
-    out.items
+    printer.add_events(observed, diagnostic);
+    printer.items
 }
 
+/// Returns the names of the given objects, and of the PVCs, PVs, nodes, StorageClasses and
+/// VolumeAttachments that they are connected to.
+fn related_names<'s>(
+    observed: &'s ObservedState,
+    namespace: &str,
+    objects: &[(&'s str, &'s str)],
+) -> Vec<&'s str> {
+    let mut related: Vec<&str> = objects.iter().map(|(_, name)| *name).collect();
+    for name in related.clone() {
+        if let Some(pod) = observed.pods.get(namespace, name) {
+            let claims = pod.claims.iter().flatten();
+            related.extend(claims.map(|claim| claim.value.as_str()));
+            related.extend(text(&pod.node));
+        }
+    }
+    for name in related.clone() {
+        if let Some(claim) = observed.claims.get(namespace, name) {
+            related.extend(text(&claim.volume));
+            related.extend(text(&claim.class));
+        }
+    }
+    for attachment in observed.attachments.iter() {
+        if text(&attachment.volume).is_some_and(|volume| related.contains(&volume)) {
+            related.push(&attachment.meta.name);
+        }
+    }
+    related
+}
+
+/// Collects the items for the objects and events of the input.
 struct Printer<'s> {
     names: &'s Anonymizer,
     /// The kinds and names of the objects that the diagnostic names.
-    named: Vec<(&'s str, &'s str)>,
+    cited: Vec<(&'s str, &'s str)>,
     /// The names of those objects and of the objects that they refer to.
     related: Vec<&'s str>,
     items: Vec<Item>,
 }
 
 impl Printer<'_> {
-    fn each<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
-        let mut all: Vec<&T> = table
+    /// Adds up to [`MAX_OBJECTS`] objects of one kind, starting with the related ones.
+    fn add_objects<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
+        let mut objects: Vec<&T> = table
             .iter()
-            .filter(|item| !item.meta().name.is_empty())
+            .filter(|object| !object.meta().name.is_empty())
             .collect();
-        all.sort_by_key(|item| !self.related.contains(&item.meta().name.as_str()));
-        all.into_iter()
-            .take(MAX_OBJECTS)
-            .for_each(|item| print(self, item));
+        objects.sort_by_key(|object| !self.related.contains(&object.meta().name.as_str()));
+        for object in objects.into_iter().take(MAX_OBJECTS) {
+            print(self, object);
+        }
     }
 
-    fn name(&self, name: Option<&str>) -> Option<String> {
+    fn name_cell(&self, name: Option<&str>) -> Option<String> {
         cell_text(name.map(|name| self.names.anonymize(name)).as_deref())
     }
 
     /// Formats values one per line, as `describe` prints labels.
-    fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
-        cell_text(Some(
-            &all.map(|item| self.names.anonymize(&item))
-                .collect::<Vec<_>>()
-                .join("\n    "),
-        ))
+    fn format_list(&self, values: impl Iterator<Item = String>) -> Option<String> {
+        let values: Vec<_> = values.map(|value| self.names.anonymize(&value)).collect();
+        cell_text(Some(&values.join("\n    ")))
     }
 
     fn message(&self, message: &Message) -> Option<String> {
         message.reformat(&|placeholder, text| self.names.placeholder_value(placeholder, text))
     }
 
-    fn text(&mut self, text: String) {
+    fn add_text(&mut self, text: String) {
         self.items.push(Item {
             needed: false,
             output: Output::Text(text),
@@ -200,7 +205,7 @@ impl Printer<'_> {
     }
 
     /// Adds a table row. An object that appears only in events has no first cell, and gets no row.
-    fn row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
+    fn add_row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
         if cells[0].1.is_none() {
             return;
         }
@@ -209,14 +214,14 @@ impl Printer<'_> {
             ("NAMESPACE", self.namespace(&meta.namespace)),
             ("NAME", Some(format!("{name}{suffix}"))),
         ];
-        let all = first
+        let all_cells = first
             .into_iter()
             .chain(cells.iter().cloned())
-            .chain([("AGE", Some(ago(meta.creation_timestamp)))]);
-        let (header, cells) = all
+            .chain([("AGE", Some(format_age(meta.creation_timestamp)))]);
+        let (header, cells) = all_cells
             .filter_map(|(column, cell)| Some((column, cell?)))
             .unzip();
-        let needed = self.named.contains(&(kind.short_name(), &meta.name));
+        let needed = self.cited.contains(&(kind.short_name(), &meta.name));
         self.items.push(Item {
             needed,
             output: Output::Row {
@@ -228,7 +233,8 @@ impl Printer<'_> {
         });
     }
 
-    fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
+    /// Adds the output of `kubectl describe` for an object.
+    fn add_description(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
         let name = self.names.anonymize(&meta.name);
         let command = format!("$ kubectl describe {} {name}\n", kind.short_name());
         let first = [
@@ -238,34 +244,34 @@ impl Printer<'_> {
                 "Status",
                 meta.deleted
                     .as_ref()
-                    .map(|since| format!("Terminating (lasts {})", ago(since.value))),
+                    .map(|since| format!("Terminating (lasts {})", format_age(since.value))),
             ),
             (
                 "Finalizers",
-                meta.finalizers
-                    .as_ref()
-                    .map(|all| format!("[{}]", self.names.anonymize(&all.value.join(" ")))),
+                meta.finalizers.as_ref().map(|finalizers| {
+                    format!("[{}]", self.names.anonymize(&finalizers.value.join(" ")))
+                }),
             ),
         ];
         let lines = first
             .iter()
             .chain(entries)
             .filter_map(|(key, value)| Some(format!("{key}: {}\n", value.as_ref()?)));
-        self.text(command + &lines.collect::<String>());
+        self.add_text(command + &lines.collect::<String>());
     }
 
-    fn pod(&mut self, pod: &observed::Pod) {
+    fn add_pod(&mut self, pod: &observed::Pod) {
         let ready = pod
             .ready
             .as_ref()
             .map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
-        let node = self.name(text(&pod.node));
+        let node = self.name_cell(text(&pod.node));
         let cells = [
             ("STATUS", cell_text(pod.status.display().as_deref())),
             ("READY", Some(ready.into())),
             ("NODE", node.clone()),
         ];
-        self.row(Kind::Pod, &pod.meta, "", &cells);
+        self.add_row(Kind::Pod, &pod.meta, "", &cells);
         let owner = pod.controller();
         let claim = |claim: &observed::Fact<String>| {
             format!("\n  ClaimName: {}", self.names.anonymize(&claim.value))
@@ -273,7 +279,7 @@ impl Printer<'_> {
         let selector = pod
             .selector
             .iter()
-            .map(|item| format!("{}={}", item.value.0, item.value.1));
+            .map(|label| format!("{}={}", label.value.0, label.value.1));
         let entries = [
             ("Node", node),
             (
@@ -292,39 +298,40 @@ impl Printer<'_> {
                 "Volumes",
                 pod.claims
                     .as_ref()
-                    .map(|all| all.iter().map(claim).collect()),
+                    .map(|claims| claims.iter().map(claim).collect()),
             ),
             (
                 "Node-Selectors",
-                self.list(selector).filter(|_| !pod.selector.is_empty()),
+                self.format_list(selector)
+                    .filter(|_| !pod.selector.is_empty()),
             ),
             (
                 "Scheduling Gates",
                 pod.gates
                     .as_ref()
-                    .map(|all| self.names.anonymize(&all.value.join(", "))),
+                    .map(|gates| self.names.anonymize(&gates.value.join(", "))),
             ),
         ];
-        self.describe(Kind::Pod, &pod.meta, &entries);
+        self.add_description(Kind::Pod, &pod.meta, &entries);
     }
 
-    fn claim(&mut self, claim: &observed::Claim) {
+    fn add_claim(&mut self, claim: &observed::Claim) {
         let cells = [
             ("STATUS", cell_text(claim.status.display().as_deref())),
-            ("VOLUME", self.name(text(&claim.volume))),
+            ("VOLUME", self.name_cell(text(&claim.volume))),
             ("CAPACITY", cell_text(claim.capacity.display().as_deref())),
             ("ACCESS MODES", cell_text(claim.modes.display().as_deref())),
-            ("STORAGECLASS", self.name(text(&claim.class))),
+            ("STORAGECLASS", self.name_cell(text(&claim.class))),
             (
                 "VOLUMEMODE",
                 cell_text(claim.volume_mode.display().as_deref()),
             ),
         ];
-        self.row(Kind::Pvc, &claim.meta, "", &cells);
+        self.add_row(Kind::Pvc, &claim.meta, "", &cells);
         let entries = [
             (
                 "Annotations",
-                self.name(text(&claim.selected_node))
+                self.name_cell(text(&claim.selected_node))
                     .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
             ),
             ("Access Modes", cell_text(claim.modes.display().as_deref())),
@@ -333,30 +340,28 @@ impl Printer<'_> {
                 claim
                     .used_by
                     .as_ref()
-                    .and_then(|all| self.list(all.value.iter().cloned())),
+                    .and_then(|pods| self.format_list(pods.value.iter().cloned())),
             ),
         ];
-        self.describe(Kind::Pvc, &claim.meta, &entries);
+        self.add_description(Kind::Pvc, &claim.meta, &entries);
     }
 
-    fn volume(&mut self, volume: &observed::Volume) {
-        let (modes, reclaim) = (
-            cell_text(volume.modes.display().as_deref()),
-            cell_text(volume.reclaim.display().as_deref()),
-        );
+    fn add_volume(&mut self, volume: &observed::Volume) {
+        let modes = cell_text(volume.modes.display().as_deref());
+        let reclaim = cell_text(volume.reclaim.display().as_deref());
         let cells = [
             ("STATUS", cell_text(volume.status.display().as_deref())),
             ("CAPACITY", cell_text(volume.capacity.display().as_deref())),
             ("ACCESS MODES", modes.clone()),
             ("RECLAIM POLICY", reclaim.clone()),
-            ("CLAIM", self.name(text(&volume.claim))),
-            ("STORAGECLASS", self.name(text(&volume.class))),
+            ("CLAIM", self.name_cell(text(&volume.claim))),
+            ("STORAGECLASS", self.name_cell(text(&volume.class))),
             (
                 "VOLUMEMODE",
                 cell_text(volume.volume_mode.display().as_deref()),
             ),
         ];
-        self.row(Kind::Pv, &volume.meta, "", &cells);
+        self.add_row(Kind::Pv, &volume.meta, "", &cells);
         let term = |(index, (key, values)): (usize, &(String, Vec<String>))| {
             let values: Vec<String> = values
                 .iter()
@@ -371,18 +376,18 @@ impl Printer<'_> {
         let terms = volume
             .topology
             .as_ref()
-            .map(|all| all.value.iter().enumerate().map(term).collect());
+            .map(|terms| terms.value.iter().enumerate().map(term).collect());
         let entries = [
             ("Access Modes", modes),
             ("Reclaim Policy", reclaim),
             ("Node Affinity", terms),
         ];
-        self.describe(Kind::Pv, &volume.meta, &entries);
+        self.add_description(Kind::Pv, &volume.meta, &entries);
     }
 
-    fn node(&mut self, node: &observed::Node) {
+    fn add_node(&mut self, node: &observed::Node) {
         let roles = cell_text(Some("<unknown>"));
-        self.row(
+        self.add_row(
             Kind::Node,
             &node.meta,
             "",
@@ -399,21 +404,21 @@ impl Printer<'_> {
             ("Roles", roles),
             (
                 "Labels",
-                self.list(topology_labels.map(|(key, value)| format!("{key}={value}"))),
+                self.format_list(topology_labels.map(|(key, value)| format!("{key}={value}"))),
             ),
             (
                 "Taints",
-                node.taints
-                    .as_ref()
-                    .and_then(|all| self.list(all.iter().map(|item| item.value.to_string()))),
+                node.taints.as_ref().and_then(|taints| {
+                    self.format_list(taints.iter().map(|taint| taint.value.to_string()))
+                }),
             ),
         ];
-        self.describe(Kind::Node, &node.meta, &entries);
+        self.add_description(Kind::Node, &node.meta, &entries);
     }
 
-    fn class(&mut self, class: &observed::StorageClass) {
+    fn add_class(&mut self, class: &observed::StorageClass) {
         let cells = [
-            ("PROVISIONER", self.name(text(&class.provisioner))),
+            ("PROVISIONER", self.name_cell(text(&class.provisioner))),
             (
                 "VOLUMEBINDINGMODE",
                 cell_text(class.binding.display().as_deref()),
@@ -423,23 +428,19 @@ impl Printer<'_> {
                 class.allow_expansion.map(|allowed| allowed.to_string()),
             ),
         ];
-        self.row(
-            Kind::StorageClass,
-            &class.meta,
-            if class.default == Some(true) {
-                " (default)"
-            } else {
-                ""
-            },
-            &cells,
-        );
+        let suffix = if class.default == Some(true) {
+            " (default)"
+        } else {
+            ""
+        };
+        self.add_row(Kind::StorageClass, &class.meta, suffix, &cells);
     }
 
-    fn attachment(&mut self, attachment: &observed::Attachment) {
+    fn add_attachment(&mut self, attachment: &observed::Attachment) {
         let cells = [
-            ("ATTACHER", self.name(text(&attachment.driver))),
-            ("PV", self.name(text(&attachment.volume))),
-            ("NODE", self.name(text(&attachment.node))),
+            ("ATTACHER", self.name_cell(text(&attachment.driver))),
+            ("PV", self.name_cell(text(&attachment.volume))),
+            ("NODE", self.name_cell(text(&attachment.node))),
             (
                 "ATTACHED",
                 attachment
@@ -448,20 +449,22 @@ impl Printer<'_> {
                     .map(|attached| attached.value.to_string()),
             ),
         ];
-        self.row(Kind::VolumeAttachment, &attachment.meta, "", &cells);
+        self.add_row(Kind::VolumeAttachment, &attachment.meta, "", &cells);
         let error = |_| format!("\n  Message: {}", Message::OMITTED);
         let entries = [
-            ("Attacher", self.name(text(&attachment.driver))),
+            ("Attacher", self.name_cell(text(&attachment.driver))),
             ("Attach Error", text(&attachment.attach_error).map(error)),
             ("Detach Error", text(&attachment.detach_error).map(error)),
         ];
-        self.describe(Kind::VolumeAttachment, &attachment.meta, &entries);
+        self.add_description(Kind::VolumeAttachment, &attachment.meta, &entries);
     }
 
-    fn events(&mut self, observed: &ObservedState, diagnostic: &LocalizedDiagnostic) {
+    /// Adds the events, preferring those that the diagnostic cites and then those of related
+    /// objects.
+    fn add_events(&mut self, observed: &ObservedState, diagnostic: &LocalizedDiagnostic) {
         let is_cited = |event: &observed::Event| {
-            let mut all = diagnostic.because.iter().flat_map(|reason| &reason.lines);
-            all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
+            let mut cited = diagnostic.because.iter().flat_map(|reason| &reason.lines);
+            cited.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
         };
         let mut events: Vec<_> = observed.events.iter().rev().collect();
         events.sort_by_cached_key(|event| {
@@ -481,30 +484,20 @@ impl Printer<'_> {
             } else {
                 &event.reason
             };
+            let event_type = if reason.contains("Failed") {
+                "Warning"
+            } else {
+                "Normal"
+            };
+            let name = self.names.anonymize(&event.name);
+            let object = format!("{}/{name}", event.kind.short_name());
             let cells = [
                 ("NAMESPACE", self.namespace(&event.namespace)),
-                ("LAST SEEN", Some(ago(event.last_seen))),
-                ("FIRST SEEN", Some(ago(event.first_seen))),
-                (
-                    "TYPE",
-                    Some(
-                        if reason.contains("Failed") {
-                            "Warning"
-                        } else {
-                            "Normal"
-                        }
-                        .into(),
-                    ),
-                ),
+                ("LAST SEEN", Some(format_age(event.last_seen))),
+                ("FIRST SEEN", Some(format_age(event.first_seen))),
+                ("TYPE", Some(event_type.into())),
                 ("REASON", Some(reason.into())),
-                (
-                    "OBJECT",
-                    Some(format!(
-                        "{}/{}",
-                        event.kind.short_name(),
-                        self.names.anonymize(&event.name)
-                    )),
-                ),
+                ("OBJECT", Some(object)),
                 ("MESSAGE", Some(message)),
             ];
             let (header, cells) = cells
@@ -527,18 +520,20 @@ impl Printer<'_> {
 
 /// Prints the etcd members and endpoints. IDs, versions and sizes were not recorded, so they are
 /// placeholders.
-fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
+fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
     let mut text = String::new();
     if !etcd.members.is_empty() {
         text += "$ etcdctl member list\n";
     }
     for (member, id) in etcd.members.iter().zip(1..) {
-        let (name, learner) = (names.anonymize(&member.name), member.learner);
-        text += &match member.started {
-            true => format!(
+        let name = names.anonymize(&member.name);
+        let learner = member.learner;
+        text += &if member.started {
+            format!(
                 "{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"
-            ),
-            false => format!("{name}, unstarted, , https://{name}:2380, , {learner}\n"),
+            )
+        } else {
+            format!("{name}, unstarted, , https://{name}:2380, , {learner}\n")
         };
     }
     if !etcd.endpoints.is_empty() {
@@ -550,28 +545,21 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
             names.anonymize(&endpoint.address)
         );
     }
-    for (endpoint, id) in etcd
-        .endpoints
-        .iter()
-        .filter(|endpoint| endpoint.up)
-        .zip(1..)
-    {
-        let (address, error) = (
-            names.anonymize(&endpoint.address),
-            if endpoint.leaderless {
-                "etcdserver: no leader"
-            } else {
-                ""
-            },
-        );
-        text += &match endpoint.healthy {
-            true => format!("{address} is healthy: successfully committed proposal\n"),
-            false => {
-                format!(
-                    "{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n",
-                    endpoint.is_leader, endpoint.learner
-                )
-            }
+    let reachable = etcd.endpoints.iter().filter(|endpoint| endpoint.up);
+    for (endpoint, id) in reachable.zip(1..) {
+        let address = names.anonymize(&endpoint.address);
+        let error = if endpoint.leaderless {
+            "etcdserver: no leader"
+        } else {
+            ""
+        };
+        text += &if endpoint.healthy {
+            format!("{address} is healthy: successfully committed proposal\n")
+        } else {
+            format!(
+                "{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n",
+                endpoint.is_leader, endpoint.learner
+            )
         };
     }
     text.trim_start().to_owned()
@@ -582,7 +570,7 @@ fn cell_text(word: Option<&str>) -> Option<String> {
     word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
 }
 
-fn ago(when: When) -> String {
+fn format_age(when: When) -> String {
     when.min_age_secs
-        .map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
+        .map_or("<unknown>".to_owned(), |secs| age(Millis::secs(secs)))
 }

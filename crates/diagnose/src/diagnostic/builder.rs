@@ -1,0 +1,71 @@
+//! Builder-style methods that fill in a [`Diagnostic`].
+
+use super::{Diagnostic, Fix, NextStep, Reason};
+use crate::shell::is_safe;
+use crate::text::{Text, format_time_range, localized};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::Lines;
+
+impl Diagnostic {
+    /// Sets the range, in seconds, in which the problem resolves on its own, and a matching
+    /// outlook.
+    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
+        self.within = Some([earliest, latest]);
+        let ja = format_time_range(earliest, latest, Lang::Ja);
+        let en = format_time_range(earliest, latest, Lang::En);
+        self.outlook = localized!(
+            "待てば{ja}自動的に解消します。",
+            "This will resolve on its own {en}."
+        );
+        self
+    }
+
+    /// Replaces the default outlook.
+    pub(crate) fn outlook(mut self, outlook: Text) -> Diagnostic {
+        self.outlook = outlook;
+        self
+    }
+
+    /// Appends a step to the causal chain.
+    pub(crate) fn because(
+        mut self,
+        message: Text,
+        objects: &[String],
+        lines: &[Lines],
+    ) -> Diagnostic {
+        self.because.push(Reason {
+            sentence: message,
+            objects: objects.to_vec(),
+            lines: lines.to_vec(),
+        });
+        self
+    }
+
+    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
+    pub(crate) fn advice(
+        mut self,
+        description: Text,
+        commands: &[String],
+        risk: Option<Text>,
+    ) -> Diagnostic {
+        let commands = if commands.iter().all(|command| is_safe(command)) {
+            commands.into()
+        } else {
+            Vec::new()
+        };
+        self.fixes.push(Fix {
+            sentence: description,
+            commands,
+            risk,
+            manual: true,
+            ..Fix::default()
+        });
+        self
+    }
+
+    /// Adds a next step, unless its command is not safe to run.
+    pub(crate) fn next_steps(mut self, command: String, topic: Text) -> Diagnostic {
+        self.next_steps.extend(NextStep::new(&command, topic));
+        self
+    }
+}
